@@ -179,7 +179,7 @@ pub fn CaptionView() -> impl IntoView {
             (in_a, in_b) => text.sentences(
                 [("A", in_a), ("B", in_b)]
                     .into_iter()
-                    .filter_map(|(run, words)| Some(say!(text, InRun, run = run, text = words?))),
+                    .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?))),
             ),
         }
     };
@@ -187,7 +187,7 @@ pub fn CaptionView() -> impl IntoView {
         Caption::Scenes(_) => None,
         Caption::Hop { skipped, .. } => Some(view! {
             <b>{move || millis(lab.playhead.get().at)}</b>" "
-            {skipped.map(|time| view! { <span class="player-skipped">{say!(text, PlayerLater, time = time)}</span>" " })}
+            {skipped.map(|time| view! { <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" " })}
         }),
     };
     view! { {time}{sentence} }

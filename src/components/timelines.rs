@@ -73,11 +73,7 @@ pub fn Timelines(
 pub fn StyleSwitch() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let style = lab.select(query::style);
-    let styles = Signal::stored(vec![
-        (Style::Story, say!(text, StoryName)),
-        (Style::Steps, say!(text, TimelineSteps)),
-        (Style::Charts, say!(text, TimelineCharts)),
-    ]);
+    let styles = Signal::stored(Style::ALL.map(|style| (style, style.label(text))).to_vec());
     let choose = Callback::new(move |style| lab.dispatch(Command::SetStyle(style)));
     view! { <Segmented label=say!(text, TimelineStyle) options=styles value=style.into() on_change=choose /> }
 }

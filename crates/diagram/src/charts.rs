@@ -12,7 +12,7 @@ use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{Lane, SendLatency, SpanKind, Timeline};
+use crate::timeline::{SendLatency, SpanKind, Timeline};
 use crate::view::{Options, Panel, Source};
 pub use draw::{Drawing, LEFT, RIGHT};
 use incidents::{Incident, incidents};
@@ -122,21 +122,14 @@ pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
             a = records,
             b = values.join(", ")
         ));
-        parts.extend(
-            send.lost
-                .then(|| say!(text, TimelineLost, records = records)),
-        );
+        parts.extend(send.lost.then(|| say!(text, TimelineLost, records)));
     }
-    let current: Vec<_> = timeline
-        .spans
-        .iter()
-        .filter(|span| span.start <= at && span.end.is_none_or(|end| at < end))
-        .collect();
+
     for &broker in &timeline.brokers {
         let (mut hw, mut leo) = (None, None);
-        for span in current
-            .iter()
-            .filter(|span| span.lane == Lane::Broker(broker))
+        for span in timeline
+            .spans_of(broker)
+            .filter(|span| span.overlaps(at, at))
         {
             match span.kind {
                 SpanKind::HwLag(n) => hw = Some(n),
@@ -144,13 +137,10 @@ pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
                 _ => {}
             }
         }
-        parts.extend(hw.zip(leo).map(|(hw, leo)| {
-            of_broker(
-                text,
-                broker,
-                &say!(text, ChartLagValues, hw = hw, leo = leo),
-            )
-        }));
+        parts.extend(
+            hw.zip(leo)
+                .map(|(hw, leo)| of_broker(text, broker, &say!(text, ChartLagValues, hw, leo))),
+        );
     }
     parts.join(" · ")
 }

@@ -4,6 +4,7 @@ use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::log::Log;
+use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_i18n::{Key, Text};
 
@@ -136,6 +137,12 @@ pub struct LegendEntry {
 }
 
 impl LegendEntry {
+    /// Builds an entry without a glossary term for each `(is_drawn, sample, meaning)` that is drawn.
+    pub(crate) fn drawn(text: &Text, candidates: &[(bool, Sample, Key)]) -> Vec<LegendEntry> {
+        let drawn = candidates.iter().filter(|(is_drawn, ..)| *is_drawn);
+        Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
+    }
+
     /// An entry without a glossary term.
     pub fn new(sample: Sample, meaning: String) -> LegendEntry {
         LegendEntry {
@@ -147,18 +154,14 @@ impl LegendEntry {
 
     /// One entry for each distinct mark. A plain stored record needs none.
     pub fn records(text: &Text, drawn: impl IntoIterator<Item = RecordMark>) -> Vec<LegendEntry> {
-        let mut marks: Vec<RecordMark> = Vec::new();
-        for mark in drawn {
-            if mark != RecordMark::Stored && !marks.contains(&mark) {
-                marks.push(mark);
-            }
-        }
+        let mut marks = Set::new();
+        marks.extend(drawn.into_iter().filter(|mark| *mark != RecordMark::Stored));
         let entry = |mark: RecordMark| LegendEntry {
             sample: Sample::Record(mark),
             meaning: mark.meaning(text),
             term: (mark == RecordMark::Committed).then_some("hw"),
         };
-        LegendEntry::merge(marks.into_iter().map(entry))
+        marks.iter().copied().map(entry).collect()
     }
 
     /// Puts the entries of several views in legend order, without repeats.

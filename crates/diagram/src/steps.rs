@@ -219,40 +219,20 @@ impl Fill {
 impl Steps {
     /// The legend of the lines and backgrounds that no label explains.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
-        let has = |test: fn(&Cell) -> bool| {
-            let mut sides = self.rows().flat_map(|row| &row.sides);
-            sides.any(|side| side.cells.iter().any(test))
-        };
+        let cells = || (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
+        let has = |line| cells().any(|cell| cell.line == Some(line));
+        let line = |line, key| (has(line), Sample::Line(line), key);
+        let has_wait = has(Line::WaitStart) || has(Line::Wait);
+        let has_lag = cells().any(|cell| matches!(cell.fill, Some(Fill::Lag | Fill::StalledLag)));
         let entries = [
-            (
-                has(|cell| cell.line == Some(Line::Leader)),
-                Sample::Line(Line::Leader),
-                Key::TimelineLeader,
-            ),
-            (
-                has(|cell| cell.line == Some(Line::InSync)),
-                Sample::Line(Line::InSync),
-                Key::StoryInSync,
-            ),
-            (
-                has(|cell| cell.line == Some(Line::OutOfSync)),
-                Sample::Line(Line::OutOfSync),
-                Key::StoryOutOfSync,
-            ),
-            (
-                has(|cell| matches!(cell.line, Some(Line::WaitStart | Line::Wait))),
-                Sample::Line(Line::Wait),
-                Key::TimelineKeyWait,
-            ),
-            (
-                has(|cell| matches!(cell.fill, Some(Fill::Lag | Fill::StalledLag))),
-                Sample::Fill(Fill::Lag),
-                Key::TimelineKeyLag,
-            ),
+            line(Line::Leader, Key::TimelineLeader),
+            line(Line::InSync, Key::StoryInSync),
+            line(Line::OutOfSync, Key::StoryOutOfSync),
+            (has_wait, Sample::Line(Line::Wait), Key::TimelineKeyWait),
+            (has_lag, Sample::Fill(Fill::Lag), Key::TimelineKeyLag),
             (true, Sample::Notation, Key::TimelineNotToScale),
         ];
-        let drawn = entries.into_iter().filter(|(is_drawn, ..)| *is_drawn);
-        Vec::from_iter(drawn.map(|(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
+        LegendEntry::drawn(text, &entries)
     }
 
     /// The rows of all sections, in order of time.

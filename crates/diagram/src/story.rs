@@ -194,49 +194,37 @@ impl Story {
         let blocks = || cells().flat_map(|cell| &cell.blocks);
         let headings = || self.rows.iter().map(|row| &row.heading);
         let mentions = |term| headings().any(|heading| heading.terms.contains(&term));
-        let is_unexplained_stall =
-            |cell: &ReplicaCell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty();
+        let has_unlabelled_stall =
+            cells().any(|cell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty());
+        let has_lag = cells().any(|cell| cell.lag.is_some());
+        let has_cause = headings().any(|heading| heading.is_cause);
+        let note = |is_used, key| (is_used, Sample::Notation, key);
         let others = [
             (
-                cells().any(is_unexplained_stall),
+                has_unlabelled_stall,
                 Sample::Fill(Fill::Stalled),
                 Key::StoryKeyStalled,
             ),
-            (
-                cells().any(|cell| cell.lag.is_some()),
-                Sample::LagBar,
-                Key::StoryKeyLag,
-            ),
-            (
-                headings().any(|heading| heading.is_cause),
-                Sample::Cause,
-                Key::StoryKeyCause,
-            ),
-            (
-                blocks().any(|block| block.is_initial),
-                Sample::Notation,
-                Key::StoryKeyOffsets,
-            ),
-            (
+            (has_lag, Sample::LagBar, Key::StoryKeyLag),
+            (has_cause, Sample::Cause, Key::StoryKeyCause),
+            note(blocks().any(|block| block.is_initial), Key::StoryKeyOffsets),
+            note(
                 blocks().any(|block| block.epoch.is_some()),
-                Sample::Notation,
                 Key::StoryKeyEpoch,
             ),
-            (mentions(StoryTerm::Isr), Sample::Notation, Key::StoryKeyIsr),
-            (mentions(StoryTerm::Elr), Sample::Notation, Key::StoryKeyElr),
-            (
+            note(mentions(StoryTerm::Isr), Key::StoryKeyIsr),
+            note(mentions(StoryTerm::Elr), Key::StoryKeyElr),
+            note(
                 cells().any(|cell| !cell.offsets.is_empty()),
-                Sample::Notation,
                 Key::StoryKeyLeo,
             ),
         ];
-        let drawn = others.into_iter().filter(|(is_drawn, ..)| *is_drawn);
         // The cell of a broker that goes down says so.
         let marks = blocks()
             .filter_map(|block| block.mark)
             .filter(|mark| *mark != RecordMark::Offline);
         let mut entries = LegendEntry::records(text, marks);
-        entries.extend(drawn.map(|(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))));
+        entries.extend(LegendEntry::drawn(text, &others));
         entries
     }
 

@@ -3,6 +3,8 @@
 
 use core::fmt::Write;
 
+use highwater_core::kafka::map::Map;
+
 /// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
 /// The style sheets for everything that an exported picture can contain.
@@ -86,37 +88,29 @@ fn scoped(selector: &str) -> String {
 }
 
 /// The CSS variables of one theme, by name without the leading `--`.
-struct Tokens {
-    values: Vec<(String, String)>,
-}
+struct Tokens(Map<String, String>);
 
 impl Tokens {
     fn read(dark: bool, chinese: bool) -> Tokens {
-        let mut values: Vec<(String, String)> = Vec::new();
+        let mut values = Map::default();
         for (selector, body) in rules(TOKENS) {
             let applies = selector == ":root" || (dark && selector == ":root[data-theme=\"dark\"]");
-            for declaration in body.split(';').filter(|_| applies) {
-                let Some((name, value)) = declaration.split_once(':') else {
-                    continue;
-                };
-                let Some(name) = name.trim().strip_prefix("--") else {
-                    continue;
-                };
+            let variables = body
+                .split(';')
+                .filter_map(|declaration| declaration.trim().strip_prefix("--")?.split_once(':'));
+            for (name, value) in variables.filter(|_| applies) {
                 let value = match name == "sans" && chinese {
                     true => chinese_first(value),
                     false => value.trim().to_owned(),
                 };
-                // A later definition overrides an earlier one.
-                values.retain(|(known, _)| known != name);
-                values.push((name.to_owned(), value));
+                values.insert(name.to_owned(), value);
             }
         }
-        Tokens { values }
+        Tokens(values)
     }
 
     fn value(&self, name: &str) -> &str {
-        let found = self.values.iter().find(|(known, _)| known == name);
-        found.map_or("", |(_, value)| value)
+        self.0.get(name).map_or("", String::as_str)
     }
 
     /// Replaces each `var(--name)` with its value, which may use further variables.

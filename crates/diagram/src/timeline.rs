@@ -74,15 +74,6 @@ impl Records {
     }
 }
 
-impl From<&std::ops::Range<u64>> for Records {
-    fn from(range: &std::ops::Range<u64>) -> Records {
-        Records {
-            first: range.start,
-            count: range.end - range.start,
-        }
-    }
-}
-
 /// A point event on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
@@ -164,6 +155,13 @@ pub struct Span {
     pub end: Option<Millis>,
     /// The state that holds during the interval, with its data.
     pub kind: SpanKind,
+}
+
+impl Span {
+    /// Whether the state holds at any time from `from` to `to`, inclusive.
+    pub(crate) fn overlaps(&self, from: Millis, to: Millis) -> bool {
+        self.start <= to && self.end.is_none_or(|end| from < end)
+    }
 }
 
 /// The kinds of [`Span`]. `HwLag` and `LeoLag` exist only while the follower is running and the partition has a leader.
@@ -308,6 +306,11 @@ impl Timeline {
     pub fn marks_at(&self, at: Millis) -> &[Mark] {
         let later = &self.marks[self.marks.partition_point(|mark| mark.at < at)..];
         &later[..later.partition_point(|mark| mark.at == at)]
+    }
+
+    /// The intervals in one broker's column.
+    pub(crate) fn spans_of(&self, broker: BrokerId) -> impl Iterator<Item = &Span> {
+        (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
     /// Whether the wait `hold` lasts at most 10 ms (a few round trips). Time after the timeline's end does not count.

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::map::Set;
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::Run;
 
 use highwater_i18n::{Text, say};
@@ -64,6 +64,13 @@ pub struct Source<'a> {
     pub name: String,
 }
 
+/// The brokers that have a column in any of the compared runs, in the order of run A's.
+pub(crate) fn brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> Vec<BrokerId> {
+    let mut seen = Set::new();
+    let all = timelines.flat_map(|timeline| &timeline.brokers).copied();
+    all.filter(|broker| seen.insert(*broker)).collect()
+}
+
 /// The part of the timelines to show.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
@@ -97,6 +104,15 @@ impl Style {
             Style::Charts
         } else {
             Style::Story
+        }
+    }
+
+    /// The style's name for readers.
+    pub fn label(self, text: &Text) -> String {
+        match self {
+            Style::Story => say!(text, StoryName),
+            Style::Steps => say!(text, TimelineSteps),
+            Style::Charts => say!(text, TimelineCharts),
         }
     }
 

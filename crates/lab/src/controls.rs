@@ -195,7 +195,7 @@ impl Offer {
             for &broker in &snapshot.spare_brokers {
                 let replicas = [&snapshot.partition.replicas[..], &[broker]].concat();
                 self.item(
-                    say!(text, ControlAddReplica, broker = broker),
+                    say!(text, ControlAddReplica, broker),
                     Action::Reassign(replicas),
                 );
             }
@@ -294,7 +294,7 @@ impl Offer {
         for &broker in &snapshot.spare_brokers {
             replicas[position] = broker;
             self.item(
-                say!(text, ControlMove, broker = broker),
+                say!(text, ControlMove, broker),
                 Action::Reassign(replicas.clone()),
             );
         }

@@ -28,18 +28,17 @@ pub struct Summary {
 pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
     let differences = &b.comparison.differences;
     let changed = b.changed(&a.script).into_iter();
-    let settings =
-        changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a = a, b = b));
+    let settings = changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a, b));
     let Some(first) = b.comparison.first() else {
         let differing = AnswerDiff::new(a.answer(), b.result.answer()).leading_part();
         let title = match (differing, differences.len()) {
             _ if b.comparison.cut_off => say!(text, ComparisonIncomplete),
             (Some(part), _) => {
                 let name = answer::part(text, a.answer(), part).name;
-                say!(text, RemarkOnlyPart, name = name)
+                say!(text, RemarkOnlyPart, name)
             }
             (None, 0) => say!(text, NoDifference),
-            (None, n) => say!(text, NoDifferenceTiming, n = n),
+            (None, n) => say!(text, NoDifferenceTiming, n),
         };
         return Summary {
             title,
@@ -52,8 +51,7 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
     let causes = if in_a == in_b {
         [in_a, None]
     } else {
-        [("A", in_a), ("B", in_b)]
-            .map(|(run, cause)| Some(say!(text, InRun, run = run, text = cause?)))
+        [("A", in_a), ("B", in_b)].map(|(run, cause)| Some(say!(text, InRun, run, text = cause?)))
     };
     Summary {
         title: say!(text, FirstDifferenceAt, time = first.at()),
@@ -75,7 +73,7 @@ fn cause(
     if subject == Subject::Unavailable {
         result.verdict.unavailable.as_ref()?;
         let cause = blocker(text, result.impact.outages.last()?.wait.held_by()?);
-        return Some(say!(text, CauseWhole, cause = cause));
+        return Some(say!(text, CauseWhole, cause));
     }
     let event = reason(result, subject, moment)?;
     Some(match &event.kind {

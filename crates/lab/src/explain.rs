@@ -119,14 +119,10 @@ fn smallest_isr(run: &Run) -> usize {
     )
 }
 
-/// Returns the `acks` of a `ProduceCalled` event. It can differ from the setting, because a step may override it.
-fn acks_of_call(event: &Event) -> Option<Acks> {
-    match event.kind {
+/// The `acks` of each send. It can differ from the setting, because a step may override it.
+fn acks_used(run: &Run) -> impl Iterator<Item = Acks> {
+    run.events.iter().filter_map(|event| match event.kind {
         EventKind::ProduceCalled { acks, .. } => Some(acks),
         _ => None,
-    }
-}
-
-fn acks_used(run: &Run) -> impl Iterator<Item = Acks> {
-    run.events.iter().filter_map(acks_of_call)
+    })
 }

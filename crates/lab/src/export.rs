@@ -66,10 +66,9 @@ impl Export {
             (title, about) = describe(&session, text, &name, legend, options.figure.answer);
             let sentences = alt::of_run(text, &session, &options.figure);
             alt = alt::join(&with_colon(&title), &options.figure.caption, sentences);
-            let compared = session.compared().map(|b| &b.result.run.scenario);
             settings = settings_line(
                 text,
-                [&**session.scenario()].into_iter().chain(compared),
+                session.runs().map(|result| result.script.scenario()),
                 parts,
             );
         }
@@ -178,7 +177,7 @@ fn describe(
     };
     let verdicts = [("A", verdict), ("B", compared.result.headline(text).title)];
     let verdicts = verdicts
-        .map(|(run, verdict)| say!(text, InRun, run = run, text = verdict))
+        .map(|(run, verdict)| say!(text, InRun, run, text = verdict))
         .join(" ");
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }

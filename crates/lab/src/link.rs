@@ -211,13 +211,7 @@ impl LinkError {
         let expected = match self.part.as_str() {
             "v" if self.found.is_empty() => return say!(text, LinkEnds),
             "v" if self.is_of_a_newer_page() => {
-                return say!(
-                    text,
-                    LinkNewer,
-                    part = part,
-                    place = self.place,
-                    found = found
-                );
+                return say!(text, LinkNewer, part, place = self.place, found);
             }
             "v" => "`1`".to_owned(),
             "recording" | "scenario" if self.expected != Expected::Once => {
@@ -225,14 +219,7 @@ impl LinkError {
             }
             _ => expected(text, &self.expected),
         };
-        say!(
-            text,
-            LinkMistake,
-            part = part,
-            place = self.place,
-            found = found,
-            expected = expected
-        )
+        say!(text, LinkMistake, part, place = self.place, found, expected)
     }
 
     /// Whether the rejected parameter is `lesson` or `step`, which identify a lesson instead of a lab scenario.

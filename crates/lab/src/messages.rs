@@ -61,12 +61,12 @@ pub fn route(text: &Text, record: &MessageRecord) -> String {
 pub fn delivery(text: &Text, run: &Run, record: &MessageRecord) -> String {
     let sent = record.sent_at;
     match (record.arrived_at, loss(run, record)) {
-        (Some(at), _) => say!(text, DeliveryArrived, sent = sent, at = at),
-        (None, None) => say!(text, DeliveryPending, sent = sent),
-        (None, Some(Loss::Dropped)) => say!(text, DeliveryDropped, sent = sent),
-        (None, Some(Loss::LinkCut)) => say!(text, DeliveryCut, sent = sent),
-        (None, Some(Loss::ReceiverDown)) => say!(text, DeliveryDown, sent = sent),
-        (None, Some(Loss::ConnectionClosed)) => say!(text, DeliveryClosed, sent = sent),
+        (Some(at), _) => say!(text, DeliveryArrived, sent, at),
+        (None, None) => say!(text, DeliveryPending, sent),
+        (None, Some(Loss::Dropped)) => say!(text, DeliveryDropped, sent),
+        (None, Some(Loss::LinkCut)) => say!(text, DeliveryCut, sent),
+        (None, Some(Loss::ReceiverDown)) => say!(text, DeliveryDown, sent),
+        (None, Some(Loss::ConnectionClosed)) => say!(text, DeliveryClosed, sent),
     }
 }
 

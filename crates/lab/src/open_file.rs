@@ -38,20 +38,15 @@ impl OpenError {
     /// The error in the user's language, for the file `name`.
     pub fn message(&self, text: &Text, name: &str) -> String {
         match self {
-            OpenError::TooLarge { max } => say!(text, FileTooLong, name = name, max = *max),
-            OpenError::Unreadable => say!(text, FileUnreadable, name = name),
-            OpenError::PlainPicture => say!(text, PictureWithoutView, name = name),
+            OpenError::TooLarge { max } => say!(text, FileTooLong, name, max = *max),
+            OpenError::Unreadable => say!(text, FileUnreadable, name),
+            OpenError::PlainPicture => say!(text, PictureWithoutView, name),
             OpenError::Invalid(errors) => {
                 let reasons = errors
                     .iter()
                     .take(MAX_REPORTED_ERRORS)
                     .map(|error| mistake(text, error));
-                say!(
-                    text,
-                    FileInvalid,
-                    name = name,
-                    reason = text.sentences(reasons)
-                )
+                say!(text, FileInvalid, name, reason = text.sentences(reasons))
             }
         }
     }

@@ -133,7 +133,7 @@ fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<Cell>
     let wait = write.ack.as_ref()?.duration()?;
     (write.delivery == Delivery::TimedOut && record.acknowledged.is_none()).then(|| Cell {
         value: "TimeoutException".to_owned(),
-        timing: say!(text, CellAfter, wait = wait),
+        timing: say!(text, CellAfter, wait),
         tone: Tone::Warning,
     })
 }

@@ -66,13 +66,7 @@ fn Pages(state: MessagesState) -> impl IntoView {
             total().min(start.get() + 1),
             total().min(start.get() + PAGE_SIZE),
         );
-        say!(
-            text,
-            MessageListRange,
-            first = first,
-            last = last,
-            total = total()
-        )
+        say!(text, MessageListRange, first, last, total = total())
     };
     let turn = move |label: String, by: isize| {
         let target = move || page.get().saturating_add_signed(by).min(last_page());

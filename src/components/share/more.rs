@@ -87,11 +87,7 @@ fn DiagramOptions() -> impl IntoView {
         };
         view! { <Checkbox label=toggle.label(text) checked on_change /> }
     });
-    let styles = [
-        say!(text, StoryName),
-        say!(text, TimelineSteps),
-        say!(text, TimelineCharts),
-    ];
+    let styles = Style::ALL.map(|style| style.label(text));
     let mut questions = vec![say!(text, EmbedNoQuestion)];
     questions.extend(Asks::ALL.map(|asks| default_prompt(asks, text)));
     let question = Signal::derive(move || {

@@ -33,7 +33,7 @@ pub fn Preview() -> impl IntoView {
     let choice = |off, on| Signal::stored(vec![(false, off), (true, on)]);
     let status = RwSignal::new(String::new());
     let height = move || match share.heights.get()[usize::from(is_narrow.get())] {
-        Some(height) => say!(text, EmbedHeight, height = height),
+        Some(height) => say!(text, EmbedHeight, height),
         None => say!(text, WidgetLoading),
     };
     let url = Memo::new(move |_| {

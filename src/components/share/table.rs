@@ -135,13 +135,13 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
             <input
                 class="field"
                 autocomplete="off"
-                aria-label=say!(text, TableRowLabel, n = n)
+                aria-label=say!(text, TableRowLabel, n)
                 title=default_label
                 placeholder=default_label
                 prop:value=move || row().label
                 on:input=rename
             />
-            <button type="button" class="btn plain" aria-label=say!(text, TableRemoveRow, n = n) on:click=remove>"✕"</button>
+            <button type="button" class="btn plain" aria-label=say!(text, TableRemoveRow, n) on:click=remove>"✕"</button>
         </div>
     }
 }

@@ -9,6 +9,7 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use crate::components::script_link::ScriptLink;
+use crate::components::verdict::tone_class;
 use crate::i18n::use_text;
 
 #[component]
@@ -39,13 +40,8 @@ pub fn FailureRow(
     });
     let link = move |script, label| view! { <ScriptLink script title=words::name(text, incident) label plays=true /> };
     let cell = move |cell: Signal<Option<CellText>>, label: String| {
-        let severity = move || match cell.get().and_then(|cell| cell.severity) {
-            None => "pending",
-            Some(Severity::Good) => "good",
-            Some(Severity::Neutral) => "neutral",
-            Some(Severity::Warning) => "warning",
-            Some(Severity::Loss) => "bad",
-        };
+        let severity =
+            move || (cell.get().and_then(|cell| cell.severity)).map_or("pending", tone_class);
         let content = move || {
             let cell = cell.get()?;
             let watch = cell.script.map(|script| link(script, label.clone()));

@@ -44,8 +44,8 @@ impl IncidentGroup {
                 .try_fold(Millis(0), |sum, (_, length)| Some(sum.plus((*length)?)));
             let label = match total.map(duration) {
                 None => self.name.clone(),
-                Some(wait) if n == 1 => say!(text, TimelineFor, state = self.name, wait = wait),
-                Some(wait) => say!(text, ChartRepeated, state = self.name, n = n, wait = wait),
+                Some(wait) if n == 1 => say!(text, TimelineFor, state = self.name, wait),
+                Some(wait) => say!(text, ChartRepeated, state = self.name, n, wait),
             };
             Incident {
                 label: self
@@ -81,7 +81,7 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
         }
     }
     let spans = source.timeline.spans.iter();
-    for span in spans.filter(|span| span.start <= to && span.end.is_none_or(|end| end > from)) {
+    for span in spans.filter(|span| span.overlaps(from, to)) {
         let Some(name) = incident(text, span.kind) else {
             continue;
         };

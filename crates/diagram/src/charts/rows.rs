@@ -7,7 +7,7 @@ use highwater_i18n::{Text, say};
 use super::incidents::{Incident, WARNING};
 use super::series::missing;
 use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{Lane, Missing, SendLatency, SpanKind, Timeline};
+use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
 /// One row per send, whose bar runs from the send to the end of its `latency`.
@@ -40,13 +40,12 @@ pub fn sends(
 pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
     let row = |&broker| {
         let (mut intervals, mut peak) = (Vec::new(), 0);
-        for span in &timeline.spans {
+        for span in timeline.spans_of(broker) {
             let (start, end) = (
                 span.start.max(from),
                 span.end.unwrap_or(timeline.end).min(to),
             );
             if let SpanKind::HwLag(lag @ 1..) = span.kind
-                && span.lane == Lane::Broker(broker)
                 && start < end
             {
                 intervals.push((start, end));
@@ -56,11 +55,7 @@ pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> V
         let total = intervals.iter().map(|(start, end)| end.since(*start).0);
         let wait = duration(Millis(total.sum()));
         (peak > 0).then(|| Incident {
-            label: of_broker(
-                text,
-                broker,
-                &say!(text, ChartLagRow, n = peak, wait = wait),
-            ),
+            label: of_broker(text, broker, &say!(text, ChartLagRow, n = peak, wait)),
             class: "chart-quiet",
             intervals,
         })

@@ -6,7 +6,7 @@ use highwater_i18n::{Arg, Text, say};
 use super::incidents::Incident;
 use super::rows;
 use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{Lane, Missing, SendLatency, SpanKind, Timeline};
+use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
 /// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
@@ -217,12 +217,9 @@ impl Chart {
         let mut lag_peaks = Vec::new();
         for (index, &broker) in timeline.brokers.iter().enumerate() {
             let (mut hw, mut leo) = (Vec::new(), Vec::new());
-            let spans = timeline
-                .spans
-                .iter()
-                .filter(|span| span.lane == Lane::Broker(broker));
-            for span in
-                spans.filter(|span| span.start <= to && span.end.is_none_or(|end| end > from))
+            for span in timeline
+                .spans_of(broker)
+                .filter(|span| span.overlaps(from, to))
             {
                 let point = |value| Point {
                     from: span.start,
@@ -242,11 +239,8 @@ impl Chart {
             let colour = format!("chart-broker-{}", index % COLOURS + 1);
             self.series
                 .push(line(format!("chart-thin {colour}"), String::new(), leo));
-            self.series.push(line(
-                colour,
-                say!(text, TimelineBroker, broker = broker),
-                hw,
-            ));
+            self.series
+                .push(line(colour, say!(text, TimelineBroker, broker), hw));
         }
         for &(broker, peak) in &lag_peaks {
             // If several followers reach this peak lag, name none: naming one would suggest that the others have no

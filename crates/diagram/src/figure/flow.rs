@@ -28,6 +28,8 @@ impl TextStyle {
     pub const LEAD: TextStyle = TextStyle::new("x-ink", 13, false);
     /// Ordinary text.
     pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);
+    /// Emphasized text, such as the heading of a column.
+    pub(super) const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
     /// Secondary text.
     pub const NOTE: TextStyle = TextStyle::new("x-quiet", 12, false);
     /// Text that looks like a link.

@@ -10,7 +10,6 @@ const PADDING: u32 = 5;
 /// Below this width, a row's heading is above its cells.
 const LABEL_BESIDE: u32 = 560;
 const LABEL_SHARE: u32 = 38;
-const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
 
 /// Draws the rows under the headings of the columns.
 pub fn outcomes(table: &Table, width: u32) -> Figure {
@@ -50,7 +49,7 @@ pub fn outcomes(table: &Table, width: u32) -> Figure {
     };
     let inner = || widths.iter().map(|width| width - 2 * PADDING);
     let style = if table.is_grid {
-        STRONG
+        TextStyle::STRONG
     } else {
         TextStyle::BODY
     };
@@ -59,7 +58,7 @@ pub fn outcomes(table: &Table, width: u32) -> Figure {
     let rows = table.rows.iter().map(|(words, cells)| {
         let width = if left > 0 { left - 2 * PADDING } else { width };
         let cells = cells.iter().zip(inner()).map(cell).collect();
-        line(heading(STRONG, words, width), cells)
+        line(heading(TextStyle::STRONG, words, width), cells)
     });
     let gap = if left > 0 { GAP } else { 2 * GAP };
     Figure::column(

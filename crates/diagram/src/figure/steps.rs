@@ -24,7 +24,6 @@ const STORY_SHARE: u32 = 6;
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
 
-const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
 pub(super) const HATCH: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
 
 /// The parts of a picture to emphasize.
@@ -172,7 +171,7 @@ impl<'a> TableLayout<'a> {
             );
             if let Some(width) = columns.story_width() {
                 titles.place(
-                    &Figure::paragraph(STRONG, &say!(text, TimelineStory), width),
+                    &Figure::paragraph(TextStyle::STRONG, &say!(text, TimelineStory), width),
                     left,
                     GAP,
                 );
@@ -183,7 +182,7 @@ impl<'a> TableLayout<'a> {
                 first += panel.lanes.len();
                 let width = columns.edges[first] - x - GAP;
                 titles.place(
-                    &Figure::paragraph(STRONG, &panel.title, width - GAP),
+                    &Figure::paragraph(TextStyle::STRONG, &panel.title, width - GAP),
                     x + GAP,
                     GAP,
                 );
@@ -310,7 +309,7 @@ pub(super) fn style(tone: Tone) -> TextStyle {
         (None, Tone::Quiet) => TextStyle::NOTE,
         (None, Tone::Wait | Tone::Error) => TextStyle::new("x-amber", 12, false),
         (None, Tone::Harm) => TextStyle::new("x-bad", 12, true),
-        (None, _) => STRONG,
+        (None, _) => TextStyle::STRONG,
     }
 }
 

@@ -24,7 +24,7 @@ const LOG_SHARE: u32 = 4;
 const MIN_TITLE: u32 = 170;
 /// Below this width, a title is above the lanes.
 const TITLE_BESIDE: u32 = 480;
-const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
+
 const OFFSETS: TextStyle = TextStyle::new("x-hw", 12, false);
 
 /// A cell of a row, other than its title.
@@ -146,12 +146,14 @@ impl Grid {
 pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| match column {
-        Column::Producer => Figure::paragraph(STRONG, &Panel::Acks.title(text), width),
-        Column::Consumer => Figure::paragraph(STRONG, &Panel::Visibility.title(text), width),
+        Column::Producer => Figure::paragraph(TextStyle::STRONG, &Panel::Acks.title(text), width),
+        Column::Consumer => {
+            Figure::paragraph(TextStyle::STRONG, &Panel::Visibility.title(text), width)
+        }
         Column::Replica(index) => {
             // The title runs on over the other brokers' columns.
             let span = width * story.brokers.len() as u32;
-            let mut title = Figure::paragraph(STRONG, &story.logs_title, span);
+            let mut title = Figure::paragraph(TextStyle::STRONG, &story.logs_title, span);
             title.width = width;
             if index > 0 {
                 title.markup.clear();
@@ -161,7 +163,7 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
         }
     };
     let mut blocks = vec![match grid.names_cells {
-        true => Figure::paragraph(STRONG, &story.logs_title, width),
+        true => Figure::paragraph(TextStyle::STRONG, &story.logs_title, width),
         false => grid.row(|_| Figure::default(), heading, |_, _, _| {}),
     }];
     for row in &story.rows {
@@ -246,10 +248,10 @@ fn title(row: &StoryRow, width: u32) -> Figure {
     let mut number = Flow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
     number.push(number_style(heading), &label);
-    let indent = STRONG.font.width(&label) + 3 * PADDING;
+    let indent = TextStyle::STRONG.font.width(&label) + 3 * PADDING;
     let lines = [
         (TextStyle::NOTE, &heading.pause),
-        (STRONG, &heading.title),
+        (TextStyle::STRONG, &heading.title),
         (effect, &heading.consequences),
         (TextStyle::chip("mark mark-info"), &heading.isr),
     ];
@@ -282,7 +284,14 @@ fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut role = Flow::new(width + PADDING);
     role.push(TextStyle::NOTE, name);
     let leads = cell.line == Some(Line::Leader);
-    role.push(if leads { STRONG } else { TextStyle::BODY }, &cell.role);
+    role.push(
+        if leads {
+            TextStyle::STRONG
+        } else {
+            TextStyle::BODY
+        },
+        &cell.role,
+    );
     let offsets = Figure::paragraph(OFFSETS, &cell.offsets, width + PADDING);
     let mut parts = vec![log.finish(), offsets];
     parts.insert(if name.is_empty() { parts.len() } else { 0 }, role.finish());

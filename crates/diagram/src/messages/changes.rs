@@ -74,16 +74,8 @@ impl Brokers {
             EventKind::Truncated {
                 broker, from, to, ..
             } if from != to => {
-                let change = format!("LEO {from} → {to}");
-                Some((
-                    broker,
-                    say!(
-                        text,
-                        TimelineDetail,
-                        a = say!(text, TimelineTruncates),
-                        b = change
-                    ),
-                ))
+                let (a, b) = (say!(text, TimelineTruncates), format!("LEO {from} → {to}"));
+                Some((broker, say!(text, TimelineDetail, a, b)))
             }
             EventKind::HwChanged {
                 broker, from, to, ..

@@ -87,13 +87,10 @@ impl MessageIndex {
                     leo,
                     ..
                 } => followers.insert((*leader, *follower), *leo) != Some(*leo),
-                _ => Prominence::Activity.includes(event) || opens(event),
+                _ => Prominence::Activity.includes(event) || is_failed_fetch(event),
             };
-            if let Some(slot) = root
-                .filter(|_| counts)
-                .and_then(|id| self.matters.get_mut(id.0 as usize))
-            {
-                *slot = true;
+            if let Some(id) = root.filter(|_| counts) {
+                self.matters[id.0 as usize] = true;
             }
         }
     }
@@ -104,39 +101,29 @@ impl MessageIndex {
         let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
         for message in &run.messages {
             let loss = loss(run, message);
-            let way = (
-                message.message.from,
-                message.message.to,
-                kind(&message.message.body),
-            );
-            let again = loss.is_some() && last.get(&way) == Some(&loss);
-            last.insert(way, loss);
-            let Some(slot) = self.matters.get_mut(message.id.0 as usize) else {
-                continue;
-            };
-            match loss {
-                Some(Loss::Dropped) => *slot = true,
-                Some(_) => *slot = !again && kind(&message.message.body) != "heartbeat",
-                None => {}
+            let Message { from, to, body, .. } = &*message.message;
+            let is_repeat = last.insert((*from, *to, kind(body)), loss) == Some(loss);
+            if let Some(loss) = loss {
+                self.matters[message.id.0 as usize] =
+                    loss == Loss::Dropped || (!is_repeat && kind(body) != "heartbeat");
             }
         }
     }
 
+    /// Makes a request and its delivered response both significant if either is.
     fn pair_up(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(asked) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
             };
             let own = message.id.0 as usize;
-            let both = [asked, own].map(|place| self.matters.get(place).copied().unwrap_or(false));
+
             // A fetch that waits in vain is idle polling, whatever its request reported.
             let expired = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
-            if (both[1] || (both[0] && !expired)) && loss(run, message).is_none() {
-                for place in [asked, own] {
-                    if let Some(slot) = self.matters.get_mut(place) {
-                        *slot = true;
-                    }
-                }
+            let is_significant = self.matters[own] || (self.matters[asked] && !expired);
+            if is_significant && loss(run, message).is_none() {
+                self.matters[asked] = true;
+                self.matters[own] = true;
             }
         }
     }
@@ -177,15 +164,8 @@ fn rejection(body: &Body) -> Option<KafkaError> {
 
 /// Whether the event answers a fetch with an error or a diverging epoch. The timelines omit such an event, but it makes
 /// the message that caused it significant.
-fn opens(event: &Event) -> bool {
-    matches!(event.kind, EventKind::FetchServed { error: Some(_), .. })
-        || matches!(
-            event.kind,
-            EventKind::FetchServed {
-                diverging: true,
-                ..
-            }
-        )
+fn is_failed_fetch(event: &Event) -> bool {
+    matches!(event.kind, EventKind::FetchServed { error, diverging, .. } if error.is_some() || diverging)
 }
 
 /// Whether this kind of message is always significant, because it is never part of idle polling or heartbeats.

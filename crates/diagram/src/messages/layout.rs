@@ -185,7 +185,7 @@ impl Diagram {
             let arrow = row.arrow()?;
             let route = say!(text, MessageRoute, from = arrow.from, to = arrow.to);
             let sentence = say!(text, TimelineDetail, a = route, b = row.label.as_str());
-            Some(say!(text, FullStop, sentence = sentence))
+            Some(say!(text, FullStop, sentence))
         });
         text.sentences([about].into_iter().chain(messages.take(DESCRIBED)))
     }

@@ -296,7 +296,7 @@ impl List<'_> {
         self.omits_idle |= shown.len() < n;
         if let Some(first) = shown.first() {
             if wait > NOTICEABLE {
-                self.push_pause(fold, say!(self.text, FoldOpened, n = n), first);
+                self.push_pause(fold, say!(self.text, FoldOpened, n), first);
             }
             shown.into_iter().for_each(|row| self.push(row));
             return self.advance(next);
@@ -308,7 +308,7 @@ impl List<'_> {
                 label = say!(text, TimelineDetail, a = label, b = reason);
             }
             if n > 0 {
-                label = say!(text, FoldHolds, pause = label, n = n);
+                label = say!(text, FoldHolds, pause = label, n);
             }
             self.push_pause(fold, label, next);
         }

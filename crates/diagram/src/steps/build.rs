@@ -62,11 +62,8 @@ impl Steps {
 
 fn lanes(sources: &[Source<'_>], options: &Options) -> Vec<Lane> {
     let mut lanes = vec![Lane::Producer];
-    for broker in sources.iter().flat_map(|source| &source.timeline.brokers) {
-        if !lanes.contains(&Lane::Broker(*broker)) {
-            lanes.push(Lane::Broker(*broker));
-        }
-    }
+    let brokers = crate::view::brokers(sources.iter().map(|source| source.timeline));
+    lanes.extend(brokers.into_iter().map(Lane::Broker));
     lanes.push(Lane::Consumer);
     lanes.retain(|lane| Panel::of(*lane).is_some_and(|panel| options.panels.has(panel)));
     lanes

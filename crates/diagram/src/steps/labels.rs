@@ -62,7 +62,7 @@ pub fn of_broker(text: &Text, broker: BrokerId, phrase: &str) -> String {
     say!(
         text,
         TimelineDetail,
-        a = say!(text, TimelineBroker, broker = broker),
+        a = say!(text, TimelineBroker, broker),
         b = phrase
     )
 }
@@ -77,7 +77,7 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
         SpanKind::Fault(BrokerFault::Down) => say!(text, TimelineDown),
         SpanKind::Fault(BrokerFault::Frozen) => say!(text, TimelineFrozen),
         SpanKind::Fault(BrokerFault::Isolated) => say!(text, TimelineIsolated),
-        SpanKind::Fault(BrokerFault::CutFrom(node)) => say!(text, TimelineCutFrom, node = node),
+        SpanKind::Fault(BrokerFault::CutFrom(node)) => say!(text, TimelineCutFrom, node),
         SpanKind::Fault(BrokerFault::Paused) => say!(text, TimelinePaused),
         _ => return None,
     })
@@ -91,8 +91,8 @@ pub fn why_hidden(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> St
     };
     match index.transaction_at(n, at) {
         TransactionState::Began => blocker(text, by),
-        TransactionState::Committed => say!(text, BlockerCommitMarker, n = n),
-        TransactionState::Aborted => say!(text, BlockerAbortMarker, n = n),
+        TransactionState::Committed => say!(text, BlockerCommitMarker, n),
+        TransactionState::Aborted => say!(text, BlockerAbortMarker, n),
     }
 }
 
@@ -110,7 +110,7 @@ pub fn marker_name(commit: bool) -> String {
     if commit { "COMMIT" } else { "ABORT" }.to_owned()
 }
 
-fn label(tone: Tone, strong: String, rest: String) -> Label {
+pub(crate) fn label(tone: Tone, strong: String, rest: String) -> Label {
     Label {
         tone,
         strong,
@@ -126,10 +126,7 @@ pub(crate) fn strong(tone: Tone, strong: String) -> Label {
 
 /// A label without emphasis.
 pub(crate) fn plain(rest: String) -> Label {
-    Label {
-        rest,
-        ..Label::default()
-    }
+    label(Tone::Plain, String::new(), rest)
 }
 
 impl<'a> Labeller<'a> {
@@ -147,15 +144,13 @@ impl<'a> Labeller<'a> {
             Some(end) => say!(
                 self.text,
                 TimelineFor,
-                state = state,
+                state,
                 wait = duration(end.since(span.start))
             ),
             None => state,
         };
         Some(match span.kind {
-            SpanKind::HwLag(n) => {
-                strong(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n = n)))
-            }
+            SpanKind::HwLag(n) => strong(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n))),
             kind => plain(lasting(incident(self.text, kind)?)),
         })
     }
@@ -164,7 +159,7 @@ impl<'a> Labeller<'a> {
         let mut label = self.phrase(mark)?;
         if mark.times > 1 {
             let wait = duration(mark.last.since(mark.at));
-            let times = say!(self.text, TimelineTimes, n = mark.times, wait = wait);
+            let times = say!(self.text, TimelineTimes, n = mark.times, wait);
             label.rest = format!("{} {times}", label.rest).trim_start().to_owned();
         }
         Some(Label {
@@ -192,27 +187,24 @@ impl<'a> Labeller<'a> {
             MarkKind::Retried(_) => label(Tone::Plain, records, say!(text, TimelineRetried)),
             MarkKind::Acked(wait) => label(
                 Tone::Acked,
-                say!(text, TimelineAcked, records = records),
+                say!(text, TimelineAcked, records),
                 within(wait),
             ),
             MarkKind::NotAcked(outcome, wait) => match Missing::of(outcome) {
                 Missing::NotRequested => plain(say!(text, TimelineNoAck)),
                 Missing::Rejected => label(
                     Tone::Warning,
-                    say!(text, TimelineRejected, records = records),
+                    say!(text, TimelineRejected, records),
                     within(wait),
                 ),
                 _ => label(
                     Tone::Warning,
-                    say!(text, TimelineUnknown, records = records),
+                    say!(text, TimelineUnknown, records),
                     say!(text, TimelineAfter, wait = waits(wait)),
                 ),
             },
-            MarkKind::Duplicated => strong(
-                Tone::Warning,
-                say!(text, TimelineDuplicated, records = records),
-            ),
-            MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records = records)),
+            MarkKind::Duplicated => strong(Tone::Warning, say!(text, TimelineDuplicated, records)),
+            MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records)),
             MarkKind::LostUnnamed(loss) => unnamed_loss(text, loss),
             MarkKind::Leads(epoch) => label(
                 Tone::Leader,
@@ -230,20 +222,18 @@ impl<'a> Labeller<'a> {
                 self.marker(mark).unwrap_or(records),
                 format!("LEO\u{a0}{leo}"),
             ),
-            MarkKind::Dropped(_) if named => {
-                strong(Tone::Lost, say!(text, TimelineDrops, records = records))
-            }
+            MarkKind::Dropped(_) if named => strong(Tone::Lost, say!(text, TimelineDrops, records)),
             MarkKind::Dropped(leo) => label(
                 Tone::Lost,
                 say!(text, TimelineTruncates),
                 format!("LEO\u{a0}{leo}"),
             ),
-            MarkKind::Loaded(_) if named => plain(say!(text, TimelineHas, records = records)),
+            MarkKind::Loaded(_) if named => plain(say!(text, TimelineHas, records)),
             MarkKind::Loaded(leo) => plain(format!("LEO\u{a0}{leo}")),
             MarkKind::LeaderHw(hw) => strong(Tone::LeaderHw, format!("HW {hw}")),
             MarkKind::FollowerHw(hw) => strong(Tone::Hw, format!("HW {hw}")),
             MarkKind::Hidden(ref by) => {
-                let hidden = say!(text, TimelineHidden, records = records);
+                let hidden = say!(text, TimelineHidden, records);
                 let reason = match by {
                     None => return Some(plain(hidden)),
                     Some(Blocker::Followers(brokers)) => say!(
@@ -257,7 +247,7 @@ impl<'a> Labeller<'a> {
             }
             MarkKind::Readable(wait) => label(
                 Tone::Hw,
-                say!(text, TimelineReadable, records = records),
+                say!(text, TimelineReadable, records),
                 say!(text, TimelineHiddenFor, wait = waits(wait)),
             ),
             MarkKind::Discarded(Blocker::Aborted) => {
@@ -331,7 +321,7 @@ impl<'a> Labeller<'a> {
                     event.cause.value(Quantity::MinIsr)?,
                 ) {
                     (Value::Brokers(isr), Value::Count(min)) => {
-                        Some(say!(self.text, TimelineIsrTooSmall, isr = isr, min = *min))
+                        Some(say!(self.text, TimelineIsrTooSmall, isr, min = *min))
                     }
                     _ => None,
                 }

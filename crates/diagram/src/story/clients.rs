@@ -3,13 +3,14 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
+use highwater_i18n::Text;
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, say};
 use highwater_summary::Service;
 
 use super::frame::Frame;
 use super::{ClientCell, stops};
-use crate::steps::labels::{duration, plain, strong, unnamed_loss, why_hidden};
+use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, why_hidden};
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
@@ -45,7 +46,7 @@ pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
 
 /// The records that the producer considers written, and that are lost in a scene.
 pub fn lost(frame: &Frame<'_>) -> Vec<u64> {
-    RecordGroup::lost(frame).records
+    RecordGroup::of(frame, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
 /// The records that have one outcome in a scene, and the longest of their waits.
@@ -56,18 +57,20 @@ struct RecordGroup {
 }
 
 impl RecordGroup {
-    /// Collects the marks of a lane for which `wait_of` gives a wait.
-    fn of(
-        frame: &Frame<'_>,
-        lane: Lane,
-        wait_of: &dyn Fn(&MarkKind) -> Option<Millis>,
-    ) -> RecordGroup {
+    /// Collects the records of the scene's marks in `lane` whose kind is `wanted`.
+    fn of(frame: &Frame<'_>, lane: Lane, wanted: &dyn Fn(&MarkKind) -> bool) -> RecordGroup {
         let mut group = RecordGroup::default();
-        for mark in frame.marks(lane) {
-            if let (Some(wait), Some(records)) = (wait_of(&mark.kind), mark.records) {
-                group
-                    .records
-                    .extend(records.first..records.first + records.count);
+        for mark in frame.marks(lane).filter(|mark| wanted(&mark.kind)) {
+            let Some(records) = mark.records else {
+                continue;
+            };
+            group
+                .records
+                .extend(records.first..records.first + records.count);
+            if let MarkKind::Acked((_, wait))
+            | MarkKind::NotAcked(_, (_, wait))
+            | MarkKind::Readable((_, wait)) = mark.kind
+            {
                 group.wait = group.wait.max(wait);
             }
         }
@@ -76,147 +79,75 @@ impl RecordGroup {
         group
     }
 
-    fn lost(frame: &Frame<'_>) -> RecordGroup {
-        RecordGroup::of(frame, Lane::Producer, &|kind| {
-            (*kind == MarkKind::Lost).then_some(Millis(0))
-        })
+    /// Names the records with the message `key`, followed by `rest`. Returns `None` for an empty group.
+    fn label(&self, text: &Text, tone: Tone, key: Key, rest: &str) -> Option<Label> {
+        let names = [(slot::records, Arg::RecordList(&self.records))];
+        (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), rest.to_owned()))
     }
 
-    fn label(&self, frame: &Frame<'_>, tone: Tone, key: Key, rest: String) -> Option<Label> {
-        let names = [(slot::records, Arg::RecordList(&self.records))];
-        (!self.records.is_empty()).then(|| Label {
-            tone,
-            strong: frame.text.fill(key, &names),
-            rest,
-            records: None,
-        })
+    /// The longest wait as text, unless it is as short as normal replication.
+    fn long_wait(&self) -> Option<String> {
+        (self.wait >= NOTICEABLY_HIDDEN).then(|| duration(self.wait))
     }
 }
 
 fn producer(frame: &Frame<'_>) -> Vec<Label> {
     let text = frame.text;
-    let group = |wait_of: &dyn Fn(&MarkKind) -> Option<Millis>| {
-        RecordGroup::of(frame, Lane::Producer, wait_of)
-    };
-    let without_ack = |why: Missing| {
-        group(&|kind| match kind {
-            MarkKind::NotAcked(outcome, (_, wait)) if Missing::of(*outcome) == why => Some(*wait),
-            _ => None,
-        })
-    };
-    let acked = group(&|kind| match kind {
-        MarkKind::Acked((_, wait)) => Some(*wait),
-        _ => None,
-    });
-    let [rejected, unknown, unconfirmed] =
-        [Missing::Rejected, Missing::Unknown, Missing::NotRequested].map(without_ack);
-    let after = |group: &RecordGroup| match group.wait {
-        wait if wait < NOTICEABLY_HIDDEN => String::new(),
-        wait => say!(text, TimelineAfter, wait = duration(wait)),
-    };
-    let within = match (acked.records.len(), duration(acked.wait)) {
-        (2.., wait) if acked.wait >= NOTICEABLY_HIDDEN => say!(text, StoryWithin, wait = wait),
-        (_, wait) => say!(text, TimelineIn, wait = wait),
-    };
-    let (waiting, _) = waiting(frame, |record, write| {
-        write
-            .ack
-            .as_ref()
-            .filter(|_| frame.has_happened(record.sent.event))
-    });
-    let waits = (!waiting.is_empty()).then(|| {
-        strong(
-            Tone::Wait,
-            say!(text, StoryWaits, records = Arg::RecordList(&waiting)),
+    let group = |wanted: &dyn Fn(&MarkKind) -> bool| RecordGroup::of(frame, Lane::Producer, wanted);
+    let without_ack = |why| {
+        group(
+            &|kind| matches!(kind, MarkKind::NotAcked(outcome, _) if Missing::of(*outcome) == why),
         )
+    };
+    let failed = |why, key| {
+        let group = without_ack(why);
+        let after = group
+            .long_wait()
+            .map(|wait| say!(text, TimelineAfter, wait));
+        group.label(text, Tone::Warning, key, &after.unwrap_or_default())
+    };
+    let acked = group(&|kind| matches!(kind, MarkKind::Acked(_)));
+    let within = match acked.long_wait() {
+        Some(wait) if acked.records.len() > 1 => say!(text, StoryWithin, wait),
+        _ => say!(text, TimelineIn, wait = duration(acked.wait)),
+    };
+    let unconfirmed = without_ack(Missing::NotRequested);
+    let lost = group(&|kind| *kind == MarkKind::Lost);
+    let (no_ack, silently) = (say!(text, TimelineNoAck), say!(text, StorySilently));
+    let (waiting, _) = waiting(frame, |record, write| {
+        (write.ack.as_ref()).filter(|_| frame.has_happened(record.sent.event))
     });
+    let records = Arg::RecordList(&waiting);
     let labels = [
-        acked.label(frame, Tone::Acked, Key::StoryAcked, within),
-        rejected.label(
-            frame,
-            Tone::Warning,
-            Key::TimelineRejected,
-            after(&rejected),
-        ),
-        unknown.label(frame, Tone::Warning, Key::StoryUnknown, after(&unknown)),
-        unconfirmed.label(
-            frame,
-            Tone::Record,
-            Key::StoryRecords,
-            say!(text, TimelineNoAck),
-        ),
-        RecordGroup::lost(frame).label(
-            frame,
-            Tone::Lost,
-            Key::TimelineLost,
-            say!(text, StorySilently),
-        ),
-        waits,
+        acked.label(text, Tone::Acked, Key::StoryAcked, &within),
+        failed(Missing::Rejected, Key::TimelineRejected),
+        failed(Missing::Unknown, Key::StoryUnknown),
+        unconfirmed.label(text, Tone::Record, Key::StoryRecords, &no_ack),
+        lost.label(text, Tone::Lost, Key::TimelineLost, &silently),
+        (!waiting.is_empty()).then(|| strong(Tone::Wait, say!(text, StoryWaits, records))),
     ];
     labels.into_iter().flatten().collect()
 }
 
 fn consumer(frame: &Frame<'_>) -> Vec<Label> {
     let text = frame.text;
-    let group = |matches: fn(&MarkKind) -> bool| {
-        RecordGroup::of(frame, Lane::Consumer, &|kind| {
-            matches(kind).then_some(Millis(0))
-        })
-    };
+    let group = |wanted: fn(&MarkKind) -> bool| RecordGroup::of(frame, Lane::Consumer, &wanted);
     let read = group(|kind| matches!(kind, MarkKind::Read(..)));
-    let readable = RecordGroup::of(frame, Lane::Consumer, &|kind| match kind {
-        MarkKind::Readable((_, wait)) => Some(*wait),
-        _ => None,
-    });
-    let delay = match readable.wait {
-        wait if wait < NOTICEABLY_HIDDEN => String::new(),
-        wait => say!(text, TimelineHiddenFor, wait = duration(wait)),
-    };
-    let (hidden, by) = waiting(frame, |record, write| {
-        let is_appended = record
-            .appended
-            .first()
-            .is_some_and(|a| frame.has_happened(a.since.event));
-        let is_discarded = write.discarded_at().is_some_and(|at| at <= frame.end.at);
-        write
-            .hidden
-            .as_ref()
-            .filter(|_| is_appended && !is_discarded)
-    });
-    let hidden = (!hidden.is_empty()).then(|| {
-        let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
-        strong(
-            Tone::Wait,
-            match by {
-                // The cell says "no leader" by itself.
-                None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
-                Some(by) => {
-                    let reason = why_hidden(text, frame.index(), by, frame.end.at);
-                    say!(text, TimelineDetail, a = words, b = reason)
-                }
-            },
-        )
-    });
+    let readable = group(|kind| matches!(kind, MarkKind::Readable(_)));
+    let duplicated = group(|kind| *kind == MarkKind::Duplicated);
+    let lost = group(|kind| *kind == MarkKind::Lost);
+    let delay =
+        (readable.long_wait()).map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
     let labels = [
-        (read.label(frame, Tone::Hw, Key::StoryReads, delay.clone())).or(readable.label(
-            frame,
+        (read.label(text, Tone::Hw, Key::StoryReads, &delay)).or(readable.label(
+            text,
             Tone::Hw,
             Key::TimelineReadable,
-            delay,
+            &delay,
         )),
-        group(|kind| *kind == MarkKind::Duplicated).label(
-            frame,
-            Tone::Warning,
-            Key::TimelineDuplicated,
-            String::new(),
-        ),
-        group(|kind| *kind == MarkKind::Lost).label(
-            frame,
-            Tone::Harm,
-            Key::StoryGone,
-            String::new(),
-        ),
-        hidden,
+        duplicated.label(text, Tone::Warning, Key::TimelineDuplicated, ""),
+        lost.label(text, Tone::Harm, Key::StoryGone, ""),
+        not_yet_readable(frame).map(|words| strong(Tone::Wait, words)),
     ];
     let unnamed = frame
         .marks(Lane::Consumer)
@@ -225,6 +156,27 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
             _ => None,
         });
     labels.into_iter().flatten().chain(unnamed).collect()
+}
+
+/// Names the records that are appended but not readable at the end of the scene, with the reason.
+fn not_yet_readable(frame: &Frame<'_>) -> Option<String> {
+    let text = frame.text;
+    let (hidden, by) = waiting(frame, |record, write| {
+        let is_appended =
+            (record.appended.first()).is_some_and(|a| frame.has_happened(a.since.event));
+        let is_discarded = write.discarded_at().is_some_and(|at| at <= frame.end.at);
+        (write.hidden.as_ref()).filter(|_| is_appended && !is_discarded)
+    });
+    hidden.first()?;
+    let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
+    Some(match by {
+        // The cell already has a "no leader" label for these reasons.
+        None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
+        Some(by) => {
+            let reason = why_hidden(text, frame.index(), by, frame.end.at);
+            say!(text, TimelineDetail, a = words, b = reason)
+        }
+    })
 }
 
 /// The records whose wait goes on at the end of the scene, and what the first of them waits for.

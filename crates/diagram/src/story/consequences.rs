@@ -52,7 +52,7 @@ pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
 
 fn line(text: &Text, phrases: Vec<String>) -> String {
     let first = phrases.into_iter().take(MAX_PHRASES);
-    let joined = first.reduce(|a, b| say!(text, SceneAlso, a = a, b = b));
+    let joined = first.reduce(|a, b| say!(text, SceneAlso, a, b));
     joined.map_or(String::new(), |words| {
         say!(text, TimelineStep, step = words)
     })
@@ -136,7 +136,7 @@ fn script_wait(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
             frame.text,
             SceneScriptWaited,
             time = duration(time),
-            records = records
+            records
         )
     })
 }
@@ -226,16 +226,16 @@ fn partition_changes(
         .next_back()
         .and_then(|(_, after, how)| match (after.leader, how) {
             (None, _) => Some(say!(text, SceneNoLeader)),
-            (Some(broker), Election::Unclean) => Some(say!(text, SceneUnclean, broker = broker)),
-            (Some(broker), Election::FromElr) => Some(say!(text, SceneFromElr, broker = broker)),
+            (Some(broker), Election::Unclean) => Some(say!(text, SceneUnclean, broker)),
+            (Some(broker), Election::FromElr) => Some(say!(text, SceneFromElr, broker)),
             // An election from the ISR would look harmless.
             (Some(broker), _) if !lost.is_empty() => Some(say!(
                 text,
                 SceneLeadsWithout,
-                broker = broker,
+                broker,
                 records = Arg::RecordList(lost)
             )),
-            (Some(broker), _) => (!is_in_title).then(|| say!(text, SceneLeads, broker = broker)),
+            (Some(broker), _) => (!is_in_title).then(|| say!(text, SceneLeads, broker)),
         });
     let first = changes.clone().next();
     let isr = first
@@ -245,8 +245,8 @@ fn partition_changes(
             match brokers.len() {
                 _ if before.isr == after.isr => None,
                 0 => Some(say!(text, SceneIsrEmpty)),
-                1 => Some(say!(text, SceneIsrAlone, brokers = brokers)),
-                _ => Some(say!(text, SceneIsr, brokers = brokers)),
+                1 => Some(say!(text, SceneIsrAlone, brokers)),
+                _ => Some(say!(text, SceneIsr, brokers)),
             }
         });
     (election, isr)
@@ -293,9 +293,7 @@ fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
         (KafkaError::NotEnoughReplicas, Some(Value::Brokers(isr)), Some(Value::Count(min))) => {
             Some(say!(text, SceneTooFew, n = isr.len(), min = *min))
         }
-        _ if error.is_not_leader() => {
-            has_failure.then(|| say!(text, BlockerWrongLeader, broker = broker))
-        }
+        _ if error.is_not_leader() => has_failure.then(|| say!(text, BlockerWrongLeader, broker)),
         _ => Some(error.name().to_owned()),
     }
 }
@@ -304,7 +302,7 @@ fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
 fn other(text: &Text, run: &Run, event: &Event) -> Option<String> {
     match event.kind {
         EventKind::RegistrationRefused { broker, .. } => {
-            Some(say!(text, SceneAwaitsSession, broker = broker))
+            Some(say!(text, SceneAwaitsSession, broker))
         }
         EventKind::QueryAnswered { .. }
         | EventKind::BrokerExited { .. }

@@ -72,10 +72,7 @@ impl<'a> Frame<'a> {
     /// Whether no leader serves clients at the end of the scene.
     pub fn is_offline(&self) -> bool {
         let now = self.end.at;
-        self.timeline().spans.iter().any(|span| {
-            span.kind == SpanKind::NoLeader
-                && span.start <= now
-                && span.end.is_none_or(|end| now < end)
-        })
+        let mut spans = self.timeline().spans.iter();
+        spans.any(|span| span.kind == SpanKind::NoLeader && span.overlaps(now, now))
     }
 }

@@ -10,7 +10,7 @@ use super::frame::Frame;
 use super::{Lag, ReplicaCell, log};
 use crate::steps::labels::{duration, incident};
 use crate::steps::{Fill, Line};
-use crate::timeline::{Lane, SpanKind};
+use crate::timeline::SpanKind;
 
 /// The words for each broker's role or fault, with which the next scene's are compared.
 pub type RoleWords = Option<Vec<String>>;
@@ -85,10 +85,8 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
 
 /// The longest time that the follower's HW stayed behind, among those that began in this scene.
 fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
-    let spans = frame.timeline().spans.iter();
-    let behind = spans.filter(|span| {
-        span.lane == Lane::Broker(broker) && matches!(span.kind, SpanKind::HwLag(1..))
-    });
+    let spans = frame.timeline().spans_of(broker);
+    let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));
     let mut periods: Vec<(Millis, Option<Millis>)> = Vec::new();
     for span in behind {
         match periods.last_mut() {

@@ -29,12 +29,7 @@ impl Story {
         format: StoryFormat,
         text: &Text,
     ) -> Story {
-        let mut brokers: Vec<BrokerId> = Vec::new();
-        for broker in sources.iter().flat_map(|of| &of.source.timeline.brokers) {
-            if !brokers.contains(broker) {
-                brokers.push(*broker);
-            }
-        }
+        let brokers = crate::view::brokers(sources.iter().map(|of| of.source.timeline));
         let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
         let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
         let places = |of: &StorySource<'_>| {
@@ -71,8 +66,8 @@ impl Story {
                 .flatten()
                 .filter(|a| zones.all(|b| b == Some(a)))
             {
-                Some(zone) => say!(text, StoryLogInZone, broker = broker, name = zone),
-                None => say!(text, TimelineBroker, broker = broker),
+                Some(zone) => say!(text, StoryLogInZone, broker, name = zone),
+                None => say!(text, TimelineBroker, broker),
             }
         };
         Story {
@@ -179,7 +174,7 @@ fn rows(
             is_cause: format.causes && is_cause,
             is_harmful: role == Role::Loss || drops_before_loss,
         };
-        let row = StoryRow {
+        rows.push(StoryRow {
             heading,
             producer,
             replicas,
@@ -187,8 +182,7 @@ fn rows(
             start: scene.start,
             end,
             omitted: index - expected,
-        };
-        rows.push(row);
+        });
         expected = index + 1;
     }
     rows
@@ -247,14 +241,8 @@ fn line_up(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
 }
 
 fn looks_same(a: &StoryRow, b: &StoryRow) -> bool {
-    let words = |row: &StoryRow| {
-        (
-            row.heading.pause.clone(),
-            row.heading.title.clone(),
-            row.heading.consequences.clone(),
-            row.heading.isr.clone(),
-        )
-    };
+    let (x, y) = (&a.heading, &b.heading);
     (&a.producer, &a.replicas, &a.consumer) == (&b.producer, &b.replicas, &b.consumer)
-        && words(a) == words(b)
+        && (&x.pause, &x.title, &x.consequences, &x.isr)
+            == (&y.pause, &y.title, &y.consequences, &y.isr)
 }

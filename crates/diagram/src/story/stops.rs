@@ -42,16 +42,16 @@ pub fn labels(
         let ends = stop.period.end.is_some_and(|end| end < times.end);
         let is_real = stop.hypothetical.is_none();
         let words = match (begins, length.filter(|_| ends)) {
-            (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name = name, wait = wait),
-            (true, Some(wait)) => say!(text, StoryWouldStopFor, name = name, wait = wait),
-            (false, Some(wait)) if is_real => say!(text, StoryResumes, name = name, wait = wait),
-            (false, Some(wait)) => say!(text, StoryCouldResume, name = name, wait = wait),
+            (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name, wait),
+            (true, Some(wait)) => say!(text, StoryWouldStopFor, name, wait),
+            (false, Some(wait)) if is_real => say!(text, StoryResumes, name, wait),
+            (false, Some(wait)) => say!(text, StoryCouldResume, name, wait),
             (_, None) if frame.is_last && stop.endless => {
-                say!(text, StoryStaysStopped, name = name)
+                say!(text, StoryStaysStopped, name)
             }
-            (true, None) if is_real => say!(text, StoryStops, name = name),
-            (true, None) => say!(text, StoryWouldStop, name = name),
-            (false, None) if frame.is_last || repeats => say!(text, StoryStillStopped, name = name),
+            (true, None) if is_real => say!(text, StoryStops, name),
+            (true, None) => say!(text, StoryWouldStop, name),
+            (false, None) if frame.is_last || repeats => say!(text, StoryStillStopped, name),
             (false, None) => return None,
         };
         // Nothing else in a row shows that the consumer is fetching from the wrong broker.

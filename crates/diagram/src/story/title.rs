@@ -91,10 +91,10 @@ fn of_sends(
     let count = calls.map(|(_, end)| end).fold(end, u64::max) - first;
     let records = Arg::Records { first, count };
     Some(match call {
-        _ if call.retry_of.is_some() => say!(text, SceneResend, records = records),
-        _ if call.lose_request => say!(text, SceneRequestLost, records = records),
-        _ if call.lose_response => say!(text, SceneResponseLost, records = records),
-        _ => say!(text, SceneSend, records = records),
+        _ if call.retry_of.is_some() => say!(text, SceneResend, records),
+        _ if call.lose_request => say!(text, SceneRequestLost, records),
+        _ if call.lose_response => say!(text, SceneResponseLost, records),
+        _ => say!(text, SceneSend, records),
     })
 }
 
@@ -112,7 +112,7 @@ fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let broker = links.first()?.iter().copied().find(is_in_all)?;
     let ends = links.iter().flatten().copied();
     let others = broker_list(&ends.filter(|id| *id != broker).collect());
-    Some(say!(text, SceneCutFrom, broker = broker, brokers = others))
+    Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
 /// "Brokers 2 and 3 restart", if the steps have such a phrase and all took effect.
@@ -196,15 +196,15 @@ fn of_timer(text: &Text, run: &Run, event: &Event) -> String {
         } => {
             let brokers = broker_list(&expired_together(run, event));
             match run.scenario.settings.rules.controller {
-                ControllerKind::KRaft => say!(text, SceneFenced, brokers = brokers),
-                ControllerKind::ZooKeeper => say!(text, SceneZooKeeperFenced, brokers = brokers),
+                ControllerKind::KRaft => say!(text, SceneFenced, brokers),
+                ControllerKind::ZooKeeper => say!(text, SceneZooKeeperFenced, brokers),
             }
         }
         EventKind::PartitionChanged { before, after, .. } => {
             let (left, joined) = (before.isr.minus(&after.isr), after.isr.minus(&before.isr));
             match after.leader {
                 Some(broker) if before.leader != after.leader => {
-                    say!(text, SceneElected, broker = broker)
+                    say!(text, SceneElected, broker)
                 }
                 _ if !left.is_empty() => say!(text, SceneLeavesIsr, brokers = broker_list(&left)),
                 _ if !joined.is_empty() => {

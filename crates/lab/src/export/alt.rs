@@ -50,7 +50,7 @@ pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec
             effects if effects.is_empty() => title,
             effects => say!(text, TimelineDetail, a = title, b = effects),
         };
-        say!(text, FullStop, sentence = sentence)
+        say!(text, FullStop, sentence)
     };
     let scenes = result.scenes.all().iter();
     let shown = scenes.filter(|scene| from <= scene.end.at && scene.end <= limit);

@@ -29,8 +29,7 @@ pub fn draw(
     options: &ExportOptions<'_>,
     width: u32,
 ) -> (Figure, String) {
-    let mut results: Vec<&RunResult> = vec![session.result()];
-    results.extend(session.compared().map(|b| &*b.result));
+    let results = Vec::from_iter(session.runs());
     let side_by_side = results.len() > 1 && width >= SIDE_BY_SIDE_WIDTH;
     let run_width = if side_by_side {
         (width - GAP) / 2

@@ -29,7 +29,7 @@ pub fn figure(
     let all = diagram.arrows().count();
     diagram.rows.truncate(MAX_ROWS);
     let omitted = Some(all - diagram.arrows().count()).filter(|n| *n > 0);
-    let omitted = omitted.map(|n| say!(text, NotInPicture, n = n));
+    let omitted = omitted.map(|n| say!(text, NotInPicture, n));
     let folded = (diagram.omits_idle).then(|| say!(text, MessagesIdleOmitted));
     let key = Some(say!(text, MessagesKey));
     let note = text.sentences([omitted, key, folded].into_iter().flatten());

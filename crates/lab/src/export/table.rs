@@ -27,5 +27,5 @@ fn describe(text: &Text, label: &str, run: &Session) -> String {
     let lines = warnings.map(|part| say!(text, AnswerLine, name = part.name, value = part.value));
     let parts: Vec<String> = [data.value].into_iter().chain(lines).collect();
     let sentence = say!(text, AnswerLine, name = label, value = parts.join("; "));
-    say!(text, FullStop, sentence = sentence)
+    say!(text, FullStop, sentence)
 }

@@ -9,7 +9,7 @@ pub struct Table {
     pub name: String,
     /// The description of the table.
     pub description: Key,
-    /// The column names.
+    /// The column headings, which are Kafka's field names.
     pub columns: Vec<&'static str>,
     /// The cells, row by row.
     pub rows: Vec<Vec<String>>,

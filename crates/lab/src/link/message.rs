@@ -57,17 +57,10 @@ fn request(name: &str, value: &str) -> Option<Request> {
         "theme" => Request::Theme(THEMES.iter().find(|theme| **theme == value)?),
         "lang" => Request::Language(v1::language(value)?.to_owned()),
         "at" => Request::At(v1::playhead(value)?),
-        "play" => Request::Play(on_or_off(value)?),
+        "play" if !["on", "off"].contains(&value) => return None,
+        "play" => Request::Play(value == "on"),
         _ => Request::Set(names::find(name)?.name, value.to_owned()),
     })
-}
-
-fn on_or_off(value: &str) -> Option<bool> {
-    match value {
-        "on" => Some(true),
-        "off" => Some(false),
-        _ => None,
-    }
 }
 
 /// A fixed-window rate limiter for incoming messages.

@@ -76,13 +76,12 @@ fn is_trailing_punctuation(c: char) -> bool {
 /// Returns a free-text parameter, percent-decoded once and with its trailing punctuation intact.
 pub fn plain(address: &str, name: &str) -> String {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
-    let pairs = query.split('&').filter_map(|part| part.split_once('='));
-    let value = pairs
-        .filter(|(found, _)| found.eq_ignore_ascii_case(name))
-        .map(|(_, value)| value.replace('+', " "))
-        .next();
-    let bytes = decode_once(value.unwrap_or_default().as_bytes());
-    String::from_utf8_lossy(&bytes).into_owned()
+    let mut pairs = query.split('&').filter_map(|part| part.split_once('='));
+    let found = pairs.find(|(found, _)| found.eq_ignore_ascii_case(name));
+    let value = found.unwrap_or_default().1.replace('+', " ");
+    percent_decode(value.as_bytes())
+        .decode_utf8_lossy()
+        .into_owned()
 }
 
 /// The most layers of percent-encoding that are removed.
@@ -94,7 +93,7 @@ fn decode(text: &str) -> (String, bool) {
     let mut bytes = text.as_bytes().to_vec();
     for _ in 0..LAYERS {
         let before = bytes.len();
-        bytes = decode_once(&bytes);
+        bytes = percent_decode(&bytes).collect();
         if bytes.len() == before {
             break;
         }
@@ -104,18 +103,8 @@ fn decode(text: &str) -> (String, bool) {
             *byte = b' ';
         }
     }
-    match core::str::from_utf8(&bytes) {
-        Ok(text) => (text.to_owned(), true),
-        Err(error) => {
-            let good = bytes.get(..error.valid_up_to()).unwrap_or_default();
-            let text = core::str::from_utf8(good).unwrap_or_default();
-            (text.to_owned(), false)
-        }
-    }
-}
-
-fn decode_once(bytes: &[u8]) -> Vec<u8> {
-    percent_decode(bytes).collect()
+    let valid = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
+    (valid.to_owned(), valid.len() == bytes.len())
 }
 
 /// The characters to percent-encode: all but letters, digits and the punctuation that chat apps and browsers preserve.

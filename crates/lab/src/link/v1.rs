@@ -92,6 +92,7 @@ pub fn place_name(name: &str) -> &str {
 fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Option<String>)> {
     let value = given.trim();
     let wrong = |expected| Err((expected, None));
+    let (min, max) = (Millis(0), time::LONGEST);
     match name {
         "v" => {
             // Ignore text that was appended to a pasted link.
@@ -105,10 +106,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
         "script" => view.content = Content::Script(script::lengthen(given)),
         "at" => match playhead(value) {
             Some(playhead) => view.playhead = Some(playhead),
-            _ => {
-                let (min, max) = (Millis(0), time::LONGEST);
-                return wrong(Expected::Time { min, max });
-            }
+            _ => return wrong(Expected::Time { min, max }),
         },
         "record" => match (value, value.parse()) {
             ("none", _) => view.record = Some(None),
@@ -123,10 +121,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
                 match time::read(word).filter(|at| *at <= time::LONGEST) {
                     Some(at) => view.open.push(at.0),
                     None if word == OPEN_ALL => view.idle = true,
-                    None => {
-                        let (min, max) = (Millis(0), time::LONGEST);
-                        return wrong(Expected::Time { min, max });
-                    }
+                    None => return wrong(Expected::Time { min, max }),
                 }
             }
         }

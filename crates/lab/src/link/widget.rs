@@ -206,15 +206,9 @@ fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
 fn set_question(options: &mut Options, value: &str) {
     let (kind, words) = value.split_once(':').unwrap_or((value, ""));
     let kind = kind.trim();
-    let known = QUESTIONS
-        .iter()
-        .position(|word| kind.eq_ignore_ascii_case(word));
-    let asks = known.and_then(|place| Asks::ALL.get(place));
-    match asks {
-        Some(asks) => {
-            let words = truncate(options, "question", words);
-            options.figure.question = Some((*asks, words));
-        }
+    let is_named = |asks: &Asks| kind.eq_ignore_ascii_case(QUESTIONS[*asks as usize]);
+    match Asks::ALL.into_iter().find(is_named) {
+        Some(asks) => options.figure.question = Some((asks, truncate(options, "question", words))),
         None => reject(options, "question", kind, Expected::OneOf(QUESTIONS)),
     }
 }

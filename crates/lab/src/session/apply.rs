@@ -36,7 +36,7 @@ impl Session {
             }
             Command::Act(action) => self.act(action),
             Command::ActOnZone(action) => self.act_on_zone(action),
-            Command::FinishTyping => self.history.close_group(),
+            Command::FinishTyping => self.history.is_typing = false,
             Command::Undo => {
                 let now = self.undo_point();
                 if let Some(before) = self.history.undo(now) {
@@ -49,18 +49,18 @@ impl Session {
                     self.restore(after);
                 }
             }
-            Command::Compare(_)
-            | Command::Swap
-            | Command::CloseB
-            | Command::FirstDifference
-            | Command::NextDifference => self.compare(command),
-            other => self.apply_to_view(other),
-        }
-    }
-
-    /// Applies a command that affects only the display or playback, so nothing needs to be simulated again.
-    fn apply_to_view(&mut self, command: Command) {
-        match command {
+            Command::Compare(changes) => self.compare_with(changes, self.overrides()),
+            Command::Swap => self.swap(),
+            Command::CloseB if self.compared.is_some() => {
+                self.begin_edit();
+                self.set_compared(None);
+            }
+            Command::FirstDifference => {
+                if let Some(instant) = self.first_difference_instant() {
+                    self.seek(instant);
+                }
+            }
+            Command::NextDifference => self.next_difference(),
             Command::Seek(instant) => self.seek(instant),
             Command::SeekEvent(event) => {
                 if let Some(instant) = self.result.after(event) {
@@ -68,7 +68,10 @@ impl Session {
                 }
             }
             Command::NextEvent => {
-                let next = self.next_moment(self.playhead);
+                let later = self
+                    .runs()
+                    .filter_map(|result| result.moments.next(self.playhead));
+                let next = later.map(|(instant, _)| instant).min();
                 self.seek(next.unwrap_or_else(|| self.last()));
             }
             Command::PreviousEvent => {
@@ -110,26 +113,25 @@ impl Session {
                     matrix.step();
                 }
             }
-            // `Session::apply` handles the remaining commands, which change the script or the runs.
-            _ => {}
+            Command::CloseB | Command::ShowMessages(_) => {}
         }
     }
 
     /// Run A, then run B if there is one.
-    pub(super) fn runs(&self) -> impl Iterator<Item = &RunResult> {
+    pub(crate) fn runs(&self) -> impl Iterator<Item = &RunResult> {
         let other = self.compared.as_ref().map(|b| &*b.result);
         std::iter::once(&*self.result).chain(other)
     }
 
-    fn next_moment(&self, from: Instant) -> Option<Instant> {
-        let next = self.runs().filter_map(|result| result.moments.next(from));
-        next.map(|(instant, _)| instant).min()
+    /// Limits an instant to the part of the run that the playhead may visit.
+    pub(super) fn clamp(&self, instant: Instant) -> Instant {
+        instant.min(self.last()).max(self.begin())
     }
 
     pub(super) fn seek(&mut self, instant: Instant) {
         let moved = instant != self.playhead;
         self.player.reset(self.player.positioned || moved);
-        self.playhead = instant.min(self.last()).max(self.begin());
+        self.playhead = self.clamp(instant);
     }
 
     /// Expands or collapses the idle period that starts within `range`.
@@ -165,7 +167,7 @@ impl Session {
         let Some(entry) = library::find(id) else {
             return;
         };
-        self.begin_edit(None);
+        self.begin_edit();
         self.opened = None;
         self.origin = Origin::Library(entry.id);
         self.open(Arc::from(entry.text));
@@ -174,7 +176,7 @@ impl Session {
     fn load_trace(&mut self, id: &str, file: &str) {
         match Recording::read(id, file) {
             Ok(recorded) => {
-                self.begin_edit(None);
+                self.begin_edit();
                 let text = recorded.text.clone();
                 self.origin = Origin::Recording(Arc::new(recorded));
                 self.open(text);
@@ -190,15 +192,14 @@ impl Session {
         self.unfolded = Set::default();
         self.style = None;
         self.take_text(text);
-        self.clock = clock_of(&self.result, None, &self.unfolded);
+        self.remake_clock();
         self.player.reset(false);
         self.focus_on_outcome();
     }
 
     /// Records an undo point. Call it before the change.
-    pub(super) fn begin_edit(&mut self, group: Option<Group>) {
-        let before = self.undo_point();
-        self.history.record(before, group);
+    pub(super) fn begin_edit(&mut self) {
+        self.history.record(self.undo_point());
         self.remark = None;
         self.error = None;
     }
@@ -232,12 +233,12 @@ impl Session {
         };
         self.errors = Arc::new(errors);
         self.text = point.text;
-        let overrides = self.compared.as_ref().map(|b| b.overrides.clone());
+
         if !self.result.is_of(&script) {
             self.compared = None;
             self.run(script);
             self.set_compared(point.overrides);
-        } else if point.overrides != overrides {
+        } else if point.overrides != self.overrides() {
             self.set_compared(point.overrides);
         }
     }
@@ -252,7 +253,7 @@ impl Session {
         if let Some(matrix) = &mut self.matrix {
             matrix.follow(&self.result.script);
         }
-        self.set_compared(self.compared.as_ref().map(|b| b.overrides.clone()));
+        self.set_compared(self.overrides());
         self.selected = self.selected.filter(|record| self.has_record(*record));
     }
 }

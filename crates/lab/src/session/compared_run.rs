@@ -16,9 +16,8 @@ pub type Overrides = Vec<(String, String)>;
 pub struct ComparedRun {
     /// The settings that B overrides. It inherits the rest from A.
     pub overrides: Arc<Overrides>,
-    /// Run A's scenario with run B's settings applied.
-    pub scenario: Scenario,
-    /// The result of running B's scenario.
+
+    /// The run of A's script with B's settings.
     pub result: Arc<RunResult>,
     /// How the two runs differ.
     pub comparison: Comparison,
@@ -45,7 +44,7 @@ impl ComparedRun {
         let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
         ComparedRun {
             overrides,
-            scenario: script.into(),
+
             result: other,
             comparison,
         }

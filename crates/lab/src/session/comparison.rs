@@ -8,6 +8,7 @@ use highwater_core::scenario::{Script, names};
 use highwater_core::sim::Instant;
 use highwater_core::sim::compare::{Difference, Kind, Moment, Subject, compare};
 use highwater_core::sim::matrix::Toggles;
+use highwater_diagram::clock::Clock;
 
 use super::command::Command;
 use super::run_result::RunResult;
@@ -87,7 +88,7 @@ impl Session {
         self.compared = Some(Arc::new(ComparedRun {
             overrides: Arc::new(values(&script, explicit.filter(differs))),
             comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
-            scenario: script.into(),
+
             result: b,
         }));
         self.remake_clock();
@@ -114,8 +115,7 @@ impl Session {
 
     /// The end of the run or, in an A/B comparison, of the longer run.
     pub(super) fn end(&self) -> Instant {
-        let other = self.compared.as_ref().map(|b| b.result.end());
-        other.into_iter().fold(self.result.end(), Instant::max)
+        self.runs().map(RunResult::end).max().unwrap_or_default()
     }
 
     /// The latest allowed playhead position: the end of the longer run, limited by the visible time range and any
@@ -128,8 +128,8 @@ impl Session {
 
     /// Rebuilds the playback slider's time scale, after a run has changed or an idle period was expanded.
     pub(super) fn remake_clock(&mut self) {
-        let other = self.compared.as_ref().map(|b| &*b.result);
-        self.clock = clock_of(&self.result, other, &self.unfolded);
+        let runs = Vec::from_iter(self.runs().map(|result| &result.run));
+        self.clock = Arc::new(Clock::new(&runs, &self.unfolded));
     }
 
     /// Reruns B with these overriding settings. `None` ends the comparison.
@@ -140,27 +140,12 @@ impl Session {
         if self.shows_story() {
             self.follow_default_focus();
         }
-        self.playhead = self.playhead.min(self.last()).max(self.begin());
+        self.playhead = self.clamp(self.playhead);
     }
 
-    /// Applies a comparison command.
-    pub(super) fn compare(&mut self, command: Command) {
-        let overrides = self.compared.as_ref().map(|b| b.overrides.clone());
-        match command {
-            Command::Compare(changes) => self.compare_with(changes, overrides),
-            Command::Swap => self.swap(overrides),
-            Command::CloseB if overrides.is_some() => {
-                self.begin_edit(None);
-                self.set_compared(None);
-            }
-            Command::NextDifference => self.next_difference(),
-            Command::FirstDifference => {
-                if let Some(instant) = self.first_difference_instant() {
-                    self.seek(instant);
-                }
-            }
-            _ => {}
-        }
+    /// The settings that run B overrides, during a comparison.
+    pub(super) fn overrides(&self) -> Option<Arc<Overrides>> {
+        self.compared.as_ref().map(|b| b.overrides.clone())
     }
 
     /// Applies `changes` to `overrides`, the settings that run B overrides, and reruns B if they changed. If
@@ -184,7 +169,7 @@ impl Session {
             }
         }
         if self.compared.as_ref().is_none_or(|b| *b.overrides != next) {
-            self.begin_edit(None);
+            self.begin_edit();
             let before = self.compared().map_or(&self.result, |b| &b.result).clone();
             self.set_compared(Some(Arc::new(next)));
             self.remark = self.remark_on_b(&before);
@@ -196,8 +181,8 @@ impl Session {
     }
 
     /// Applies B's overrides to A. B gets A's previous values.
-    fn swap(&mut self, overrides: Option<Arc<Overrides>>) {
-        let Some(overrides) = overrides.filter(|_| self.errors.is_empty()) else {
+    pub(super) fn swap(&mut self) {
+        let Some(overrides) = self.overrides().filter(|_| self.errors.is_empty()) else {
             self.error = Some(CommandError::InvalidScript);
             return;
         };
@@ -206,7 +191,7 @@ impl Session {
         if self.result.is_of(&script) {
             return;
         }
-        self.begin_edit(None);
+        self.begin_edit();
         let mut text = rewrite::with_settings(&self.text, script.settings());
         if let Some((name, voters)) = overrides.iter().find(|(name, _)| name == names::VOTERS) {
             text = lines::with_setting(&text, name, voters);
@@ -229,7 +214,7 @@ impl Session {
     }
 
     /// Moves the playhead to the next difference in outcome, wrapping around.
-    fn next_difference(&mut self) {
+    pub(super) fn next_difference(&mut self) {
         let Some(compared) = self.compared.clone() else {
             return;
         };

@@ -78,7 +78,7 @@ pub fn in_words(text: &Text, session: &Session, how: String) -> String {
         Some(leader) => say!(
             text,
             EndsWithLeader,
-            leader = leader,
+            leader,
             epoch = last.leader_epoch,
             isr = &last.isr
         ),

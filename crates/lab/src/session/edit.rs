@@ -7,7 +7,6 @@ use highwater_core::scenario::{Script, names, parse};
 use highwater_core::sim::Instant;
 use highwater_summary::trial::SettingsChange;
 
-use super::history::Group;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::{lines, naming, rewrite};
@@ -25,7 +24,7 @@ impl Session {
             self.error = None;
             return;
         }
-        self.begin_edit(None);
+        self.begin_edit();
         if self.errors.is_empty() {
             let unedited = naming::library_entry(self)
                 .filter(|entry| entry.script(&self.scenario.settings) == *self.text);
@@ -63,7 +62,7 @@ impl Session {
             self.error = Some(CommandError::InvalidScript);
             return;
         };
-        self.begin_edit(None);
+        self.begin_edit();
         let text = rewrite::with_settings(&self.text, script.settings());
         self.take_changed(script, text.into(), None);
     }
@@ -92,7 +91,7 @@ impl Session {
             (end, _) if end != Some(playhead) && scenes.index_at(playhead) == index => playhead,
             _ => scenes.all()[index].end,
         };
-        self.playhead = target.min(self.last()).max(self.begin());
+        self.playhead = self.clamp(target);
     }
 
     pub(super) fn set_client(&mut self, client: Client) {
@@ -112,7 +111,7 @@ impl Session {
         // Rewriting the settings removes the script's explicit producer settings, which would override the defaults of
         // the chosen client library.
         let text = rewrite::with_settings(text, &settings);
-        self.begin_edit(None);
+        self.begin_edit();
         self.take_text(text.into());
     }
 
@@ -120,7 +119,13 @@ impl Session {
         if *self.text == *text {
             return;
         }
-        self.begin_edit(Some(Group::Text));
+        // Consecutive keystrokes share one undo point.
+        if self.history.is_typing {
+            (self.remark, self.error) = (None, None);
+        } else {
+            self.begin_edit();
+        }
+        self.history.is_typing = true;
         self.take_text(Arc::from(text));
     }
 }

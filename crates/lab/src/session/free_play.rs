@@ -57,7 +57,7 @@ impl Session {
             }
         };
         let index = new_step(&script);
-        self.begin_edit(None);
+        self.begin_edit();
         self.take_script(script, text.into());
         let run = &self.result.run;
         if let Some(step) = run.steps.get(index).and_then(|step| step.event) {

@@ -20,13 +20,6 @@ pub struct UndoPoint {
     pub overrides: Option<Arc<Overrides>>,
 }
 
-/// A kind of continuous edit. Consecutive edits of the same kind are undone together.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
-    /// Typing in the script editor.
-    Text,
-}
-
 /// The limit on script text in the undo stack, in bytes. The newest entry is kept even if it is larger.
 const MAX_BYTES: usize = 16 << 20;
 /// The maximum number of undo steps.
@@ -37,18 +30,16 @@ const MAX_EDITS: usize = 500;
 pub struct History {
     past: Vec<UndoPoint>,
     future: Vec<UndoPoint>,
-    open: Option<Group>,
+    /// Whether the last edit was a keystroke that further typing may extend.
+    pub(super) is_typing: bool,
     revision: u64,
 }
 
 impl History {
-    /// Pushes the state before an edit onto the undo stack, unless the previous edit had the same `group`.
-    pub fn record(&mut self, before: UndoPoint, group: Option<Group>) {
+    /// Pushes the state before an edit onto the undo stack.
+    pub fn record(&mut self, before: UndoPoint) {
         self.future.clear();
-        if group.is_some() && group == self.open {
-            return;
-        }
-        self.open = group;
+        self.is_typing = false;
         self.revision += 1;
         self.past.push(before);
         let mut bytes: usize = self.past.iter().map(|one| one.text.len()).sum();
@@ -57,14 +48,9 @@ impl History {
         }
     }
 
-    /// Makes the next edit a separate undo step.
-    pub fn close_group(&mut self) {
-        self.open = None;
-    }
-
     /// Returns the state before the last edit, and saves `now` for a redo.
     pub fn undo(&mut self, now: UndoPoint) -> Option<UndoPoint> {
-        self.open = None;
+        self.is_typing = false;
         let before = self.past.pop()?;
         self.future.push(now);
         self.revision += 1;
@@ -73,7 +59,7 @@ impl History {
 
     /// Returns the state after the last undone edit, and saves `now` for an undo.
     pub fn redo(&mut self, now: UndoPoint) -> Option<UndoPoint> {
-        self.open = None;
+        self.is_typing = false;
         let after = self.future.pop()?;
         self.past.push(now);
         self.revision += 1;

@@ -56,7 +56,7 @@ impl Entry {
 }
 
 /// The scenario that opens when a link does not name one.
-pub const FIRST: &str = "acknowledged-by-one";
+pub const FIRST: &str = crate::link::frozen::SCENARIO;
 
 /// The scenarios that the picker shows before any search.
 pub const FEATURED: [&str; 16] = [
@@ -89,10 +89,8 @@ macro_rules! entry {
     };
 }
 
-const ACKNOWLEDGED: Entry = entry!("acknowledged-by-one", ScenarioOne, ScenarioOneAbout);
-
 static ENTRIES: &[Entry] = &[
-    ACKNOWLEDGED,
+    entry!("acknowledged-by-one", ScenarioOne, ScenarioOneAbout),
     entry!("four-toggles", ScenarioToggles, ScenarioTogglesAbout),
     entry!("stalled-follower", ScenarioStalled, ScenarioStalledAbout),
     entry!("crash-or-shutdown", ScenarioFailover, ScenarioFailoverAbout),
@@ -157,7 +155,7 @@ pub fn find(id: &str) -> Option<&'static Entry> {
 
 /// The default built-in scenario, whose id is [`FIRST`].
 pub fn first() -> &'static Entry {
-    &ACKNOWLEDGED
+    &ENTRIES[0]
 }
 
 /// All entries, the featured ones first.

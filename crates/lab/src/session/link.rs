@@ -144,12 +144,17 @@ impl Session {
             let mut read = link::read(&opened.original);
             self.apply_link_settings(&mut read);
             self.apply_link_view(&mut read);
-            self.opened = Some(Arc::new(Opened {
-                original: opened.original.clone(),
-                mistakes: read.mistakes,
-                wanted: None,
-            }));
+            self.finish_opening(&opened, read);
         }
+    }
+
+    /// Records the errors of a link that no longer waits for its recording.
+    fn finish_opening(&mut self, opened: &Opened, read: Link) {
+        self.opened = Some(Arc::new(Opened {
+            original: opened.original.clone(),
+            mistakes: read.mistakes,
+            wanted: None,
+        }));
     }
 
     /// Records an error that the link names an unknown recording, and suggests the most similar id in `known`.
@@ -161,11 +166,7 @@ impl Session {
         let mut read = link::read(&opened.original);
         let instead = nearest(id, known.iter().copied()).map(str::to_owned);
         read.refuse("recording", id, Expected::Name, instead);
-        self.opened = Some(Arc::new(Opened {
-            original: opened.original.clone(),
-            mistakes: read.mistakes,
-            wanted: None,
-        }));
+        self.finish_opening(&opened, read);
     }
 
     /// Applies the link's settings to the recording that the link opened.
@@ -192,7 +193,7 @@ impl Session {
 
     /// Opens a script. Invalid lines are left out of the run.
     pub(super) fn open_text(&mut self, text: String) {
-        self.begin_edit(None);
+        self.begin_edit();
         self.opened = None;
         self.open(text.as_str().into());
         if !self.errors.is_empty() {

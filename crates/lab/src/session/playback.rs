@@ -171,6 +171,7 @@ impl Session {
             .unwrap_or_default()
     }
 
+    /// The last hop of `run` at or before the playhead.
     fn hop(&self, run: &RunResult) -> Option<Hop> {
         run.hops.split(self.playhead).0.last().copied()
     }

@@ -132,10 +132,7 @@ impl RunResult {
     pub fn settle(&self, at: Millis) -> Instant {
         let at = at.min(self.run.end);
         let count = self.run.events.partition_point(|event| event.at <= at);
-        let last = count
-            .checked_sub(1)
-            .and_then(|place| self.run.events.get(place));
-        match last {
+        match self.run.events[..count].last() {
             Some(event) if event.at == at => self.run.after(event.id),
             _ => Instant { at, position: 0 },
         }

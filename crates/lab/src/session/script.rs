@@ -24,23 +24,27 @@ pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
 /// Returns the start time of each step. A step that never ran gets its `at` time, or else the previous step's time.
 pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
     let mut last = Millis(0);
-    (0..scenario.steps.len())
-        .map(|index| {
-            let began = records.get(index).and_then(|record| record.began);
-            let written = match scenario.steps.get(index).map(|step| step.when) {
-                Some(When::At(at)) => Some(at),
-                _ => None,
-            };
-            last = began.or(written).unwrap_or(last);
-            last
-        })
-        .collect()
+    let time = |(index, step): (usize, &Step)| {
+        last = match (
+            records.get(index).and_then(|record| record.began),
+            step.when,
+        ) {
+            (Some(at), _) | (None, When::At(at)) => at,
+            _ => last,
+        };
+        last
+    };
+    scenario.steps.iter().enumerate().map(time).collect()
 }
 
 /// Inserts a step at `at`, after any others in that millisecond. Returns its index.
 pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Millis) -> usize {
     let place = times.iter().take_while(|time| **time <= at).count();
-    pin(scenario, times, place);
+    if let (Some(next), Some(time)) = (scenario.steps.get_mut(place), times.get(place))
+        && !matches!(next.when, When::At(_))
+    {
+        next.when = When::At(*time);
+    }
     // A `start` step inserted before a send must not wait for its broker. The send would interrupt the wait, which
     // would be reported as a timeout.
     if let Action::Start { wait, .. } = &mut action
@@ -58,16 +62,6 @@ pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Mi
     let place = place.min(scenario.steps.len());
     scenario.steps.insert(place, step);
     place
-}
-
-/// Turns a relative step into an `at` step, at the time when it last ran.
-fn pin(scenario: &mut Scenario, times: &[Millis], index: usize) {
-    let (Some(step), Some(time)) = (scenario.steps.get_mut(index), times.get(index)) else {
-        return;
-    };
-    if !matches!(step.when, When::At(_)) {
-        step.when = When::At(*time);
-    }
 }
 
 #[cfg(test)]

@@ -62,7 +62,7 @@ impl CommandError {
                     SettingInvalid,
                     name = *name,
                     found = error.found,
-                    expected = expected
+                    expected
                 );
                 with_instead(text, message, error.instead.as_deref())
             }
@@ -105,19 +105,6 @@ pub struct Session {
     pub style: Option<Style>,
 }
 
-/// Builds the playback slider's time scale, in which idle periods are compressed.
-pub(super) fn clock_of(
-    result: &RunResult,
-    other: Option<&RunResult>,
-    unfolded: &Set<Millis>,
-) -> Arc<Clock> {
-    let runs: Vec<&Run> = std::iter::once(result)
-        .chain(other)
-        .map(|r| &r.run)
-        .collect();
-    Arc::new(Clock::new(&runs, unfolded))
-}
-
 impl Default for Session {
     fn default() -> Session {
         Session::new(library::FIRST)
@@ -145,7 +132,7 @@ impl Session {
             text: Arc::from(text),
             errors: Arc::new(errors),
             scenario: Arc::new(script.into()),
-            clock: clock_of(&result, None, &unfolded),
+            clock: Arc::new(Clock::new(&[&result.run], &unfolded)),
             result,
             cache,
             compared: None,
@@ -229,11 +216,6 @@ impl Session {
     }
 
     /// The last significant event at or before the playhead.
-    pub fn event(&self) -> Option<&Event> {
-        self.result.event_at(self.playhead)
-    }
-
-    /// The id of [`Session::event`].
     pub fn event_id(&self) -> Option<EventId> {
         self.result.moments.at(self.playhead).map(|(_, id)| id)
     }
@@ -279,7 +261,7 @@ impl Session {
             text: self.text.clone(),
             scenario: self.scenario.clone(),
             origin: self.origin.clone(),
-            overrides: self.compared.as_ref().map(|b| b.overrides.clone()),
+            overrides: self.overrides(),
         }
     }
 
@@ -291,7 +273,7 @@ impl Session {
     /// Moves the playhead to its default, unless the user has placed it.
     pub(super) fn follow_default_focus(&mut self) {
         if !self.player.positioned {
-            self.playhead = self.default_focus().1.min(self.last()).max(self.begin());
+            self.playhead = self.clamp(self.default_focus().1);
         }
     }
 

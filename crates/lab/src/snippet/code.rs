@@ -81,13 +81,13 @@ impl Embed {
         let in_folder = |folder| say!(text, EmbedPicturePath, path = format!("{folder}/{file}"));
         let picture = match platform {
             _ if !self.has_picture() => None,
-            Platform::Html => Some(say!(text, EmbedPictureBeside, file = file)),
+            Platform::Html => Some(say!(text, EmbedPictureBeside, file)),
             Platform::Hugo => Some(in_folder("static/highwater")),
             Platform::Jekyll => Some(in_folder("assets/highwater")),
-            Platform::Mdx => Some(say!(text, EmbedPictureMdx, file = file)),
-            Platform::WordPress => Some(say!(text, EmbedPictureWordPress, file = file)),
+            Platform::Mdx => Some(say!(text, EmbedPictureMdx, file)),
+            Platform::WordPress => Some(say!(text, EmbedPictureWordPress, file)),
             Platform::Markdown | Platform::Zhihu | Platform::DevTo => {
-                Some(say!(text, EmbedPictureUpload, file = file))
+                Some(say!(text, EmbedPictureUpload, file))
             }
             Platform::Frame | Platform::Tistory | Platform::Notion | Platform::Medium => None,
         };

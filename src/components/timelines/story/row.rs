@@ -104,7 +104,7 @@ fn FoldedRows(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl
     move || {
         let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.hides(index))?;
         Some(
-            view! { <div class="st-more" role="row"><div role="cell">{say!(text, StoryMore, n = n)}</div></div> },
+            view! { <div class="st-more" role="row"><div role="cell">{say!(text, StoryMore, n)}</div></div> },
         )
     }
 }

@@ -23,21 +23,16 @@ impl Labeller<'_> {
             EventKind::BecameLeader { broker, .. } if named => {
                 return strong(
                     Tone::Plain,
-                    say!(
-                        text,
-                        TimelineLeadsWithout,
-                        broker = broker,
-                        records = records
-                    ),
+                    say!(text, TimelineLeadsWithout, broker, records),
                 );
             }
             EventKind::ConsumerFailed { error, .. } => {
                 return strong(Tone::Error, error.name().to_owned());
             }
             EventKind::LsoChanged { to, .. } => return strong(Tone::Hw, format!("LSO {to}")),
-            EventKind::BrokerFenced { broker, .. } => say!(text, TimelineFenced, broker = broker),
+            EventKind::BrokerFenced { broker, .. } => say!(text, TimelineFenced, broker),
             EventKind::RegistrationRefused { broker, .. } => {
-                say!(text, TimelineRegistrationRefused, broker = broker)
+                say!(text, TimelineRegistrationRefused, broker)
             }
             EventKind::AlterPartitionRefused { error, .. } => {
                 return label(
@@ -50,7 +45,7 @@ impl Labeller<'_> {
             EventKind::Incident {
                 what: Incident::LogStartMoved(offset),
                 ..
-            } => say!(text, TimelineLogStart, offset = offset),
+            } => say!(text, TimelineLogStart, offset),
             EventKind::ConsumerMoved { to, .. } => say!(text, TimelineSeeks, offset = to),
             _ => self.narrator.caption(event),
         })
@@ -72,12 +67,12 @@ impl Labeller<'_> {
             return label(Tone::Plain, as_written(), failure);
         }
         let phrase = match run.scenario.steps[index as usize].action {
-            Action::Stop(broker) => say!(text, TimelineShutsDown, broker = broker),
-            Action::Kill(broker) => say!(text, TimelineCrashes, broker = broker),
-            Action::PowerLoss { broker, .. } => say!(text, TimelineLosesPower, broker = broker),
-            Action::Start { broker, .. } => say!(text, TimelineRestarts, broker = broker),
-            Action::PauseFetch(broker) => say!(text, TimelineStopsFetching, broker = broker),
-            Action::ResumeFetch(broker) => say!(text, TimelineFetchesAgain, broker = broker),
+            Action::Stop(broker) => say!(text, TimelineShutsDown, broker),
+            Action::Kill(broker) => say!(text, TimelineCrashes, broker),
+            Action::PowerLoss { broker, .. } => say!(text, TimelineLosesPower, broker),
+            Action::Start { broker, .. } => say!(text, TimelineRestarts, broker),
+            Action::PauseFetch(broker) => say!(text, TimelineStopsFetching, broker),
+            Action::ResumeFetch(broker) => say!(text, TimelineFetchesAgain, broker),
             _ => as_written(),
         };
         strong(Tone::Plain, phrase)
@@ -94,13 +89,13 @@ impl Labeller<'_> {
             _ if after.leader == before.leader => String::new(),
             (None, _) => say!(text, TimelineNobodyElected),
             (Some(broker), Election::LastKnownLeader) => {
-                say!(text, TimelineLastLeaderElection, broker = broker)
+                say!(text, TimelineLastLeaderElection, broker)
             }
             (Some(broker), Election::Unclean) => {
-                say!(text, TimelineUncleanElection, broker = broker)
+                say!(text, TimelineUncleanElection, broker)
             }
-            (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker = broker),
-            (Some(broker), _) => say!(text, TimelineElection, broker = broker),
+            (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker),
+            (Some(broker), _) => say!(text, TimelineElection, broker),
         };
         let [isr, elr] =
             [&after.isr, &after.elr].map(|brokers| set(brokers).replace(' ', "\u{a0}"));
@@ -110,9 +105,9 @@ impl Labeller<'_> {
                 if !leader.is_empty() || after.isr.len() == before.isr.len() {
                     format!("ISR\u{a0}{isr}")
                 } else if after.isr.len() < before.isr.len() {
-                    say!(text, TimelineIsrShrinks, isr = isr)
+                    say!(text, TimelineIsrShrinks, isr)
                 } else {
-                    say!(text, TimelineIsrGrows, isr = isr)
+                    say!(text, TimelineIsrGrows, isr)
                 },
             );
         }

@@ -26,12 +26,6 @@ fn describe(text: &Text, error: &LinkError) -> String {
         format!("`{}`", error.found),
         expected(text, &error.expected),
     );
-    let message = say!(
-        text,
-        WidgetMistake,
-        part = error.part,
-        found = found,
-        expected = expected
-    );
+    let message = say!(text, WidgetMistake, part = error.part, found, expected);
     with_instead(text, message, error.instead.as_deref())
 }

@@ -29,13 +29,13 @@ impl Outcomes {
             std::mem::swap(&mut alike, &mut shown);
         }
         let lines = (alike.iter()).map(|part| words(&self.runs[0], *part).line(text));
-        let common = lines.reduce(|a, b| say!(text, SceneAlso, a = a, b = b));
+        let common = lines.reduce(|a, b| say!(text, SceneAlso, a, b));
         let table = match self.columns.is_empty() {
             true => self.list(text, &shown),
             false => self.grid(text, shown),
         };
         Table {
-            common: common.map_or_else(String::new, |list| say!(text, TableEveryRun, list = list)),
+            common: common.map_or_else(String::new, |list| say!(text, TableEveryRun, list)),
             ..table
         }
     }
@@ -122,14 +122,8 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
 /// Some parts of an answer in one cell. The first gives the cell its colour.
 fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
     let lead = parts[0];
-    let line = |part, value: &str| {
-        say!(
-            text,
-            AnswerLine,
-            name = column_of(part).label(text),
-            value = value
-        )
-    };
+    let line =
+        |part, value: &str| say!(text, AnswerLine, name = column_of(part).label(text), value);
     let mut cell = cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())

@@ -13,7 +13,14 @@ fn with(name: &str, value: &str) -> Command {
 }
 
 fn acks_of_b(session: &Session) -> Acks {
-    session.compared().unwrap().scenario.settings.acks
+    session
+        .compared()
+        .unwrap()
+        .result
+        .run
+        .scenario
+        .settings
+        .acks
 }
 
 #[test]
@@ -21,7 +28,7 @@ fn one_value_makes_a_b_and_the_first_difference_is_an_outcome() {
     let mut session = Session::default();
     session.apply(with("acks", "all"));
     let compared = session.compared().unwrap().clone();
-    assert_eq!(compared.scenario.steps, session.scenario().steps);
+    assert_eq!(compared.result.run.scenario.steps, session.scenario().steps);
     assert_eq!(
         compared.changed(&session.result().script),
         [("acks", "1".to_owned(), "all".to_owned())]
@@ -52,13 +59,16 @@ fn b_keeps_its_toggles_and_follows_a_in_everything_else() {
     session.apply(set("acks", "0"));
     session.apply(set("retries", "4"));
     session.apply(set("min.insync.replicas", "1"));
-    let b = &session.compared().unwrap().scenario.settings;
+    let b = &session.compared().unwrap().result.run.scenario.settings;
     assert_eq!(
         (b.acks, b.retries, b.min_insync_replicas),
         (Acks::All, 4, 2)
     );
     session.apply(Command::EditText("at 5ms produce\n".into()));
-    assert_eq!(session.compared().unwrap().scenario.steps.len(), 1);
+    assert_eq!(
+        session.compared().unwrap().result.run.scenario.steps.len(),
+        1
+    );
     assert_eq!(acks_of_b(&session), Acks::All);
     // Another scenario has no B; taking it back brings B back.
     session.apply(Command::LoadScenario("state-e".into()));
@@ -175,5 +185,15 @@ fn a_link_carries_b_and_says_which_of_its_settings_cannot_be() {
         mistakes.iter().map(|m| m.part.as_str()).collect::<Vec<_>>(),
         ["b.acks"]
     );
-    assert_eq!(wrong.compared().unwrap().scenario.settings.retries, 3);
+    assert_eq!(
+        wrong
+            .compared()
+            .unwrap()
+            .result
+            .run
+            .scenario
+            .settings
+            .retries,
+        3
+    );
 }

@@ -77,5 +77,5 @@ fn a_cell_opens_as_b() {
     let pairs = TOGGLES.into_iter().map(str::to_owned).zip(values);
     session.apply(Command::Compare(pairs.collect()));
     let b = session.compared().unwrap();
-    assert_eq!(Toggles::of(&b.scenario.settings), toggles);
+    assert_eq!(Toggles::of(&b.result.run.scenario.settings), toggles);
 }
