@@ -90,7 +90,7 @@ pub fn describe(text: &Text, answer: &Answer) -> CellLabel {
     let tone = match answer.severity(Part::Data) {
         Severity::Loss => Tone::Bad,
         Severity::Warning => Tone::Warning,
-        _ if !warnings.is_empty() => Tone::Warning,
+
         Severity::Good => Tone::Good,
         Severity::Neutral => Tone::Muted,
     };

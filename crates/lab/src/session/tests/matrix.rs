@@ -45,6 +45,14 @@ fn each_cell_is_what_a_run_under_its_settings_comes_to() {
 }
 
 #[test]
+fn an_outage_does_not_colour_the_data_of_a_cell() {
+    let session = Session::new("stalled-follower");
+    let label = describe(&Text::english(), session.result().answer());
+    assert_eq!(label.tone.class(), "tone-good", "{label:?}");
+    assert!(!label.warnings.is_empty());
+}
+
+#[test]
 fn a_toggle_keeps_the_matrix_and_an_edit_begins_it_anew() {
     let mut session = open("at 5ms produce\n");
     session.apply(Command::ShowMatrix(true));
