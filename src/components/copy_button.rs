@@ -13,10 +13,10 @@ const FEEDBACK_MS: u32 = 2_500;
 /// Copies `content` to the clipboard and briefly shows whether that worked.
 #[component]
 pub fn CopyButton(
-    /// Read when the button is clicked.
+    /// The text to copy. It is read only when the button is clicked.
     #[prop(into)]
     content: Signal<String>,
-    /// Defaults to "Copy".
+    /// The button's text, which defaults to "Copy".
     #[prop(optional, into)]
     label: Option<String>,
 ) -> impl IntoView {
@@ -26,7 +26,7 @@ pub fn CopyButton(
     let copy = move |_| {
         let content = content.get_untracked();
         spawn_local(async move {
-            // The button may be gone after either wait.
+            // Use `try_set`, because the button may have been removed during either `await`.
             feedback.try_set(Some(match clipboard::write(&content).await {
                 Ok(()) => say!(text, Copied),
                 Err(_) => say!(text, CopyFailed),

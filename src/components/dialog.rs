@@ -7,16 +7,16 @@ use leptos::prelude::*;
 
 use crate::i18n::use_text;
 
-/// Opens when it is mounted. Escape, the close button and a click outside all close it.
+/// A modal dialog that opens when it is mounted. Escape, the close button and a click outside all close it.
 #[component]
 pub fn Dialog(
-    /// The heading.
+    /// The heading, which is also the dialog's accessible name.
     title: String,
-    /// The suffix of the dialog's class.
+    /// Selects the dialog's CSS class: "share" gives `lab-share`.
     kind: &'static str,
     /// Runs when the dialog should be removed.
     on_close: Callback<()>,
-    /// The content.
+    /// The body of the dialog, below its heading.
     children: Children,
 ) -> impl IntoView {
     let text = use_text();
@@ -29,7 +29,7 @@ pub fn Dialog(
     });
     let close = move || on_close.run(());
     let press = move |event: MouseEvent| {
-        // The content fills the dialog, so only the backdrop is a direct hit.
+        // The content covers the whole dialog, so a press on the element itself must be on the backdrop.
         if event.target() == event.current_target() {
             close();
         }

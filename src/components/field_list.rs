@@ -8,7 +8,7 @@ use crate::i18n::use_text;
 /// Lists fields with their values and meanings.
 #[component]
 pub fn FieldList(
-    /// In protocol order.
+    /// The message's fields, in protocol order.
     fields: Vec<Field>,
 ) -> impl IntoView {
     let text = use_text();

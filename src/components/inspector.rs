@@ -17,7 +17,7 @@ use state::InternalState;
 
 const REFRESH: Duration = Duration::from_millis(100);
 
-/// Shows run A or B at the playhead.
+/// Shows the internal state or the operator's tools for run A or B, at the playhead.
 #[component]
 pub fn Inspector() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -48,7 +48,8 @@ pub fn Inspector() -> impl IntoView {
     }
 }
 
-/// Rebuilding the state and the logs of a long run takes too long to do in every frame.
+/// Follows the playhead at most once every [`REFRESH`], because rebuilding a long run's state and logs is too slow for
+/// every frame.
 fn use_throttled_playhead() -> ReadSignal<Instant> {
     let playhead = use_lab().playhead;
     let (instant, set_instant) = signal(playhead.get_untracked());

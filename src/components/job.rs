@@ -51,7 +51,7 @@ pub fn use_job(
 /// Reports a failed job and offers to retry it.
 #[component]
 pub fn JobError(
-    /// The job to watch.
+    /// The job whose failure is reported, as returned by [`use_job`].
     job: Job,
 ) -> impl IntoView {
     let text = use_text();

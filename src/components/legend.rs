@@ -1,4 +1,4 @@
-//! The one legend of a screen.
+//! The legend, which all the views on a screen share.
 
 use highwater_diagram::marks::{LegendEntry, Sample};
 use highwater_i18n::say;
@@ -13,7 +13,7 @@ use crate::store::use_lab;
 pub fn Legend(
     /// The marks that the view draws.
     entries: Memo<Vec<LegendEntry>>,
-    /// Makes this the place of the shared legend.
+    /// Shows the shared legend here, instead of under the view that was mounted first.
     #[prop(optional)]
     is_main: bool,
 ) -> impl IntoView {

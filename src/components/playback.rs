@@ -22,7 +22,7 @@ const PAUSE_ICON: &str = "M2 1h4v12H2zM8 1h4v12H8z";
 const PREVIOUS_ICON: &str = "M2 2h2v10H2zM12 2v10L5 7z";
 const NEXT_ICON: &str = "M10 2h2v10h-2zM2 2v10l7-5z";
 
-/// Advances the nearest store on every animation frame while it plays. [`Playback`] already calls this.
+/// Advances playback on every animation frame while it is playing. [`Playback`] already calls this.
 pub fn use_frame_loop() {
     let lab = use_lab();
     let frame = Trigger::new();
@@ -45,16 +45,16 @@ pub fn use_frame_loop() {
 /// Play, step, scrub and speed controls, with a caption for the current scene.
 #[component]
 pub fn Playback(
-    /// Replaces the caption while it is set.
+    /// A message to show instead of the caption, if set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
-    /// Whether the page plays and pauses on Space, which the Play button then says.
+    /// Whether the Space key plays and pauses on this page. If so, the Play button shows that shortcut.
     #[prop(optional)]
     space_key: bool,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     use_frame_loop();
-    // Announcing every scene of a running playback would queue up faster than it can be spoken.
+    // Turn announcements off during playback, because captions change faster than a screen reader can speak them.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
@@ -66,7 +66,7 @@ pub fn Playback(
     }
 }
 
-/// The playback controls alone.
+/// The step and Play buttons, the slider and the speed menu, without the caption.
 #[component]
 pub fn Transport(
     /// Whether the Play button names the Space key.
@@ -161,7 +161,7 @@ fn Scrubber() -> impl IntoView {
     }
 }
 
-/// The words of the caption alone.
+/// The text that describes the scene or the event at the playhead.
 #[component]
 pub fn CaptionView() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -12,8 +12,8 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The "Prevented by" line. It takes its space with the answer and is filled in later, so that nothing moves. It is
-/// hidden while a question is open, and during a comparison.
+/// The "Prevented by" line. Its space is reserved at once and filled in when the search ends, so that the layout does
+/// not shift. It is hidden while a question is open, and during a comparison.
 #[component]
 pub fn PreventedBy() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -43,7 +43,8 @@ pub fn PreventedBy() -> impl IntoView {
     }
 }
 
-/// Searches after each new run has been painted, one run per task. The result is `None` until the search has finished.
+/// Searches for settings that prevent the run's harm. The search starts after the run is painted, and tries one change
+/// per task to keep the page responsive. The result is `None` until it ends.
 fn search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     let search = RwSignal::new(None::<PreventionSearch>);
     let is_painted = RwSignal::new(false);

@@ -13,7 +13,7 @@ use crate::store::use_lab;
 
 const PAGE_SIZE: usize = 100;
 
-/// One table per run. It is hidden while a question is open.
+/// Shows a table of record outcomes for each run. It is hidden while a question is open.
 #[component]
 pub fn RecordsTable() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -126,7 +126,7 @@ fn Row(
                 >
                     {record_range(number, 1)}
                 </button>
-                // On a narrow screen, the column that says so is out of view.
+                // Repeat "lost" in the row's heading, because a narrow screen scrolls the Lost column out of view.
                 {record.lost.is_some().then(|| view! { <small class="record-lost">{say!(text, ColumnLost)}</small> })}
                 <small>{remarks(text, &record)}</small>
             </th>

@@ -11,7 +11,7 @@ use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 use crate::store::use_lab;
 
-/// The id of the button that takes back a change that prevented a harm.
+/// The element id of the Undo button in the remark, which gets the focus after a suggested change is applied.
 pub const UNDO_ID: &str = "undo-change";
 
 /// Says which harm the last change of a setting prevented, or why it left the answer as it was.

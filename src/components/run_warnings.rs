@@ -1,4 +1,4 @@
-//! Warnings that qualify a verdict.
+//! Warnings about a run that affect how its result should be read.
 
 use highwater_i18n::say;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};

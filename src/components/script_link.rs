@@ -7,15 +7,15 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::route::{PLAY_FRAGMENT, Route, use_route};
 
-/// Topic names can be longer than a scenario's title may be.
+/// The length to which a title is cut. It may contain a topic name, which can exceed a script's limit for titles.
 const MAX_TITLE_CHARS: usize = 100;
 
 /// Opens `script` in the lab.
 #[component]
 pub fn ScriptLink(
-    /// A script without a title.
+    /// The script to open. It must have no `title` line.
     script: String,
-    /// The title to give it.
+    /// The text of the `title` line that is added to the script.
     title: String,
     /// The text of the link.
     label: String,
@@ -37,7 +37,7 @@ pub fn ScriptLink(
         playhead: at_end.then_some(Playhead::End),
         ..View::default()
     });
-    // An import is not in the URL, so its page stays open.
+    // Open a new tab from the import page, whose input is not in its URL and would be lost.
     let target = (route == Route::Import).then_some("_blank");
     let fragment = if plays { PLAY_FRAGMENT } else { "" };
     view! { <a href=format!("{}{query}{fragment}", route.root()) target=target>{label}</a> }

@@ -5,7 +5,8 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 thread_local! {
-    /// Radio groups need distinct names. Counting per thread keeps static pages reproducible.
+    /// The number in the next radio group's `name`, which must be unique. Counting per thread keeps static pages
+    /// reproducible.
     static NEXT_GROUP: Cell<usize> = const { Cell::new(0) };
 }
 
@@ -16,7 +17,7 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     label: String,
     /// Each value with its label.
     options: Signal<Vec<(T, String)>>,
-    /// The chosen value.
+    /// The value whose button is selected.
     value: Signal<T>,
     /// Receives the user's choice.
     on_change: Callback<T>,

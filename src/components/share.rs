@@ -35,15 +35,15 @@ const BUILDER_ID: &str = "share-builder";
 struct Share {
     session: StoredValue<Session>,
     form: RwSignal<EmbedForm>,
-    /// The messages in the figure's language.
+    /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
     /// The figure, before it is fitted to its measured heights.
     embed: Memo<Embed>,
     /// The heights that the preview has measured, in a blog column and on a phone.
     heights: RwSignal<[Option<u32>; 2]>,
-    /// Whether the preview has yet to report them.
+    /// Whether the preview is still measuring those heights. The snippet cannot be copied until it is done.
     measuring: RwSignal<bool>,
-    /// The errors in the options.
+    /// The error messages for the author's current options.
     errors: RwSignal<Vec<String>>,
 }
 
@@ -51,12 +51,13 @@ fn use_share() -> Share {
     expect_context()
 }
 
-/// Opens as a modal dialog when it is mounted. With a link, the figure builder waits until it is asked for.
+/// The Share dialog, which opens when it is mounted. If it has a `link`, it shows only that until the user asks for a
+/// figure.
 #[component]
 pub fn ShareDialog(
     /// The run to make a figure of. It is a copy, so playback behind the dialog does not change the snippet.
     session: Session,
-    /// The first choices.
+    /// The figure options that the dialog starts with.
     form: EmbedForm,
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
@@ -66,12 +67,12 @@ pub fn ShareDialog(
     gallery_id: Option<String>,
     /// Runs when the dialog should be removed.
     on_close: Callback<()>,
-    /// Further content for the end of "More".
+    /// Extra controls to add at the end of the "More" section.
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {
     let text = use_text();
-    // The builder reports a link that is too long, and can still save a picture.
+    // Drop a link that is too long. The figure builder then opens, explains the problem and can still save a picture.
     let link = link.filter(|url| url.len() <= LONGEST);
     let is_building = RwSignal::new(link.is_none());
     let build = move |_| {
@@ -149,14 +150,14 @@ fn Builder(
     }
 }
 
-/// The messages in the figure's language. The previous ones stay until they have loaded.
+/// Loads the translations for the figure's language. The signal keeps the previous ones until the new ones arrive.
 fn use_figure_text(form: RwSignal<EmbedForm>) -> ReadSignal<&'static Text> {
     let (text, set_text) = signal(use_text());
     let locale = Memo::new(move |_| form.read().locale);
     Effect::new(move || {
         let requested = locale.get();
         task::spawn_local(async move {
-            // The preview loads the same file and reports a failure.
+            // Ignore a failed load here, because the preview requests the same file and reports the error.
             if let Ok(loaded) = i18n::load(requested).await
                 && locale.try_get_untracked() == Some(requested)
             {

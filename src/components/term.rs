@@ -17,7 +17,7 @@ const TOOLTIP_WIDTH: f64 = 320.0;
 /// Marks its children as a glossary term.
 #[component]
 pub fn Term(
-    /// One of [`glossary::IDS`].
+    /// The term's id in the glossary, which must be one of [`glossary::IDS`].
     id: &'static str,
     /// The term as it appears in the text.
     children: Children,
@@ -53,7 +53,8 @@ pub fn TermTooltip(
             anchor.set(None);
         }
     });
-    // Scroll events do not bubble. The listener lives as long as the page.
+    // Reposition the tooltip on any scroll. The listener captures, because scroll events do not bubble, and it is never
+    // removed.
     let capture = EventListenerOptions::run_in_capture_phase();
     EventListener::new_with_options(&window(), "scroll", capture, move |_| anchor.notify())
         .forget();

@@ -43,10 +43,10 @@ pub fn use_models() -> Models {
 /// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the playhead.
 #[component]
 pub fn Timelines(
-    /// The timelines to show.
+    /// Selects which of the three timelines are shown. All are by default.
     #[prop(into, default = Signal::stored(Parts::ALL))]
     panels: Signal<Parts>,
-    /// Flattens the charts, and folds the scenes that do not fit.
+    /// Fits the view into a collapsed widget, by making the charts shorter and folding the scenes that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
     /// Whether to offer the choice between Story, Steps and Charts.

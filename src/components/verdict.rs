@@ -1,4 +1,4 @@
-//! The answer of a run in four parts and one cause, with the full verdict folded under it.
+//! Shows a run's answer as four tiles and a cause, with the full verdict in a collapsed section below.
 
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::say;
@@ -56,7 +56,7 @@ pub fn tone_class(severity: Severity) -> &'static str {
 /// One part of the answer. During a comparison it has a value for each run, unless they are equal.
 #[component]
 pub fn AnswerTile(
-    /// The part to show.
+    /// Whether the tile shows data, copies, writes or reads.
     part: Part,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -16,7 +16,8 @@ use super::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
-/// Starts at once. The durations appear first, and each search fills in Data as it ends.
+/// Simulates each failure in a worker and shows the results. The durations appear first, and each Data cell is filled
+/// in when its search for a loss ends.
 #[component]
 pub fn WhatIfTable(
     /// Valid settings, which may include `broker.rack`, `voters` and `client`.
@@ -58,7 +59,7 @@ pub fn WhatIfTable(
     );
     let table = NodeRef::<leptos::html::Table>::new();
     let on_apply = Callback::new(move |change| {
-        // The button is about to disappear.
+        // Move the focus to the table, because applying the change removes the pressed button.
         if let Some(table) = table.get() {
             let _ = table.focus();
         }
@@ -82,7 +83,8 @@ pub fn WhatIfTable(
         say!(text, AnswerWrites),
         say!(text, AnswerReads),
     ];
-    // Without racks, the zone rows offer to add them.
+    // List the failures that this cluster can have. If its brokers have no racks, also list the zone failures, whose
+    // rows offer to add racks.
     let rows = move || {
         let cluster = cluster.read();
         let possible = Incident::possible_in(&cluster);

@@ -24,14 +24,14 @@ pub use wrap::{Font, wrap};
 pub struct Figure {
     /// The SVG markup of the figure's elements.
     pub markup: String,
-    /// The width of the rectangle.
+    /// The width in px that the figure takes up in a layout.
     pub width: u32,
-    /// The rectangle's height.
+    /// The height in px that the figure takes up in a layout.
     pub height: u32,
 }
 
 impl Figure {
-    /// A paragraph wrapped to `width`. As in HTML, any run of white space is one space.
+    /// Draws a paragraph wrapped to `width`. As in HTML, consecutive white space becomes one space.
     pub fn paragraph(style: TextStyle, text: &str, width: u32) -> Figure {
         let mut flow = Flow::new(width);
         flow.push(

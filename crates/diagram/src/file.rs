@@ -9,10 +9,10 @@ use crate::svg::escape;
 /// The space around the figure, in pixels.
 pub const MARGIN: u32 = 16;
 
-/// The content of an SVG file. Empty texts are omitted.
+/// The content of an SVG file. An empty title, description or link is left out of it.
 #[derive(Clone, Debug, Default)]
 pub struct File<'a> {
-    /// Everything that is drawn.
+    /// The visible content, which the file surrounds with [`MARGIN`].
     pub figure: Figure,
     /// The picture's title, which screen readers announce as its name.
     pub title: &'a str,
@@ -22,12 +22,12 @@ pub struct File<'a> {
     pub link: &'a str,
     /// The language tag of the picture's text, such as `ko`.
     pub language: &'a str,
-    /// The colour scheme.
+    /// Selects the light or dark style sheet, or includes both.
     pub theme: Theme,
 }
 
 impl File<'_> {
-    /// The width and height in pixels.
+    /// The file's width and height in px, including the margins.
     pub fn size(&self) -> (u32, u32) {
         (
             self.figure.width + 2 * MARGIN,
@@ -35,7 +35,7 @@ impl File<'_> {
         )
     }
 
-    /// Serializes the file.
+    /// Writes the whole SVG document, with its style sheet inlined.
     pub fn svg(&self) -> String {
         let ((width, height), language) = (self.size(), self.language);
         let mut out = format!(

@@ -13,23 +13,23 @@ use crate::steps::{Fill, Line};
 /// The state of a record in one replica's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordMark {
-    /// In the log, in a picture that does not show the HW.
+    /// The record is in the log. Used by pictures that do not show the HW.
     Stored,
-    /// Below the replica's own HW.
+    /// The record is below the replica's own HW.
     Committed,
-    /// Committed, but this replica's HW has not passed it yet.
+    /// The record is committed, but this replica's HW has not passed it yet.
     Unaware,
-    /// Not committed.
+    /// No broker's HW has passed the record yet.
     Uncommitted,
-    /// Committed, in a transaction that has not ended.
+    /// The record is committed, but its transaction has not ended.
     Undecided,
-    /// In an aborted transaction.
+    /// The record belongs to an aborted transaction.
     Aborted,
-    /// Truncated, or lost from the disk.
+    /// The record was truncated, or lost with the disk.
     Dropped,
-    /// Deleted by retention.
+    /// Retention has deleted the record.
     Expired,
-    /// On a broker that is down.
+    /// The record is on a broker that is down.
     Offline,
 }
 
@@ -72,7 +72,7 @@ impl RecordMark {
         }
     }
 
-    /// The state in words.
+    /// The text that explains this state in a legend.
     pub fn meaning(self, text: &Text) -> String {
         let key = match self {
             RecordMark::Stored => Key::MarkStored,
@@ -108,10 +108,10 @@ pub(crate) fn shared_end(broker: &Broker, other: &Broker) -> Offset {
     difference.unwrap_or(other.leo())
 }
 
-/// The drawing that a legend entry explains. A legend lists them in this order.
+/// The symbol that a legend entry explains. A legend lists its entries in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sample {
-    /// A record's box.
+    /// The box of a record in a given state.
     Record(RecordMark),
     /// The line at the edge of a table cell.
     Line(Line),
@@ -121,18 +121,18 @@ pub enum Sample {
     LagBar,
     /// The number of a scene that decides the result.
     Cause,
-    /// No drawing: the entry explains a notation.
+    /// The entry has no symbol, because it explains an abbreviation or a notation.
     Notation,
 }
 
-/// One entry of a legend.
+/// A symbol that a view draws, with its explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendEntry {
-    /// The drawing.
+    /// The symbol shown before the explanation.
     pub sample: Sample,
-    /// Its meaning.
+    /// The explanation, in the reader's language.
     pub meaning: String,
-    /// The id of the glossary term that says more.
+    /// The id of the glossary term whose tooltip the entry opens.
     pub term: Option<&'static str>,
 }
 
@@ -143,7 +143,7 @@ impl LegendEntry {
         Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
     }
 
-    /// An entry without a glossary term.
+    /// Creates an entry that opens no glossary tooltip.
     pub fn new(sample: Sample, meaning: String) -> LegendEntry {
         LegendEntry {
             sample,
@@ -152,7 +152,7 @@ impl LegendEntry {
         }
     }
 
-    /// One entry for each distinct mark. A plain stored record needs none.
+    /// Returns an entry for each record state in `drawn`, except `Stored`, which needs no explanation.
     pub fn records(text: &Text, drawn: impl IntoIterator<Item = RecordMark>) -> Vec<LegendEntry> {
         let mut marks = Set::new();
         marks.extend(drawn.into_iter().filter(|mark| *mark != RecordMark::Stored));

@@ -2,38 +2,39 @@
 
 use highwater_i18n::answer::Severity;
 
-/// The answers of a few runs.
+/// A table that compares the results of a few runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// Whether each cell is a run. Otherwise each row is, with a column for each part of its answer.
+    /// Whether each cell shows a different run. If not, each row shows one run, with a column for each part of its
+    /// answer.
     pub is_grid: bool,
     /// Each column's heading and relative width.
     pub columns: Vec<(Heading, u32)>,
     /// Each row's heading and cells.
     pub rows: Vec<(Heading, Vec<Cell>)>,
-    /// A sentence with the parts of the answer that are alike in every run. May be empty.
+    /// A sentence that states the results that all runs share, shown below the table. May be empty.
     pub common: String,
 }
 
 /// The heading of a row or column.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Heading {
-    /// Its name.
+    /// The author's label, or a description of the run or of the column's content.
     pub label: String,
-    /// Its settings, if the name does not give them. May be empty.
+    /// The settings that the row or column changes, if its label does not state them. May be empty.
     pub settings: String,
-    /// The ISR that all its runs have, such as "ISR {1, 2}". May be empty.
+    /// The ISR of every run in the row or column, such as "ISR {1, 2}". Empty if they differ.
     pub isr: String,
 }
 
-/// One or more parts of a run's answer.
+/// A table cell, which shows one or more parts of a run's answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The index of the run.
+    /// The position of the cell's run among the table's runs, counted row by row.
     pub run: usize,
-    /// The result.
+    /// The main text, such as "nothing lost".
     pub value: String,
-    /// Further lines.
+    /// Smaller lines of text below the value.
     pub notes: Vec<String>,
     /// The severity that colours the cell.
     pub severity: Severity,

@@ -9,17 +9,17 @@ use crate::view::Panel;
 /// The view that a part belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartView {
-    /// The three timelines.
+    /// The timelines of producer acks, follower HW lag and consumer visibility.
     Timelines,
-    /// The diagrams that a figure has only on request.
+    /// The cluster view and the sequence diagram, which a figure shows only if `show` lists them.
     Diagrams,
-    /// The nodes of both the cluster view and the sequence diagram.
+    /// The producer, consumer and controller, which both the cluster view and the sequence diagram draw.
     Nodes,
     /// The cluster view. It always draws the leader's log.
     Cluster,
-    /// The Story view.
+    /// The optional marks of the Story view.
     Story,
-    /// A table of outcomes.
+    /// The columns of a table of outcomes.
     Table,
     /// The heading of a picture or a table.
     Heading,
@@ -43,7 +43,7 @@ impl PartView {
 /// Declares [`FigurePart`] from one line for each part: its variant, view, name and label.
 macro_rules! figure_parts {
     ($($(#[$doc:meta])* $part:ident: $view:ident, $name:literal, $label:path;)*) => {
-        /// A part of a figure. The names are a public interface.
+        /// A part of a figure that authors can show or hide. Published widgets use the names, so they must not change.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum FigurePart {
             $(#[doc = concat!("`", $name, "`.")] $(#[$doc])* $part,)*
@@ -63,13 +63,13 @@ figure_parts! {
     Requests: Diagrams, "messages", Key::TabMessages;
     Producer: Nodes, "producer", Key::ClusterProducer;
     Consumer: Nodes, "consumer", Key::ClusterConsumer;
-    /// Also the marks of fenced brokers and of the ELR.
+    /// Hiding the controller also hides the marks of fenced brokers and of the ELR.
     Controller: Nodes, "controller", Key::ClusterController;
     Followers: Cluster, "followers", Key::PartFollowers;
     /// Connections, messages in flight and waiting fetches.
     Messages: Cluster, "messages", Key::PartMessages;
     Leo: Cluster, "leo", Key::PartLeo;
-    /// Also the last stable offset.
+    /// Hiding the HW also hides the last stable offset.
     Hw: Cluster, "hw", Key::PartHw;
     Isr: Cluster, "isr", Key::PartIsr;
     Epochs: Cluster, "epochs", Key::PartEpochs;
@@ -80,7 +80,7 @@ figure_parts! {
     Legend: Cluster, "legend", Key::PartLegend;
     Lateness: Story, "lateness", Key::PartLateness;
     Causes: Story, "causes", Key::PartCauses;
-    /// Drawn only in place of a hidden lateness.
+    /// Each broker's LEO and HW in Story. They are drawn only if `lateness` is hidden.
     Offsets: Story, "offsets", Key::PartOffsets;
     Data: Table, "data", Key::AnswerData;
     Copies: Table, "copies", Key::TableCopies;
@@ -92,13 +92,13 @@ figure_parts! {
 const _: () = assert!(PARTS.len() <= u32::BITS as usize, "widen Parts::hidden");
 
 impl FigurePart {
-    /// The parts of some views, in menu order.
+    /// Iterates over the parts that belong to `views`, in menu order.
     pub fn of(views: &[PartView]) -> impl Iterator<Item = FigurePart> {
         let parts = PARTS.iter().map(|(part, ..)| *part);
         parts.filter(move |part| views.contains(&part.view()))
     }
 
-    /// Finds a part of some views by its name. The error lists the valid names.
+    /// Finds the part with this name among `views`. The error lists the valid names.
     pub fn find(name: &str, views: &[PartView]) -> Result<FigurePart, Vec<&'static str>> {
         let found = FigurePart::of(views).find(|part| part.name() == name);
         found.ok_or_else(|| FigurePart::of(views).map(FigurePart::name).collect())
@@ -130,7 +130,7 @@ impl From<Panel> for FigurePart {
     }
 }
 
-/// The parts to draw. The default is all of them, with the cluster in rows.
+/// The set of parts that a figure draws. The default has every part, and arranges the cluster view in rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parts {
     /// A bit for each part that is left out.
@@ -140,13 +140,13 @@ pub struct Parts {
 }
 
 impl Parts {
-    /// Every part.
+    /// The set in which no part is hidden.
     pub const ALL: Parts = Parts {
         hidden: 0,
         tree: false,
     };
 
-    /// The parts with which a lesson starts: of the cluster view, only the leader's log.
+    /// The parts that a lesson shows at first: the leader's log, and nothing else of the cluster view.
     pub fn leader_only() -> Parts {
         Parts::ALL.only(
             PartView::IN_CLUSTER,
@@ -159,12 +159,12 @@ impl Parts {
         self.hidden & (1 << part.into() as u32) == 0
     }
 
-    /// Whether any part of some views is drawn.
+    /// Whether any part that belongs to `views` is drawn.
     pub fn has_any(self, views: &[PartView]) -> bool {
         FigurePart::of(views).any(|part| self.has(part))
     }
 
-    /// Whether a node is drawn. Any broker may be the leader, so each counts.
+    /// Whether a node is drawn. Brokers always are, because any of them may be the leader.
     pub fn has_node(self, node: Node) -> bool {
         match node {
             Node::Producer => self.has(FigurePart::Producer),
@@ -184,13 +184,13 @@ impl Parts {
         };
     }
 
-    /// Hides some parts.
+    /// Returns a copy of the set in which `parts` are hidden.
     pub fn without(mut self, parts: impl IntoIterator<Item = FigurePart>) -> Parts {
         parts.into_iter().for_each(|part| self.set(part, false));
         self
     }
 
-    /// Shows exactly the `listed` parts of some views. Other views keep theirs.
+    /// Shows the `listed` parts and hides the other parts of `views`. Parts of other views are unchanged.
     pub fn only(mut self, views: &[PartView], listed: &[FigurePart]) -> Parts {
         FigurePart::of(views).for_each(|part| self.set(part, listed.contains(&part)));
         self
@@ -204,7 +204,7 @@ impl Parts {
     }
 }
 
-/// The parts that a tree has no place for.
+/// The parts that are hidden when the cluster view is arranged as a tree.
 pub const NOT_IN_TREE: [FigurePart; 3] = [
     FigurePart::Consumer,
     FigurePart::Controller,

@@ -44,9 +44,9 @@ pub struct Heading {
 /// The heading of one timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PanelHeading {
-    /// The timeline that this heading is for.
+    /// The timeline whose columns the heading spans.
     pub panel: Panel,
-    /// The timeline's title.
+    /// The text above the timeline's columns, such as "Producer acks".
     pub title: String,
     /// The subtitle of each column, such as "Broker 2" or "acks=all, min ISR 2".
     pub lanes: Vec<String>,
@@ -55,7 +55,7 @@ pub struct PanelHeading {
 /// A table row, which shows all changes that have the same timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Row {
-    /// The row's timestamp.
+    /// The simulated time of the row's changes.
     pub at: Millis,
     /// The long idle period between the previous row and this one, if any.
     pub gap: Option<Gap>,
@@ -114,7 +114,7 @@ pub struct Label {
 /// The style of a label's emphasized part: either styled text, or text in a rounded box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Tone {
-    /// Bold text.
+    /// Bold text, for names of records and for script steps.
     #[default]
     Plain,
     /// Grey text, for HW lag.
@@ -217,7 +217,7 @@ impl Fill {
 }
 
 impl Steps {
-    /// The legend of the lines and backgrounds that no label explains.
+    /// Returns the legend of the cell lines and backgrounds that the table uses.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
         let cells = || (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
         let has = |line| cells().any(|cell| cell.line == Some(line));
@@ -259,13 +259,13 @@ impl Row {
 }
 
 impl Side {
-    /// The labels of all columns.
+    /// Iterates over the "What happens" labels, then over those of each cell.
     pub fn labels(&self) -> impl Iterator<Item = &Label> {
         let cells = self.cells.iter().flat_map(|cell| &cell.labels);
         self.story.iter().chain(cells)
     }
 
-    /// The labels as one line of text, with the names of the brokers.
+    /// Joins all labels into one line for screen readers. A broker's labels start with its name.
     pub fn describe(&self, text: &Text) -> String {
         let mut parts: Vec<String> = self.story.iter().map(Label::text).collect();
         for cell in &self.cells {

@@ -33,21 +33,21 @@ pub use consequences::consequences;
 pub use highwater_summary::scenes::Role;
 pub use title::title;
 
-/// A run to tell as a story.
+/// A run and the analyses that its Story view is built from.
 pub struct StorySource<'a> {
-    /// The run and its timeline.
+    /// The run's events, index and timeline, which the other views use too.
     pub source: Source<'a>,
-    /// The zones of its brokers.
+    /// The zone of each broker, for the column headings.
     pub placement: &'a Placement,
-    /// Its scenes.
+    /// The run's scenes. Each becomes a row.
     pub scenes: &'a Scenes,
-    /// The outcome of its records.
+    /// The outcome of each record, such as acknowledged or lost.
     pub verdict: &'a Verdict,
-    /// Their waits.
+    /// How long each record waited for its ack and to become readable.
     pub impact: &'a Impact,
 }
 
-/// The optional marks of a story.
+/// The optional details that a story shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoryFormat {
     /// Whether a follower's cell says how late its HW was.
@@ -59,7 +59,7 @@ pub struct StoryFormat {
 }
 
 impl StoryFormat {
-    /// The format with the marks among `parts`. The offsets take the place of a hidden lateness.
+    /// Reads the format from a figure's `parts`. Offsets are shown only if lateness is hidden.
     pub fn of(parts: Parts) -> StoryFormat {
         StoryFormat {
             lateness: parts.has(FigurePart::Lateness),
@@ -78,10 +78,10 @@ pub enum StoryTerm {
     Elr,
 }
 
-/// The scenes of a run, or of two compared runs.
+/// The content of the Story view: a row for each scene of one run, or of two compared runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
-    /// The brokers that have a column.
+    /// The brokers whose logs are shown, from left to right.
     pub brokers: Vec<BrokerId>,
     /// The title above the brokers' columns.
     pub logs_title: String,
@@ -91,26 +91,26 @@ pub struct Story {
     pub rows: Vec<Arc<StoryRow>>,
 }
 
-/// One scene of one run, or of both if it is the same in both.
+/// A row of the story, which shows one scene. Compared runs share a row if the scene looks the same in both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryRow {
-    /// The words that describe the scene.
+    /// The row's first cell, with the scene's number and title.
     pub heading: SceneHeading,
-    /// The producer's acks.
+    /// The writes that were acknowledged, failed or still wait in this scene.
     pub producer: ClientCell,
     /// Each broker's log at the end of the scene, in the order of [`Story::brokers`].
     pub replicas: Vec<ReplicaCell>,
     /// The records that the consumer read or could not read.
     pub consumer: ClientCell,
-    /// The instant just after the scene opens.
+    /// The instant just after the scene's first event.
     pub start: Instant,
-    /// The instant that the row shows.
+    /// The end of the scene, whose state the row's cells show.
     pub end: Instant,
     /// The number of scenes just before this one that a very long story leaves out.
     pub omitted: usize,
 }
 
-/// The first cell of a row.
+/// The first cell of a row, which says what happens in the scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SceneHeading {
     /// The scene's number, from 1.
@@ -121,54 +121,55 @@ pub struct SceneHeading {
     pub pause: String,
     /// The event or step that opens the scene.
     pub title: String,
-    /// Its effects. May be empty.
+    /// The effects of the opening event, such as an election or a truncation. May be empty.
     pub consequences: String,
-    /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story with offsets names it.
+    /// The change of the ISR, such as "ISR {1, 2, 3} → {1, 2}". Empty if it is unchanged or the story shows no offsets.
     pub isr: String,
-    /// The abbreviations in these words.
+    /// The abbreviations that the heading uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
-    /// The scene's part in the answer.
+    /// How the scene contributes to the run's result: as context, as a cause or as the loss itself.
     pub role: Role,
     /// Whether the scene is marked as a cause of the answer.
     pub is_cause: bool,
-    /// Whether records are lost here, or a broker drops records on the way to that loss.
+    /// Whether records are lost in this scene, or a broker drops records in a scene that leads to a loss.
     pub is_harmful: bool,
 }
 
 /// The producer's or the consumer's cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientCell {
-    /// The outcomes and waits.
+    /// A label for each group of records with the same outcome, and for each stop of writes or reads.
     pub labels: Vec<Label>,
-    /// The line that shows a stop during the scene.
+    /// The amber line at the cell's edge, if writes or reads are stopped during the scene.
     pub line: Option<Line>,
     /// Whether no leader serves clients at the end of the scene.
     pub is_offline: bool,
 }
 
-/// A broker's cell.
+/// A broker's log and role at the end of a scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaCell {
-    /// The line that shows its role.
+    /// The line at the cell's edge, which tells the leader from followers in and outside the ISR.
     pub line: Option<Line>,
-    /// The background that shows a fault.
+    /// The cell's background, if the broker is down, paused, frozen or cut off.
     pub fill: Option<Fill>,
-    /// Its log, followed by the records that it dropped in this scene.
+    /// The broker's log, followed by the records that it dropped in this scene.
     pub blocks: Vec<Block>,
-    /// Its role or fault, if that changed in this scene. A story with offsets repeats all but "in sync".
+    /// The broker's role or fault, if that changed in this scene. A story with offsets also repeats an unchanged one,
+    /// except "in sync".
     pub role: String,
-    /// Its LEO and HW while it runs, in a story with offsets.
+    /// The broker's LEO and HW as text. Empty if it is down or the story shows no offsets.
     pub offsets: String,
-    /// How late its HW was.
+    /// How long the follower's HW was behind the leader's in this scene.
     pub lag: Option<Lag>,
 }
 
 /// The longest time in a scene for which a follower's HW was behind the leader's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lag {
-    /// Such as "HW 5 ms late".
+    /// The label below the bar, such as "HW 5 ms late".
     pub text: String,
-    /// The length of its bar in percent of the cell, on a logarithmic scale.
+    /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,
     /// Whether the lag takes part in a loss, because the follower truncates to its stale HW.
     pub matters: bool,
@@ -177,18 +178,19 @@ pub struct Lag {
 /// One or more consecutive entries of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
-    /// Such as "m2" or "m1–4".
+    /// The text in the block, such as "m2" or "m1–4".
     pub name: String,
-    /// Their state, or `None` for the earlier entries that do not fit.
+    /// The state of the entries, or `None` for the "…" that replaces earlier entries.
     pub mark: Option<RecordMark>,
-    /// Whether they are from before the first step, and so named by their offsets.
+    /// Whether the entries were in the log before the script's first step. Such entries are named by their offsets.
     pub is_initial: bool,
-    /// Their leader epoch, if the name gives it.
+    /// The entries' leader epoch, if `name` includes it.
     pub epoch: Option<LeaderEpoch>,
 }
 
 impl Story {
-    /// The legend of the marks in use, with or without the brokers' columns.
+    /// Returns the legend of the marks that the rows use. Without `has_logs`, it omits the marks of the brokers'
+    /// columns.
     pub fn legend(&self, text: &Text, has_logs: bool) -> Vec<LegendEntry> {
         let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
         let blocks = || cells().flat_map(|cell| &cell.blocks);
@@ -219,7 +221,7 @@ impl Story {
                 Key::StoryKeyLeo,
             ),
         ];
-        // The cell of a broker that goes down says so.
+        // Offline records need no entry, because their broker's cell is labelled "down".
         let marks = blocks()
             .filter_map(|block| block.mark)
             .filter(|mark| *mark != RecordMark::Offline);
@@ -228,7 +230,8 @@ impl Story {
         entries
     }
 
-    /// The indexes of the rows in the order in which a small view folds them away. Causes and the last row go last.
+    /// Returns the row indexes from least to most important, which is the order in which a small widget folds rows
+    /// away.
     pub fn folding_order(&self) -> Vec<usize> {
         let last = self.rows.last().map(|row| row.heading.number);
         let loss = self
@@ -250,7 +253,7 @@ impl Story {
                 {
                     3
                 }
-                // The scenes after a loss only complete it.
+                // A cause ranks high only before the loss. Later ones add little to the explanation.
                 Role::Cause if is_before_loss && row.heading.is_cause => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,
@@ -273,7 +276,7 @@ impl SceneHeading {
 }
 
 impl ClientCell {
-    /// The cell's background.
+    /// The cell's background, which is grey while no leader serves clients.
     pub fn fill(&self) -> Option<Fill> {
         self.is_offline.then_some(Fill::Down)
     }

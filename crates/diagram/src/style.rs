@@ -22,14 +22,14 @@ pub enum Theme {
     /// Follows the viewer's preference, and is light if there is none.
     #[default]
     Auto,
-    /// Always light.
+    /// Uses light colours whatever the viewer prefers.
     Light,
-    /// Always dark.
+    /// Uses dark colours whatever the viewer prefers.
     Dark,
 }
 
 impl Theme {
-    /// Every theme.
+    /// All themes, in menu order.
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
     /// The theme's name on the page and in links.
@@ -41,13 +41,14 @@ impl Theme {
         }
     }
 
-    /// The theme of that name.
+    /// Finds a theme by its [name](Theme::name).
     pub fn of(name: &str) -> Option<Theme> {
         Theme::ALL.into_iter().find(|theme| theme.name() == name)
     }
 }
 
-/// The style sheet of a picture. `chinese` prefers Chinese fonts, because Korean ones draw Han characters differently.
+/// Builds a picture's style sheet. `chinese` puts Chinese fonts first, because Korean fonts draw Han characters
+/// differently.
 pub(crate) fn style_sheet(theme: Theme, chinese: bool) -> String {
     let rules = rules(&SHEETS.concat());
     let resolved = |dark: bool| -> Vec<(String, String)> {

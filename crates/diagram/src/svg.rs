@@ -18,7 +18,7 @@ pub fn escape(out: &mut String, text: &str) {
             '"' => out.push_str("&quot;"),
             // XML forbids control characters, even escaped ones.
             ..' ' | '\u{7f}'..='\u{9f}' => out.push(' '),
-            // It forbids these two as well.
+            // XML also forbids these two noncharacters.
             '\u{fffe}' | '\u{ffff}' => out.push(char::REPLACEMENT_CHARACTER),
             // Direction overrides could make a caption read differently from its text.
             '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {}

@@ -53,7 +53,7 @@ pub enum Lane {
 pub struct Records {
     /// The first record's number: m1 is 1.
     pub first: u64,
-    /// The number of records.
+    /// The length of the range: m1–m500 has 500.
     pub count: u64,
 }
 
@@ -67,7 +67,7 @@ impl Records {
         self.first.saturating_add(self.count)
     }
 
-    /// Both ranges as one, if `next` follows directly.
+    /// Joins two ranges, or returns `None` if `next` does not start where this one ends.
     fn join(self, next: Records) -> Option<Records> {
         let count = self.count.saturating_add(next.count);
         (self.end() == next.first).then_some(Records { count, ..self })
@@ -79,11 +79,11 @@ impl Records {
 pub struct Mark {
     /// The column that shows this event.
     pub lane: Lane,
-    /// The time of the event.
+    /// The simulated time of the event, or of its first occurrence if it repeats.
     pub at: Millis,
     /// The kind of event, with its data.
     pub kind: MarkKind,
-    /// The affected records.
+    /// The records that the event is about, if the script sent them.
     pub records: Option<Records>,
     /// The simulator event that this timeline entry was derived from.
     pub event: Option<EventId>,
@@ -114,7 +114,7 @@ pub enum MarkKind {
     NotAcked(Option<Outcome>, Waits),
     /// Records were lost that were acknowledged, readable or sent with `acks=0`.
     Lost,
-    /// Entries other than the script's records were lost.
+    /// Log entries without a record name were lost: entries of the initial state, or a transaction marker.
     LostUnnamed(UnnamedLoss),
     /// The records were appended again, and the log keeps more than one copy.
     Duplicated,
@@ -149,7 +149,7 @@ pub enum MarkKind {
 pub struct Span {
     /// The column that shows this interval.
     pub lane: Lane,
-    /// The start of the interval.
+    /// The first millisecond in which the state holds.
     pub start: Millis,
     /// The end of the interval (exclusive), or `None` if it lasts beyond the end of the timeline.
     pub end: Option<Millis>,
@@ -192,7 +192,7 @@ pub enum SpanKind {
 /// The time from sending a batch until it was acknowledged, and until it became readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
-    /// The batch's records.
+    /// The records that were sent together in one `send` step.
     pub records: Records,
     /// When the application sent the batch.
     pub at: Millis,
@@ -313,7 +313,7 @@ impl Timeline {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
-    /// Whether the wait `hold` lasts at most 10 ms (a few round trips). Time after the timeline's end does not count.
+    /// Whether a wait lasts at most 10 ms, which is a few round trips. Time after the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)
@@ -375,7 +375,7 @@ impl Mark {
     /// Merges the event `next` into this one if one label can describe both. Returns whether they were merged.
     fn absorb(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
-        // A loss stays with its own event, whose scene is marked for it.
+        // Do not merge losses from different events, because Story assigns each loss to the scene of its event.
         if self.kind == Lost && self.event != next.event {
             return false;
         }

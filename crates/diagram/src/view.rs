@@ -25,7 +25,7 @@ pub enum Panel {
 }
 
 impl Panel {
-    /// The timelines, from left to right.
+    /// All three timelines, in the order of their columns.
     pub const ALL: [Panel; 3] = [Panel::Acks, Panel::Lag, Panel::Visibility];
 
     /// The timeline that contains the column `lane`, or `None` for the "What happens" column.
@@ -38,7 +38,8 @@ impl Panel {
         }
     }
 
-    /// The title above the timeline's columns in a table, where the brokers' columns include the leader's.
+    /// The title above the timeline's columns in a table. The lag timeline's is "Logs · Follower HW lag", because its
+    /// columns include the leader.
     pub fn heading(self, text: &Text) -> String {
         match self {
             Panel::Lag => format!("{} · {}", say!(text, StoryLogs), self.title(text)),
@@ -46,7 +47,7 @@ impl Panel {
         }
     }
 
-    /// The timeline's title.
+    /// The timeline's name, such as "Producer acks".
     pub fn title(self, text: &Text) -> String {
         FigurePart::from(self).label(text)
     }
@@ -54,11 +55,11 @@ impl Panel {
 
 /// A run to draw, with its timeline and name.
 pub struct Source<'a> {
-    /// The run.
+    /// The simulator's output, with every event and message.
     pub run: &'a Run,
     /// The run's faults, roles and ISR.
     pub index: &'a RunIndex,
-    /// The run's timeline.
+    /// The run's events and intervals, arranged in columns.
     pub timeline: &'a Timeline,
     /// The run's name in a comparison, such as "B: acks=1".
     pub name: String,
@@ -71,7 +72,7 @@ pub(crate) fn brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> Vec<
     all.filter(|broker| seen.insert(*broker)).collect()
 }
 
-/// The part of the timelines to show.
+/// The choice of timelines, time range and expanded idle periods for Steps and Charts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     /// The timelines to show.
@@ -95,7 +96,7 @@ pub enum Style {
 }
 
 impl Style {
-    /// Every way to draw the timelines.
+    /// All styles, in menu order.
     pub const ALL: [Style; 3] = [Style::Story, Style::Steps, Style::Charts];
 
     /// The default style for a run: charts if it has traffic, and otherwise the story.

@@ -29,7 +29,7 @@ pub struct Control {
 /// The step that a control adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// An ordinary action.
+    /// An action on one broker, the controller or the producer.
     Action(Action),
     /// An action on a zone, in script syntax.
     OnZone(String),
@@ -60,7 +60,7 @@ impl Controls {
     /// Offers every action in the cluster view.
     pub const ALL: Controls = Controls { enabled: true };
 
-    /// The actions that make sense for `node` in its current state.
+    /// Returns the actions that apply to `node` in its current state.
     pub fn offer(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> Offer {
         let mut offer = Offer::default();
         match (node, snapshot.replica(node)) {
@@ -83,7 +83,7 @@ impl Controls {
         offer
     }
 
-    /// The actions that make sense for a whole zone in its current state.
+    /// Returns the actions that apply to a whole zone in its current state.
     pub fn offer_for_zone(&self, text: &Text, snapshot: &ClusterSnapshot, zone: &Zone) -> Offer {
         if !self.enabled {
             return Offer::default();
@@ -172,7 +172,7 @@ impl Offer {
 
     fn controller(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
-            // Without a majority, only the voters can bring the controller back.
+            // Offer a restart only if most voters are running. Otherwise the user must restart a voter instead.
             let voters = &snapshot.zones.voters;
             if voters.is_empty()
                 || voters.iter().filter(|(_, works)| *works).count() > voters.len() / 2

@@ -12,12 +12,12 @@ use highwater_summary::trial::{AnswerDiff, RecordChange};
 use crate::session::run_result::RunResult;
 use crate::toggle::Toggle;
 
-/// A remark on a change of settings.
+/// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The change prevented this harm, at these costs.
+    /// The change prevented a loss or an outage. Also holds the results that became worse.
     Prevented(Harm, Vec<ChangeCost>),
-    /// The answer is the same, but a record fares differently.
+    /// The run's answer is the same, but the outcome of one record has changed.
     Record(RecordChange),
     /// Neither the answer nor any record is affected.
     NoEffect(NoEffect),
@@ -32,7 +32,7 @@ pub struct NoEffect {
     pub reason: Key,
 }
 
-/// The remark on a change that prevented the worst harm of the run `before`.
+/// Returns a remark if the run `after` no longer has the worst harm of the run `before`.
 pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
     let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {

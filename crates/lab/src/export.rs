@@ -21,10 +21,10 @@ use crate::link::widget;
 use crate::session::{Session, describe, naming};
 use crate::toggle::Toggle;
 
-/// An exported picture.
+/// A picture of a run as SVG, with the texts that accompany it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Export {
-    /// The SVG file.
+    /// The complete SVG document, which needs no other file.
     pub svg: String,
     /// The picture's title: the scenario's name and the run's outcome.
     pub title: String,
@@ -81,7 +81,7 @@ impl Export {
             session.link(Some(text.locale().tag()))
         );
         let width = drawing.width;
-        // The line wraps only between settings.
+        // Use non-breaking spaces within each setting, so that the line wraps only between settings.
         let settings = Vec::from_iter(settings.iter().map(|one| one.replace(' ', "\u{a0}")));
         let heading = [
             Figure::paragraph(TextStyle::TITLE, &name, width),
@@ -124,7 +124,7 @@ impl Export {
     }
 }
 
-/// A line of a caption. An item of a list has a hanging indent.
+/// Draws one line of a caption. A bulleted line gets a hanging indent.
 fn caption_line(line: &str, width: u32) -> Figure {
     const INDENT: u32 = 12;
     let Some(item) = line.strip_prefix("• ") else {
@@ -139,7 +139,8 @@ fn caption_line(line: &str, width: u32) -> Figure {
     figure
 }
 
-/// The last line of a picture. It names the host, because some sites remove the link around a picture.
+/// Returns the picture's last line, which invites the reader to the lab. It includes the address, because some sites
+/// remove the link around a picture.
 fn invitation(text: &Text, page: &str) -> String {
     let words = say!(text, PictureInvitation);
     match page.split_once("://") {
@@ -153,8 +154,8 @@ fn with_colon(name: &str) -> String {
     format!("{name}{}", if has_mark { "" } else { ":" })
 }
 
-/// Returns the picture's title and its description for screen readers. While the reader has a question to answer, both
-/// omit the run's outcome. Without an answer in the picture, the title does.
+/// Returns the picture's title and its description for screen readers. Both omit the run's outcome while a question is
+/// open, or if the picture shows no answer.
 fn describe(
     session: &Session,
     text: &Text,
@@ -182,7 +183,8 @@ fn describe(
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }
 
-/// Lists the toggles that the release has, as their controls name them, and every other non-default setting.
+/// Lists the four main settings, if the Kafka release has them, and then every other setting that differs from its
+/// default.
 pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = (Toggle::ALL.into_iter())
         .filter(|toggle| toggle.exists_in(&scenario.settings))
@@ -194,7 +196,8 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// The entries of [`main_settings`] that all the scenarios have. If `parts` hides them, only an older release.
+/// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, returns only the Kafka
+/// release, and only if it is not the newest.
 pub fn settings_line<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,

@@ -12,23 +12,25 @@ use crate::toggle::Toggle;
 /// The content of a figure, apart from its run. [`link::widget::read`](crate::link::widget::read) parses it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FigureSpec {
-    /// The title. If empty, the scenario's name.
+    /// The title above the figure. If it is empty, the scenario's name is used.
     pub heading: String,
     /// The text below the figure.
     pub caption: String,
     /// Whether the run's answer is shown.
     pub answer: bool,
-    /// The diagrams and their parts. There is at least one diagram.
+    /// The diagrams to draw, and their visible parts. At least one diagram is always selected.
     pub parts: Parts,
-    /// The runs of a table of outcomes, as [written](TableEntry). If not empty, the table replaces the diagrams.
+    /// The `rows` attribute, in the syntax of [`TableEntry`]. If it is not empty, a table of outcomes replaces the
+    /// diagrams.
     pub rows: String,
-    /// The changes that each row is run with, as written. If not empty, the table is a grid of runs.
+    /// The `columns` attribute, in the syntax of [`TableEntry`]. If it is not empty, each row is run once for each
+    /// column's settings.
     pub columns: String,
     /// The settings that the reader can change.
     pub controls: Vec<Toggle>,
     /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
     pub question: Option<(Asks, String)>,
-    /// The colour scheme.
+    /// Whether the figure is light, dark or follows the reader's preference.
     pub theme: Theme,
 }
 
@@ -54,8 +56,8 @@ impl FigureSpec {
         self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
     }
 
-    /// Shows or hides a part. The sequence diagram and the timelines replace each other, and the last diagram and the
-    /// last column of a table stay.
+    /// Shows or hides a part. Showing the sequence diagram hides the timelines, and the reverse. A request to hide the
+    /// last diagram or the last table column is ignored.
     pub fn set_part(&mut self, part: FigurePart, shown: bool) {
         let mut parts = self.parts;
         parts.set(part, shown);
@@ -69,7 +71,8 @@ impl FigureSpec {
         }
     }
 
-    /// The widget attributes that differ from their defaults. The theme is left to the snippet, whose platform affects it.
+    /// Returns the widget attributes that differ from their defaults. The theme is not among them, because it also
+    /// depends on the publishing platform.
     pub fn attributes(&self) -> Vec<(&'static str, String)> {
         let defaults = FigureSpec::default().written();
         let mut attributes = Vec::from(self.written());

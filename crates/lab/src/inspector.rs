@@ -98,7 +98,7 @@ pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
 pub struct Output {
     /// The heading of the output: the command line, or the names of the process and its file.
     pub title: String,
-    /// The complete text.
+    /// The whole output, which the Copy button copies. [`Output::tail`] shortens it for display.
     pub content: String,
 }
 

@@ -28,7 +28,7 @@ pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 /// The built-in scenario of the front page.
 pub const FRONT_SCENARIO: &str = "four-toggles";
 
-/// The start of the query that opens a healthy, empty cluster, as the lab's New button does.
+/// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends `&v=1`.
 pub const NEW_CLUSTER: &str = "?script=set_client=java";
 
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front page.
@@ -117,14 +117,14 @@ impl Default for Content {
 pub enum Playhead {
     /// A time in ms, and the number of events at that time that the playhead has already passed.
     At(u64, u32),
-    /// At the end of the run.
+    /// The end of the run, however long it is.
     End,
 }
 
 /// The scenario and display state that a link encodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The scenario to run.
+    /// The built-in scenario, recording or script that the link opens.
     pub content: Content,
     /// Settings that override those in the scenario's script.
     pub settings: Vec<Setting>,
@@ -151,7 +151,7 @@ pub struct View {
 pub struct Link {
     /// The scenario and display state, built from the link's valid parameters.
     pub view: View,
-    /// The invalid parameters.
+    /// An error for each parameter that was skipped as invalid.
     pub mistakes: Vec<LinkError>,
     /// Each parameter's canonical name and its 1-based character position in the link.
     pub places: Vec<(String, usize)>,
@@ -182,12 +182,12 @@ pub struct LinkError {
     pub found: String,
     /// The values that the parameter accepts.
     pub expected: Expected,
-    /// A suggested correction.
+    /// The valid name or value that the user most likely meant.
     pub instead: Option<String>,
 }
 
 impl LinkError {
-    /// An error without a suggestion.
+    /// Creates an error without a suggested correction. `part` and `found` are cut to 40 characters.
     pub fn new(part: &str, place: usize, found: &str, expected: Expected) -> LinkError {
         let short = |text: &str| -> String {
             let mut short: String = text.chars().take(40).collect();

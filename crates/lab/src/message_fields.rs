@@ -18,7 +18,7 @@ pub struct Field {
     pub name: &'static str,
     /// The value as Kafka sends it.
     pub value: String,
-    /// The explanation of the field.
+    /// The translation key of the sentence that explains the field.
     pub meaning: Key,
 }
 
@@ -67,7 +67,7 @@ pub fn or_minus_one<T: Display>(value: Option<T>) -> String {
     value.map_or_else(|| "-1".to_owned(), |value| value.to_string())
 }
 
-/// The explanation of a message's purpose.
+/// Returns the translation key of the sentence that explains this type of message.
 pub fn purpose(body: &Body) -> Key {
     match body {
         Body::ProduceRequest(_) => Key::ForProduceRequest,
@@ -97,7 +97,7 @@ fn error(error: Option<KafkaError>, meaning: Key) -> Field {
     field("errorCode", value, meaning)
 }
 
-/// The fields of a message.
+/// Lists a message's fields with their values, in protocol order.
 pub fn fields(body: &Body) -> Vec<Field> {
     match body {
         Body::ProduceRequest(request) => vec![

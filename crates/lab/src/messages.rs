@@ -14,7 +14,7 @@ use crate::message_fields;
 
 const MAX_EFFECTS: usize = 8;
 
-/// Looks up a message.
+/// Returns the message with this id, or `None` if the run has no such message.
 pub fn find(run: &Run, id: MessageId) -> Option<&MessageRecord> {
     run.messages.get(id.0 as usize)
 }
@@ -47,7 +47,7 @@ pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
     )
 }
 
-/// The sender and the receiver.
+/// Names a message's sender and receiver in the user's language.
 pub fn route(text: &Text, record: &MessageRecord) -> String {
     say!(
         text,
@@ -105,15 +105,15 @@ fn is_notable(event: &Event) -> bool {
 /// A keyboard command that moves the selection between the messages of the sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
-    /// To the first message.
+    /// Selects the first message of the diagram.
     First,
-    /// To the previous message.
+    /// Selects the message above the selected one.
     Previous,
-    /// To the next message.
+    /// Selects the message below the selected one.
     Next,
-    /// To the last message.
+    /// Selects the last message of the diagram.
     Last,
-    /// From the selected request to its response, or the reverse.
+    /// Selects the response to the selected request, or the request of the selected response.
     Counterpart,
 }
 

@@ -9,21 +9,21 @@ use highwater_summary::prevention::{ChangeCost, Harm};
 use crate::link;
 use crate::session::{RunResult, Session};
 
-/// The run that the reader starts from, and its loss.
+/// The front page's initial run, and the lost record that the reader has to save.
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     start: Arc<RunResult>,
     loss: Harm,
 }
 
-/// The result of the reader's settings.
+/// How close the reader's current settings come to solving the puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PuzzleState {
     /// No setting has changed.
     Untouched,
     /// The record is still lost.
     StillLost,
-    /// The record is no longer lost, at these costs.
+    /// The record is saved, but the listed results have become worse.
     Costly(Vec<ChangeCost>),
     /// The record is saved, and nothing is worse.
     Solved,
@@ -38,7 +38,7 @@ impl Default for Puzzle {
 }
 
 impl Puzzle {
-    /// Judges a run of the same script with other settings.
+    /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the initial run.
     pub fn judge(&self, attempt: &RunResult) -> PuzzleState {
         let both = [&*self.start, attempt];
         let settings = both.map(|result| result.script.settings());
@@ -64,7 +64,7 @@ impl Puzzle {
         }
     }
 
-    /// Tells the reader where the puzzle stands, without naming a setting.
+    /// Returns the feedback for a state. It names no setting, so that it does not give the solution away.
     pub fn message(&self, text: &Text, state: &PuzzleState) -> String {
         let records = Arg::RecordList(self.loss.records());
         match state {

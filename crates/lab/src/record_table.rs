@@ -18,7 +18,7 @@ pub const COLUMNS: [Key; 7] = [
     Key::ColumnUnknown,
 ];
 
-/// How a cell is emphasized.
+/// The meaning of a cell's value, which selects its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     /// No emphasis. Used for routine facts, such as a record's offset.
@@ -34,7 +34,7 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// The CSS class.
+    /// The CSS class that colours the cell. Empty for plain text.
     pub fn class(self) -> &'static str {
         match self {
             Tone::Plain => "",

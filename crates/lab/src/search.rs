@@ -12,17 +12,18 @@ use serde::{Deserialize, Serialize};
 use terms::{Term, Vocabulary};
 use words::normalize;
 
-/// The most scenarios, and the most lessons, in a result.
+/// The most scenarios that a search returns. Lessons have the same limit.
 const MAX_PER_KIND: usize = 6;
-/// A document must reach these shares of the best score of its kind, and of the best score of all. The second is lower
-/// because lessons have more text than scenarios, and so score higher.
+/// The minimum score of a result: as a fraction of the best score of its kind, and of the best score overall. The
+/// second is lower because lessons have more text than scenarios, and so score higher.
 const CUT_OFFS: (f32, f32) = (0.3, 0.15);
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM: f32 = 0.6;
-/// The weight of a word that is in no title and no list. Such a word is rare, but seldom the topic of the query.
+/// The weight of a word that is in no title and no list of synonyms. Such a word is rare, but seldom the topic of the
+/// query.
 const INCIDENTAL: f32 = 0.3;
 
-/// The index of a language, relative to the site root.
+/// Returns the path of a language's index file, relative to the site root.
 pub fn path(locale: Locale) -> String {
     format!("search/{}.json", locale.folder())
 }
@@ -41,7 +42,7 @@ pub enum Kind {
 /// A scenario, lesson or recording in the index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Document {
-    /// The kind of page that it opens.
+    /// Whether the document is a scenario, a lesson or a recording.
     pub kind: Kind,
     /// The id that links use.
     pub id: String,
@@ -49,33 +50,33 @@ pub struct Document {
     pub title: String,
     /// A one-line description.
     pub about: String,
-    /// Hidden words that count as much as the title.
+    /// Search words that are not displayed. A match weighs as much as one in the title.
     pub keywords: String,
-    /// Hidden text that counts least.
+    /// The full text, which is not displayed. A match here has the lowest weight.
     pub body: String,
 }
 
 /// The content of an index file. The format is internal.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Index {
-    /// Everything that can be found. Documents with equal scores keep this order.
+    /// All searchable documents. Results with equal scores keep this order.
     pub documents: Vec<Document>,
-    /// Lists of words and phrases that stand for one another, separated by commas.
+    /// Groups of synonyms. Each string is one group, separated by commas.
     pub synonyms: Vec<String>,
     /// Words that are left out of a query, separated by commas.
     pub ignored: String,
 }
 
-/// The documents that fit a query.
+/// The documents that match a query.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Results<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
-    /// Whether a document has every term. Otherwise a word was corrected or left out.
+    /// Whether some document matches every word as typed. If not, a word was corrected or ignored.
     pub exact: bool,
 }
 
-/// An index that is prepared for queries.
+/// A search index whose text has been normalized, ready for queries.
 #[derive(Debug)]
 pub struct Search {
     documents: Vec<Document>,
@@ -83,7 +84,7 @@ pub struct Search {
     vocabulary: Vocabulary,
 }
 
-/// A document's text in normal form.
+/// A document's text after [`normalize`], split by how much a match in it weighs.
 #[derive(Debug)]
 struct Fields {
     title: String,
@@ -92,7 +93,7 @@ struct Fields {
 }
 
 impl Fields {
-    /// How much the document is about a term; 0 if it does not mention it.
+    /// Scores the document for one term. The score is 0 if the document has neither the term nor a synonym.
     fn weight(&self, term: &Term) -> f32 {
         let weight = |phrase: &String| {
             let mentions = self.body.matches(phrase).count() as f32;
@@ -105,7 +106,7 @@ impl Fields {
 }
 
 impl Search {
-    /// Prepares an index.
+    /// Normalizes the text of an index once, so that queries are fast.
     pub fn new(index: Index) -> Search {
         let fields = |document: &Document| Fields {
             title: normalize(&document.title) + &normalize(&document.keywords),
@@ -129,8 +130,8 @@ impl Search {
         &self.documents
     }
 
-    /// How well a term with these weights tells documents apart. Recordings do not count: they have only a title, so
-    /// they would make every word look rare.
+    /// Returns a term's inverse document frequency, given its score in each document. Recordings are not counted: they
+    /// have only a title, so they would make every word look rare.
     fn rarity(&self, weights: &[f32]) -> f32 {
         let pairs = self.documents.iter().zip(weights);
         let counted = pairs.filter(|(document, _)| document.kind != Kind::Recording);
@@ -138,7 +139,7 @@ impl Search {
         (1.0 + counted.count() as f32 / with_term.max(1) as f32).ln()
     }
 
-    /// Runs a query.
+    /// Returns the documents that match `query`, best first.
     pub fn find(&self, query: &str) -> Results<'_> {
         let query = self.vocabulary.read(query);
         // For each document: its score, and the summed rarity of the terms that it has.

@@ -24,11 +24,11 @@ use crate::link::{self, query, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
 
-/// The widths of a typical blog column and of a phone's, in px.
+/// The widths in px of a typical blog column and of a phone's column.
 pub const COLUMNS: [u32; 2] = [700, 358];
-/// The width of a picture for phones, in px. Its smallest text, of 11 px, still has 10 px in a phone's column.
+/// The width in px of a picture for phones. When it shrinks to a phone's column, its 11 px text is still 10 px.
 pub const NARROW_PICTURE: u32 = 390;
-/// The height in px that a question's feedback and the answer need, in each of [`COLUMNS`].
+/// The extra height in px that a widget needs once its question is answered, for each of [`COLUMNS`].
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 
 /// The scenario and its options are too long to encode in a URL.
@@ -54,7 +54,7 @@ pub struct Embed {
     is_recording: bool,
     gallery_id: Option<String>,
     alt: String,
-    /// The figure's content as lines of text.
+    /// The figure's results as lines of text, shown until the widget has loaded.
     summary: Vec<String>,
 }
 
@@ -95,12 +95,13 @@ impl Embed {
         Embed { addresses, ..self }
     }
 
-    /// Whether the widget files can show the figure on its platform. They have no lessons or recordings.
+    /// Whether the author can serve this figure from their own copy of the widget files. Those files contain no lessons
+    /// or recordings.
     pub fn can_use_files(&self) -> bool {
         !(self.form.platform.needs_picture() || self.form.kind.is_lesson() || self.is_recording)
     }
 
-    /// Whether both draw the same figure, whatever their platforms, addresses and heights.
+    /// Whether two embeds draw the same figure, ignoring their platforms, addresses and heights.
     pub fn shows_same(&self, other: &Embed) -> bool {
         let [own, other] = [self, other].map(|embed| {
             let form = &embed.form;
@@ -115,12 +116,13 @@ impl Embed {
         own == other
     }
 
-    /// Fits the figure to the heights that its content has in each of [`COLUMNS`]. A typed height overrides them.
+    /// Records the figure's measured height in each of [`COLUMNS`]. A height that the author typed takes precedence.
     pub fn fitted(self, measured: Option<[u32; 2]>) -> Embed {
         Embed { measured, ..self }
     }
 
-    /// Checks that the figure can be linked. Its picture can be saved either way.
+    /// Checks that the figure's URL is within the length limit. A figure that exceeds it can still be saved as a
+    /// picture.
     pub fn check_length(&self) -> Result<(), UrlTooLong> {
         match self.frame_url().len() {
             length if length > link::LONGEST => Err(UrlTooLong { length }),
@@ -169,7 +171,7 @@ impl Embed {
         format!("{}-{}.{extension}", self.file_stem, name_suffix(&view))
     }
 
-    /// The errors that the widget of `session` would report.
+    /// Returns the error messages that the published widget would show for these options.
     pub fn errors(&self, session: &Session, text: &Text) -> Vec<String> {
         if self.form.kind.is_lesson() {
             return Vec::new();
@@ -181,7 +183,8 @@ impl Embed {
         widget::errors(text, &options.mistakes)
     }
 
-    /// Runs `session` as the widget will.
+    /// Applies the form's options to a copy of `session`, as the published widget will. Also runs its table, if it has
+    /// one.
     fn run(&self, session: &Session) -> (Session, widget::Options, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
         attributes.extend(self.typed_height().map(|height| ("height", height)));
@@ -202,7 +205,7 @@ impl Embed {
             page: if hosting::is_loopback(site) { "" } else { site },
             outcomes: outcomes.as_ref(),
         };
-        // A PNG cannot follow its reader, and would otherwise get the theme of the author's system.
+        // Make a PNG light by default. It cannot adapt to the reader's theme, and would otherwise take the author's.
         if export.figure.theme == Theme::Auto && !self.is_svg() {
             export.figure.theme = Theme::Light;
         }
@@ -225,14 +228,15 @@ impl Embed {
         Some(self.form.height.trim().to_owned()).filter(|height| !height.is_empty())
     }
 
-    /// The `height` attribute.
+    /// Returns the value of the `height` attribute: the typed height, or else the measured ones with some room to
+    /// spare.
     fn height(&self) -> Option<String> {
         self.typed_height().or_else(|| {
             let measured = self.measured?;
             let [wide, narrow] = [0, 1].map(|column| {
                 let feedback =
                     FEEDBACK_HEIGHTS[column] * u32::from(self.form.figure.question.is_some());
-                // The reader's font may wrap another line.
+                // Add 12 px, in case the reader's font wraps the text differently.
                 (measured[column] + feedback + 12).next_multiple_of(10)
             });
             let limit = |height: u32| height.clamp(widget::HEIGHTS.0, widget::HEIGHTS.1);
@@ -247,7 +251,7 @@ impl Embed {
             .filter(|_| self.form.kind.is_lesson())
     }
 
-    /// The part of a lesson to show, as an attribute. `None` for all of it.
+    /// Returns the attribute that limits a lesson to one step or one question, or `None` for the whole lesson.
     fn lesson_part(&self) -> Option<(&'static str, String)> {
         let name = match self.form.kind {
             Kind::Step => "step",
@@ -282,7 +286,8 @@ impl Embed {
         }
     }
 
-    /// The URL that a published picture links to. The lab cannot show a table of several runs, so that opens alone.
+    /// The URL that a published picture links to. A table links to its own widget page, because the lab cannot show
+    /// tables.
     fn picture_target(&self) -> String {
         match self.form.kind {
             Kind::Table => self.url_with(self.form.figure.theme.name(), Some("content".to_owned())),

@@ -7,18 +7,18 @@ use highwater_i18n::{Text, prevention, say};
 /// One of the four main settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Toggle {
-    /// `acks`.
+    /// The producer's `acks`: how many replicas must have a record before it is acknowledged.
     Acks,
-    /// `min.insync.replicas`.
+    /// `min.insync.replicas`: the smallest ISR that accepts an `acks=all` write.
     MinIsr,
-    /// `unclean.leader.election.enable`.
+    /// `unclean.leader.election.enable`: whether a replica outside the ISR may become leader.
     Unclean,
     /// `eligible.leader.replicas`: whether ELR (KIP-966) is enabled.
     Elr,
 }
 
 impl Toggle {
-    /// All four, in display order.
+    /// The four toggles, in display order.
     pub const ALL: [Toggle; 4] = [Toggle::Acks, Toggle::MinIsr, Toggle::Unclean, Toggle::Elr];
 
     /// Finds a toggle by the name or alias of its setting.
@@ -27,7 +27,7 @@ impl Toggle {
         Toggle::ALL.into_iter().find(|toggle| toggle.name() == name)
     }
 
-    /// The name of the setting.
+    /// The setting's full name in scripts and links.
     pub const fn name(self) -> &'static str {
         match self {
             Toggle::Acks => "acks",
@@ -37,7 +37,7 @@ impl Toggle {
         }
     }
 
-    /// The short name on its control.
+    /// The short name that labels the toggle on screen.
     pub fn label(self, text: &Text) -> String {
         match self {
             Toggle::Acks | Toggle::MinIsr => self.name().to_owned(),

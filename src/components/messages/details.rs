@@ -44,7 +44,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
             </section>
         })
     };
-    // Keyed, so that each message starts scrolled to the top.
+    // Recreate the panel for each selected message, so that it starts scrolled to the top.
     let selection = move || state.selected.get().map(|id| (state.in_b.get(), id));
     view! { <For each=selection key=|selection| *selection children=panel /> }
 }

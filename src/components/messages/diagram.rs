@@ -15,17 +15,18 @@ use crate::components::timelines::{Models, scroll, use_models};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
-/// The drawn range changes in steps of this many px, and extends as far beyond the visible one.
+/// The distance in px that the user scrolls before more rows are drawn. As much is drawn beyond each edge of the
+/// viewport.
 const SCROLL_STEP: u32 = 600;
 /// The greatest height of the scrolling area, in px.
 const MAX_HEIGHT: u32 = 4_000;
 
-/// The diagram of run A or run B.
+/// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.
 #[derive(Clone, Copy)]
 pub struct Drawing {
     pub is_b: bool,
     pub diagram: Memo<Arc<Diagram>>,
-    /// The top and the bottom of the part that is drawn.
+    /// The top and the bottom in px of the rows that are currently rendered.
     pub window: Memo<(u32, u32)>,
 }
 

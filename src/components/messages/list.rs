@@ -43,7 +43,7 @@ fn Pages(state: MessagesState) -> impl IntoView {
     let total = move || listed.read().len();
     let last_page = move || total().saturating_sub(1) / PAGE_SIZE;
     let page = RwSignal::new(0);
-    // Follow the selection, or else the playhead.
+    // Turn to the page with the selected message, or else to the page at the playhead.
     Effect::new(move || {
         let (selected, now) = (state.selected.get(), lab.playhead.get().at);
         let index = listed

@@ -11,10 +11,10 @@ use leptos::prelude::*;
 use crate::browser::focus;
 use crate::store::{Lab, shared_memo, use_lab};
 
-/// Run A or run B.
+/// The messages of run A or run B.
 #[derive(Clone, Copy)]
 pub struct Side {
-    /// The element id of its diagram.
+    /// The element id of the run's diagram, which gets the focus when the details close.
     pub id: &'static str,
     pub result: Memo<Arc<RunResult>>,
     pub index: Memo<Arc<MessageIndex>>,
@@ -44,7 +44,7 @@ impl MessagesState {
             index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
         });
         let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
-        // Message ids mean nothing in another run.
+        // Clear the selection when the run changes, because message ids are valid only within one run.
         Effect::new(move || {
             lab.track_content();
             in_b.set(false);

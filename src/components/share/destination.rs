@@ -19,7 +19,8 @@ const OWN_FILES: &str = "highwater.share.own-files";
 const FOLDER: &str = "highwater.share.folder";
 
 thread_local! {
-    /// Outlives every dialog, so the choices last for the page even where the browser blocks storage.
+    /// The author's platform and hosting options. They outlive the dialog, so they last for the page even if the
+    /// browser blocks storage.
     static CHOICES: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
         let platform = storage::read(PLATFORM).and_then(|name| Platform::from_name(&name));
         let hosting = Hosting {
@@ -34,13 +35,13 @@ thread_local! {
 /// The place where the author publishes figures.
 #[derive(Clone, Copy)]
 pub struct Destination {
-    /// The platform of the post.
+    /// The blog or site generator that the snippet is written for.
     pub platform: RwSignal<Platform>,
-    /// The addresses that its readers load.
+    /// The addresses from which the post's readers load the widget.
     pub hosting: RwSignal<Hosting>,
 }
 
-/// The page's one [`Destination`].
+/// Returns the [`Destination`] that the Share dialog and the gallery share.
 pub fn use_destination() -> Destination {
     CHOICES.with(|(platform, hosting)| Destination {
         platform: platform.into(),
@@ -68,7 +69,7 @@ impl Destination {
     }
 }
 
-/// Chooses the platform.
+/// A menu of publishing platforms, which stores the author's choice.
 #[component]
 pub fn PlatformField() -> impl IntoView {
     let platform = use_destination().platform;
@@ -86,7 +87,7 @@ pub fn PlatformField() -> impl IntoView {
     }
 }
 
-/// Asks for the public address, if this copy is on loopback.
+/// Asks for Highwater's public address, if this copy runs on a loopback address such as `localhost`.
 #[component]
 pub fn AddressField(
     /// Whether links and snippets work for readers even without an address.

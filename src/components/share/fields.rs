@@ -13,7 +13,7 @@ pub fn Checkbox(
 ) -> impl IntoView {
     let change = move |event| {
         on_change.run((event_target_checked(&event),));
-        // The form may have declined the change.
+        // Reset the box to the form's value, because the form may reject a change such as hiding the last diagram.
         event_target::<web_sys::HtmlInputElement>(&event).set_checked(checked.get_untracked());
     };
     view! { <label class="share-check"><input type="checkbox" prop:checked=checked on:change=change />{label}</label> }
@@ -44,7 +44,7 @@ pub fn TextField(
     }
 }
 
-/// A choice among `options`, by index.
+/// A labelled `<select>` that identifies its options by index.
 #[component]
 pub fn Dropdown(
     label: String,

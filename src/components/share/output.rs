@@ -11,7 +11,7 @@ use super::use_share;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
-/// Asks where the figure goes, and offers its snippet and picture.
+/// Asks for the publishing platform, and offers the snippet to copy and the picture to save.
 #[component]
 pub fn Output() -> impl IntoView {
     let (share, text) = (use_share(), use_text());

@@ -30,7 +30,7 @@ pub(super) async fn file(
     Ok(("image/png", export.annotate_png(&image)?))
 }
 
-/// Saves a picture.
+/// A button that downloads a picture as SVG or PNG, and shows any error below itself.
 #[component]
 pub fn SaveButton(
     /// Returns the file name and the picture.

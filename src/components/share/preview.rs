@@ -1,4 +1,4 @@
-//! Shows what readers get: the real widget, which is also measured here, or the picture's actual file.
+//! Previews the figure as the real widget or as the saved picture. The widget's preview also measures its height.
 
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::callback::Timeout;
@@ -15,9 +15,9 @@ use crate::browser::{host, root};
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
-/// A preview is redone once typing has paused for this long.
+/// The pause in typing, in ms, after which the preview is updated.
 const DEBOUNCE_MS: u32 = 200;
-/// If the widget has not reported its height after this long, the snippet gets the default one.
+/// How long to wait for the widget to report its height, in ms. After that, the snippet uses the default height.
 const PATIENCE_MS: u32 = 15_000;
 
 #[component]
@@ -42,7 +42,7 @@ pub fn Preview() -> impl IntoView {
             .get()
             .then(|| share.embed.read().preview_url(theme.as_deref()))
     });
-    // Each run drops the previous timeout, which cancels it.
+    // Each run of the effect drops the previous timeout, which cancels it.
     Effect::new(move |_| {
         share.measuring.set(url.read().is_some());
         Timeout::new(PATIENCE_MS, move || share.measuring.set(false))
@@ -84,7 +84,8 @@ pub fn Preview() -> impl IntoView {
     }
 }
 
-/// The errors in the options. A figure that is too long for a URL has its own message, and can still be saved.
+/// Lists the errors in the author's options. A URL that is too long is reported elsewhere, because its picture can
+/// still be saved.
 #[component]
 fn Errors() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
@@ -106,7 +107,8 @@ fn Errors() -> impl IntoView {
     }
 }
 
-/// The widget in one of [`COLUMNS`]. It loads even while it is not shown, because the snippet needs both heights.
+/// Previews the widget at the width of one of [`COLUMNS`]. It loads even while hidden, because the snippet needs the
+/// height at both widths.
 #[component]
 fn Frame(
     column: usize,
@@ -141,7 +143,8 @@ fn Frame(
         };
         height.set(reported);
         let mut heights = share.heights.get_untracked();
-        // A lesson changes its height as it starts and plays. A widget changes it only if the author uses it.
+        // Keep a lesson's greatest height, because it changes while playing. Ignore a widget's new height if the
+        // author's own clicks caused it.
         heights[column] = match heights[column] {
             Some(known) if share.form.read_untracked().kind.is_lesson() => {
                 Some(known.max(reported))
@@ -175,7 +178,7 @@ fn Frame(
 fn Picture(status: RwSignal<String>) -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let shown = RwSignal::new((None::<String>, String::new()));
-    // The URL is valid until this is replaced.
+    // Holds the picture's object URL, which is revoked when it is dropped.
     let kept = StoredValue::new_local(None::<ObjectUrl>);
     let draw = move || async move {
         let embed = share.embed.try_get_untracked()?;

@@ -19,7 +19,7 @@ const ADD_BUTTON: &str = "share-add-row";
 
 #[derive(Clone, Copy)]
 struct TableDraft {
-    /// The rows of the figure: a suggested table's, or the author's own.
+    /// The rows that the figure shows: those of a suggested table, or the author's own.
     shown: RwSignal<Vec<TableEntry>>,
     /// The author's own rows. They stay while a suggested table is shown.
     own: StoredValue<Vec<TableEntry>>,
@@ -42,7 +42,8 @@ impl TableDraft {
         self.keep(rows);
     }
 
-    /// A whole run goes to the author's own rows. A change of settings extends the table that is shown.
+    /// Adds a row. One with its own scenario joins the author's rows, and one with only settings joins the table on
+    /// screen.
     fn add(self, row: TableEntry) {
         let mut rows = match row.has_content() {
             true => self.own.get_value(),
@@ -63,7 +64,8 @@ pub fn TableRows() -> impl IntoView {
         options.push(name);
     }
     let first = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
-    // A ready figure brings its own rows.
+    // Restore the saved rows only if the figure starts with a suggested table. A gallery figure keeps the rows that it
+    // has.
     let own = match suggested.contains(&first) {
         true => TableEntry::restore(&storage::read(STORAGE_KEY).unwrap_or_default(), &this_run),
         false => first.clone(),
@@ -146,7 +148,7 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
     }
 }
 
-/// Adds the dialog's run, a pasted link or typed settings.
+/// The controls that add a row: the dialog's own run, a pasted link or typed settings.
 #[component]
 fn NewRow(draft: TableDraft) -> impl IntoView {
     let (share, text) = (use_share(), use_text());

@@ -49,7 +49,7 @@ fn RunCharts(
     side: usize,
     charts: Memo<Arc<Charts>>,
     models: Models,
-    /// The time under the pointer, in either run.
+    /// The time under the mouse pointer, shared so that both runs mark it.
     pointer: RwSignal<Option<Millis>>,
 ) -> impl IntoView {
     let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
@@ -142,7 +142,7 @@ fn RunCharts(
         }
         None => "display:none".to_owned(),
     };
-    // A line crosses only the plots, so that it does not strike through titles and labels.
+    // Draw the playhead and pointer lines as one segment per plot, so that they do not cross titles and labels.
     let segments = move || {
         let plots = drawing.read().plots.clone().into_iter();
         let style = plots.map(|plot| format!("top:{}px;height:{}px", plot.start, plot.len()));

@@ -45,7 +45,7 @@ pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
 fn GapRow(table: Table, gap: Gap, to: Millis) -> impl IntoView {
     let Gap { from, text, open } = gap;
     let toggle = move |_| {
-        // The row is about to be replaced, together with this button.
+        // Move the focus to the table first, because expanding the period replaces this button.
         table.close();
         table.lab.dispatch(Command::ExpandPause(from..to, !open));
     };

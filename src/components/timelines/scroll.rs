@@ -6,7 +6,7 @@ use web_sys::DomRect;
 
 /// The height of the sticky headings that may cover the top, in px.
 const HEADINGS: f64 = 80.0;
-/// The space that is left between a row and the playback bar, in px.
+/// The gap in px to keep between the current row and the playback bar.
 const BAR_MARGIN: f64 = 8.0;
 
 /// Scrolls the first match of a selector to the top, once pending changes have been rendered.
@@ -26,7 +26,7 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
 
 /// Scrolls the page until the first match of a selector is above the playback bar. Call it after [`reveal`].
 ///
-/// Only the lab and the front page have that bar. The page stays still for a user who is operating the cluster.
+/// Does nothing on a page without that bar, or while the focus is in the cluster view.
 pub fn page_to(scroller: NodeRef<Div>, selector: &'static str) {
     request_animation_frame(move || {
         let find = |selector| document().query_selector(selector).ok().flatten();
@@ -53,7 +53,7 @@ pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
 }
 
 fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
-    // Most of the room goes to the earlier rows, which explain this one.
+    // Put the row 70% of the way down, so that the earlier rows that explain it stay in view.
     let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
     let lowest_that_fits = (view.height() - target.height()).max(0.0);
     target.top() - view.top() - (HEADINGS + above).min(lowest_that_fits)

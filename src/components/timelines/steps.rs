@@ -80,7 +80,7 @@ pub fn StepsView(
     }
 }
 
-/// The section with this number of sides.
+/// Renders one section of Steps: the rows common to both runs (`sides` is 1), or those that differ (`sides` is 2).
 #[component]
 fn SectionView(table: Table, sides: usize) -> impl IntoView {
     let text = use_text();
@@ -95,7 +95,7 @@ fn SectionView(table: Table, sides: usize) -> impl IntoView {
             .map(|section| section.headings.clone())
             .unwrap_or_default()
     });
-    // The rendered rows, between the numbers of rows that are left out.
+    // Holds the number of unrendered rows above, the rendered rows, and the number of unrendered rows below.
     let parts = Memo::new(move |_| {
         let steps = table.steps.get();
         let rows = steps

@@ -22,7 +22,7 @@ use crate::store::{Lab, shared_memo, use_lab};
 use fit::Folding;
 use row::SceneRow;
 
-/// The state that the rows share.
+/// The signals that all rows of the Story view read.
 #[derive(Clone, Copy)]
 struct StoryState {
     lab: Lab,
@@ -30,11 +30,11 @@ struct StoryState {
     options: Memo<Options>,
     story: Memo<Arc<Story>>,
     panels: Memo<Parts>,
-    /// The names that the brokers' cells repeat on a phone.
+    /// The brokers' column names, which each cell repeats on a phone.
     log_names: Memo<Vec<String>>,
     /// The number of the scene at the playhead, unless the whole story is shown as finished.
     current: Memo<Option<usize>>,
-    /// The index of the row that shows its Steps.
+    /// The index of the row that the user has expanded into Steps.
     opened: RwSignal<Option<usize>>,
     folding: Folding,
 }
@@ -153,7 +153,7 @@ fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
         };
         if let Some(row) = row.filter(|_| state.opened.get_untracked().is_none()) {
             scroll::reveal(scroller, row);
-            // A page that has just loaded stays at its top.
+            // Do not scroll the page on the effect's first run, so that a newly loaded page stays at its top.
             if playing || was_playing.is_some() {
                 scroll::page_to(scroller, row);
             }

@@ -19,7 +19,7 @@ use crate::store::{Lab, shared_memo, use_lab};
 pub use window::ROW_HEIGHT;
 use window::{INITIAL_CAPACITY, OVERSCAN};
 
-/// The state that the rows share.
+/// The signals that all rows of the Steps view read.
 #[derive(Clone, Copy)]
 pub struct Table {
     pub lab: Lab,
@@ -32,11 +32,11 @@ pub struct Table {
     /// The hovered record, or else the selected one.
     pub highlighted: Memo<Option<u64>>,
     pub steps: Memo<Arc<Steps>>,
-    /// The times of all rows.
+    /// The time of each row in order, for finding a row's index by binary search.
     times: Memo<Vec<Millis>>,
-    /// The indexes of the first rendered row of a long run and of the row after the last.
+    /// The half-open range of row indexes that is rendered, if the run is too long to render whole.
     pub window: RwSignal<(usize, usize)>,
-    /// How many rows fill the viewport, judging by those that were last rendered.
+    /// The number of rows that fill the viewport, estimated from the rows last rendered.
     capacity: StoredValue<usize>,
     /// The number of scrolls to the playhead that wait for the next frame.
     pending_scrolls: StoredValue<usize>,
@@ -81,7 +81,7 @@ impl Table {
         scroll::reveal(self.scroller, ".tl-explanation");
     }
 
-    /// Closes the explanation, which may hold the focus.
+    /// Closes the explanation and focuses the table, because the focus may have been inside the explanation.
     pub fn close(self) {
         self.explained.set(None);
         if let Some(scroller) = self.scroller.get_untracked() {

@@ -77,7 +77,7 @@ pub fn FailureRow(
     }
 }
 
-/// A zone's row while the brokers have no racks.
+/// The row of a zone failure in a cluster without racks. It offers to spread the brokers over zones.
 #[component]
 pub fn ZoneOffer(
     incident: Incident,

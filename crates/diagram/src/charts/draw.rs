@@ -45,19 +45,19 @@ struct Canvas<'a> {
     has_time_labels: bool,
 }
 
-/// The charts of one run.
+/// The SVG of one run's charts, and the positions of its plots.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Drawing {
     /// The markup inside the `<svg>`.
     pub markup: String,
-    /// The total height.
+    /// The height of the whole drawing, in px.
     pub height: u32,
     /// The top and bottom of each plot, without its title and the labels of its time axis.
     pub plots: Vec<Range<i32>>,
 }
 
 impl Charts {
-    /// Draws run A (0) or B (1). Both runs line up and share their scales.
+    /// Draws the charts of run A (`side` 0) or B (1). Compared runs get the same layout and scales.
     pub fn svg(&self, side: usize, width: u32) -> Drawing {
         let Some(own) = self.sides.get(side) else {
             return Drawing::default();
@@ -188,7 +188,7 @@ impl Canvas<'_> {
             .collect()
     }
 
-    /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds this chart for each compared run.
+    /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of each compared run.
     fn rows(&mut self, chart: &Chart, peers: &[&Chart], incidents: &[Incident], top: i32) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
         let (x, line, unit, _) = self.key(chart)[0];
@@ -229,7 +229,8 @@ impl Canvas<'_> {
         self.plots.push(plot);
     }
 
-    /// Draws a chart and returns its bottom edge. `peers` holds this chart for each compared run, to share the y scale.
+    /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
+    /// they share the y scale.
     fn chart(&mut self, chart: &Chart, peers: &[&Chart], incidents: &[Incident], top: i32) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
         for (x, line, name, series) in self.key(chart) {

@@ -17,7 +17,8 @@ const MAX_SEPARATE: usize = 3;
 /// The CSS class of a wait that the application feels.
 pub const WARNING: &str = "chart-warning";
 
-/// A labelled incident, such as a broker crash, and the time intervals in which it occurs, in order.
+/// A label and the time intervals that its bar covers, in order. It shows an incident such as a crash, a send or a
+/// follower's lag.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Incident {
     pub label: String,
@@ -59,7 +60,7 @@ impl IncidentGroup {
     }
 }
 
-/// The incidents of a run within a time range.
+/// Returns a labelled bar for each fault, outage or ISR change between `from` and `to`.
 pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
     let mut groups: Vec<IncidentGroup> = Vec::new();
     let mut add = |broker, name, class, occurrence| match groups

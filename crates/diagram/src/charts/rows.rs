@@ -10,7 +10,8 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
-/// One row per send, whose bar runs from the send to the end of its `latency`.
+/// Returns a row for each send, with a bar from the send to the end of its `latency`. `class` colours a send that
+/// succeeded.
 pub fn sends(
     sends: &[&SendLatency],
     latency: fn(&SendLatency) -> Result<Millis, Missing>,
@@ -36,7 +37,8 @@ pub fn sends(
     sends.iter().map(row).collect()
 }
 
-/// One row per broker whose HW was behind the leader's, with a bar for each such time within the range.
+/// Returns a row for each broker whose HW lagged the leader's between `from` and `to`, with a bar for each period of
+/// lag.
 pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
     let row = |&broker| {
         let (mut intervals, mut peak) = (Vec::new(), 0);
@@ -63,7 +65,7 @@ pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> V
     timeline.brokers.iter().filter_map(row).collect()
 }
 
-/// The row of a chart that has nothing to show.
+/// Returns the placeholder row of a chart without data, such as "no record sent".
 pub fn none(panel: Panel, text: &Text) -> Incident {
     Incident {
         label: match panel {

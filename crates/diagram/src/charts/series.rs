@@ -13,7 +13,7 @@ use crate::view::Panel;
 const COLOURS: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
-/// Up to this many sends, each gets a labelled row.
+/// The most sends for which a chart shows labelled bars instead of a plot.
 pub const FEW_SENDS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct Chart {
     pub summary: String,
     /// The number of sends in the time range.
     pub sends: usize,
-    /// The same data as labelled bars. Empty with more than [`FEW_SENDS`] sends.
+    /// The chart's data as labelled bars. Empty if there are more than [`FEW_SENDS`] sends.
     pub rows: Vec<Incident>,
 }
 

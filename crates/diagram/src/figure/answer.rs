@@ -6,10 +6,10 @@ use super::{Figure, TextStyle};
 
 const GAP: u32 = 6;
 const PADDING: u32 = 8;
-/// Below this width, the tiles take two lines.
+/// The minimum width in px at which all four tiles fit on one line.
 const ONE_LINE: u32 = 560;
 
-/// Draws the parts side by side.
+/// Draws a tile for each part of an answer, in one line or in two.
 pub fn answer(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= ONE_LINE { 4 } else { 2 };
     let tile_width = (width - (columns - 1) * GAP) / columns;
@@ -45,7 +45,7 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
     Figure::column(GAP, parts.chunks(columns as usize).map(line))
 }
 
-/// The classes of a tile's background and of its value.
+/// Returns the CSS classes of a tile's background and of its value's text.
 pub(super) fn classes(severity: Severity) -> (&'static str, &'static str) {
     match severity {
         Severity::Loss => ("x-loss", "x-bad"),

@@ -22,15 +22,15 @@ pub struct TextStyle {
 }
 
 impl TextStyle {
-    /// A heading.
+    /// Large bold text, for the title of a picture or of a run.
     pub const TITLE: TextStyle = TextStyle::new("x-ink", 14, true);
-    /// A sentence that carries the main point.
+    /// Slightly larger text, for the sentence that explains the result.
     pub const LEAD: TextStyle = TextStyle::new("x-ink", 13, false);
-    /// Ordinary text.
+    /// The default style, for captions and table cells.
     pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);
     /// Emphasized text, such as the heading of a column.
     pub(super) const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
-    /// Secondary text.
+    /// Grey text, for times and settings.
     pub const NOTE: TextStyle = TextStyle::new("x-quiet", 12, false);
     /// Text that looks like a link.
     pub const LINK: TextStyle = TextStyle::new("x-link", 12, true);

@@ -7,11 +7,11 @@ use crate::outcomes::{Cell, Heading, Table};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
-/// Below this width, a row's heading is above its cells.
+/// The minimum width in px at which a row's heading is beside its cells instead of above them.
 const LABEL_BESIDE: u32 = 560;
 const LABEL_SHARE: u32 = 38;
 
-/// Draws the rows under the headings of the columns.
+/// Draws a table of outcomes, with its column headings, at `width` px.
 pub fn outcomes(table: &Table, width: u32) -> Figure {
     let shares = || table.columns.iter().map(|(_, share)| share);
     let total: u32 = shares().sum();
@@ -23,7 +23,7 @@ pub fn outcomes(table: &Table, width: u32) -> Figure {
     };
     let available = width + GAP - left - table.columns.len() as u32 * GAP;
     let widths: Vec<u32> = shares().map(|share| available * share / total).collect();
-    // Puts the label and the cells on one line, or on two. Each cell has a background class or none.
+    // Lays out one table row: its label beside or above its cells. Each cell comes with an optional background class.
     let line = |label: Figure, cells: Vec<(Option<&str>, Figure)>| {
         let (top, beside) = if left > 0 {
             (0, label.height)

@@ -26,12 +26,12 @@ const GAP: u32 = 4;
 
 pub(super) const HATCH: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
 
-/// The parts of a picture to emphasize.
+/// The row and the record that a picture of Steps emphasizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Highlight {
-    /// The time of the playhead.
+    /// The playhead's time. The last row at or before it has its time in a black box.
     pub playhead: Option<Millis>,
-    /// The selected record.
+    /// The record whose labels get a coloured background.
     pub record: Option<u64>,
 }
 
@@ -51,7 +51,7 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
             .iter()
             .map(|heading| lane_shares(heading).sum::<u32>())
             .max();
-        // On a phone the lanes need the times' column, so each time gets a line above them.
+        // A narrow picture has no room for a column of times, so each time goes on a line above its row.
         let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE / BROKER_SHARE <= width;
         let left = if has_times { TIME_WIDTH } else { 0 };
         let available = width - left;

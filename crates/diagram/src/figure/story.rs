@@ -14,20 +14,20 @@ use crate::story::{ClientCell, ReplicaCell, SceneHeading, Story, StoryRow};
 use crate::view::Panel;
 
 const PADDING: u32 = 4;
-/// The space for the line that shows a broker's role.
+/// The left indent of a cell in px, which leaves room for the line that shows a broker's role.
 const INSET: u32 = 10;
-/// The width that a broker's log needs.
+/// The minimum width of a broker's column, in px.
 const MIN_LANE: u32 = 84;
-/// The relative width of a log's column.
+/// The width of a broker's column, relative to the other columns.
 const LOG_SHARE: u32 = 4;
-/// The width that a title beside the lanes needs.
+/// The minimum width in px of the column of scene titles.
 const MIN_TITLE: u32 = 170;
-/// Below this width, a title is above the lanes.
+/// The minimum picture width in px at which a scene's title is beside its cells instead of above them.
 const TITLE_BESIDE: u32 = 480;
 
 const OFFSETS: TextStyle = TextStyle::new("x-hw", 12, false);
 
-/// A cell of a row, other than its title.
+/// A column of the story: the producer, a broker (by index) or the consumer.
 #[derive(Clone, Copy)]
 enum Column {
     Producer,
@@ -49,13 +49,14 @@ fn shares(columns: &[Column]) -> u32 {
     columns.iter().map(|column| column.share()).sum()
 }
 
-/// The columns of a story, on as many lines per row as the width requires.
+/// The arrangement of a story's columns. In a narrow picture, the cells of one scene wrap onto several lines.
 struct Grid {
     width: u32,
-    /// The width of the title beside the first line. Zero puts it above.
+    /// The width of the title column in px, or zero if titles go above the cells.
     title: u32,
     lines: Vec<Vec<Column>>,
-    /// Whether the clients are under the logs. No heading can name both, so each cell names itself.
+    /// Whether each cell starts with its column's name. This replaces the headings when the clients' cells wrap below
+    /// the brokers'.
     names_cells: bool,
 }
 
@@ -98,7 +99,7 @@ impl Grid {
         }
     }
 
-    /// Places a title and the cells. `paint` draws a cell's background, given its rectangle.
+    /// Lays out one row from its title and each cell's `content`. `paint` draws the background of a cell's rectangle.
     fn row(
         &self,
         title: impl Fn(u32) -> Figure,
@@ -151,7 +152,7 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
             Figure::paragraph(TextStyle::STRONG, &Panel::Visibility.title(text), width)
         }
         Column::Replica(index) => {
-            // The title runs on over the other brokers' columns.
+            // Only the first broker's column shows the title, which spans all the brokers' columns.
             let span = width * story.brokers.len() as u32;
             let mut title = Figure::paragraph(TextStyle::STRONG, &story.logs_title, span);
             title.width = width;
@@ -213,7 +214,7 @@ fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figu
         background(figure, line, fill, area);
     };
     let cells = grid.row(|width| title(row, width), content, paint);
-    // A scene of several lines needs space around it to read as one.
+    // Add a margin to a scene that takes several lines, so that it stands apart from its neighbours.
     let margin = if grid.title == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
     let height = cells.height + 3 * margin;
@@ -274,7 +275,8 @@ fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
     Figure::column(PADDING, cell.labels.iter().enumerate().map(line))
 }
 
-/// A broker's cell. If it has a `name`, its role follows that above the log.
+/// Draws a broker's cell. With a `name`, the first line has that name and the broker's role. Otherwise the role goes
+/// below the log.
 fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut log = Flow::new(width);
     for block in &cell.blocks {

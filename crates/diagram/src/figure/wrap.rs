@@ -1,4 +1,4 @@
-//! Line breaking for SVG, which has none of its own.
+//! Measures text and breaks it into lines, because SVG does not wrap text.
 
 use crate::steps::labels::is_in_duration;
 
@@ -8,9 +8,9 @@ const CHINESE_WORD: usize = 4;
 /// The size and weight of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Font {
-    /// The size in pixels.
+    /// The CSS `font-size`, in px.
     pub size: u32,
-    /// Whether the text is bold.
+    /// Whether to measure with the wider glyphs of the bold face.
     pub bold: bool,
 }
 
@@ -41,7 +41,8 @@ fn advances(c: char) -> [u32; 2] {
     }
 }
 
-/// Breaks `text` into lines of at most `width` pixels. The first starts at `indent`, and is empty if no word fits there.
+/// Breaks `text` into lines of at most `width` px. The first line starts at `indent`, and is empty if no word fits
+/// there.
 pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str> {
     let mut lines = Vec::new();
     while !text.is_empty() {
@@ -77,7 +78,8 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// Chinese breaks anywhere that keeps punctuation with its text. English and Korean break only at spaces.
+/// Whether a line may break between two characters without a space. Only Chinese allows that, and not next to
+/// punctuation that belongs to its text.
 fn can_break_chinese(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);

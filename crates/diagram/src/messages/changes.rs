@@ -1,4 +1,4 @@
-//! Words the changes that the diagram notes on the brokers' lines.
+//! Writes the notes that the sequence diagram puts on a broker's line, such as "HW 1 → 2".
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
@@ -6,12 +6,12 @@ use highwater_core::kafka::map::Map;
 use highwater_i18n::{Text, say};
 use highwater_summary::{ClusterStatus, RunIndex};
 
-/// The brokers that act as leader, which a deposed one still does, and those that are down.
+/// The state that decides how the sequence diagram draws each broker's vertical line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Roles {
-    /// The brokers with a thick line.
+    /// The brokers that act as leader, including a deposed one that has not noticed. Their line is thick.
     pub leaders: BrokerSet,
-    /// The brokers with a dotted line.
+    /// The brokers that are down. Their line is dotted.
     pub down: BrokerSet,
 }
 
@@ -24,17 +24,19 @@ impl From<&ClusterStatus> for Roles {
     }
 }
 
-/// The offsets that the notes so far have reported.
+/// Turns events into notes on the brokers' lines. It remembers the offsets that earlier notes gave, to avoid repeating
+/// them.
 #[derive(Default)]
 pub struct Brokers {
-    /// The LEO that each leader knows for each follower.
+    /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
     reported: Map<(BrokerId, BrokerId), Offset>,
-    /// The LEO before the batches that are being appended.
+    /// The LEO before the first of several batches that one fetch appends, until their shared note is written.
     appending: Option<Offset>,
 }
 
 impl Brokers {
-    /// Whether the message that arrives just before `later` is a fetch that raises the LEO known for its follower.
+    /// Whether the message that has just arrived is a fetch that reports a higher LEO to the leader, and so acts as an
+    /// ack. `later` holds the events after the arrival.
     pub fn takes_as_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {
@@ -47,8 +49,8 @@ impl Brokers {
         })
     }
 
-    /// Applies the next event, which the events in `later` follow. Returns the broker that it changes and a note,
-    /// unless the diagram omits the change.
+    /// Returns the note for `event` and the broker that it is about, or `None` if the event gets no note. `later` holds
+    /// the events after it.
     pub fn apply(
         &mut self,
         text: &Text,
@@ -95,7 +97,7 @@ impl Brokers {
                 })
             }
             EventKind::BecameLeader { broker, epoch, .. } => {
-                // The diagram names the first leader above its rows.
+                // The initial leader needs no note, because it is already labelled above the first row.
                 if event.at == Millis(0) && index.after(event.id.0).leaders.contains(broker) {
                     return None;
                 }

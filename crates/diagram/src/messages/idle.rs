@@ -24,7 +24,7 @@ pub struct MessageIndex {
 }
 
 impl MessageIndex {
-    /// Indexes a run.
+    /// Classifies every message of a run as significant or idle.
     pub fn new(run: &Run) -> MessageIndex {
         let mut reading = MessageIndex {
             matters: run
@@ -118,7 +118,7 @@ impl MessageIndex {
             };
             let own = message.id.0 as usize;
 
-            // A fetch that waits in vain is idle polling, whatever its request reported.
+            // A fetch response that comes only after the fetch has waited is idle, even if its request was significant.
             let expired = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant = self.matters[own] || (self.matters[asked] && !expired);
             if is_significant && loss(run, message).is_none() {
@@ -146,7 +146,7 @@ impl MessageIndex {
     }
 }
 
-/// The error of a response, if its request changed nothing.
+/// Returns a response's error, unless its request may still have changed the log.
 fn rejection(body: &Body) -> Option<KafkaError> {
     match body {
         Body::ProduceResponse(response) => response

@@ -14,7 +14,7 @@ use crate::figure::{Font, wrap};
 use crate::part::Parts;
 use crate::view::Source;
 
-/// All text is 12 px, so that it is still 10 px when a 400 px picture is scaled to a phone's column.
+/// The font of notes and times. At 12 px, it stays legible when a phone scales the picture down.
 pub(super) const FONT: Font = Font {
     size: 12,
     bold: false,
@@ -24,13 +24,13 @@ pub(super) const BOLD: Font = Font { bold: true, ..FONT };
 pub(super) const LINE: u32 = 15;
 /// The space to the left and to the right of a label.
 pub(super) const PADDING: u32 = 5;
-/// The number of messages that a description spells out.
+/// The number of messages that the description for screen readers lists.
 const DESCRIBED: usize = 20;
 
-/// The display options of a diagram.
+/// The options that decide which messages a sequence diagram draws, and how wide it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Layout {
-    /// The width in px.
+    /// The available width in px. The diagram is at least 240 px wide.
     pub width: u32,
     /// Whether idle polling, heartbeats and repeated failures are drawn too.
     pub idle: bool,
@@ -40,7 +40,7 @@ pub struct Layout {
     pub range: Option<(Millis, Millis)>,
     /// Messages that arrive or are lost after this instant are not drawn.
     pub until: Option<Instant>,
-    /// The messages of the producer, the consumer or the controller are left out if it is not among these.
+    /// The visible parts. A hidden producer, consumer or controller also hides its messages.
     pub parts: Parts,
 }
 
@@ -56,16 +56,16 @@ pub(super) struct Lane {
 pub struct Diagram {
     /// The rows, from top to bottom.
     pub rows: Vec<Row>,
-    /// The width of the drawing.
+    /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
     /// Whether any idle message in the range is left out.
     pub omits_idle: bool,
     pub(super) lanes: Vec<Lane>,
-    /// The distance between two lanes.
+    /// The distance in px between the vertical lines of two neighbouring nodes.
     pub(super) pitch: u32,
     /// The width of the column of times.
     pub(super) gutter: u32,
-    /// The roles above the first row, and the words for them.
+    /// The brokers' roles before the first row, and the label of each, such as "leader".
     pub(super) start: (Roles, Vec<(BrokerId, String)>),
 }
 
@@ -73,7 +73,7 @@ impl Diagram {
     /// The height of the replicas' initial roles, above the first row.
     pub(super) const TOP: u32 = 26;
 
-    /// Lays out a run. The `clock` says which idle periods are expanded.
+    /// Lays out a run's messages. `clock` tells which idle periods the user has expanded.
     pub fn new(
         text: &Text,
         source: &Source<'_>,
@@ -144,7 +144,7 @@ impl Diagram {
         &rest[..rest.partition_point(|row| row.top < bottom)]
     }
 
-    /// The y below the rows that show the run's first `events` events.
+    /// The y at which the playhead is drawn once `events` events have happened.
     pub fn y_after(&self, events: usize) -> u32 {
         let past = self
             .rows
@@ -198,7 +198,7 @@ impl Diagram {
     /// Breaks a row's label into lines.
     pub(super) fn lines<'a>(&self, row: &'a Row) -> Vec<&'a str> {
         let room = self.width - self.gutter - 2 * PADDING;
-        // Most labels fit, and wrapping is too slow for every row of a long run.
+        // Wrap only a label that does not fit. Wrapping every label of a long run would be slow.
         match row.font().width(&row.label) <= room {
             true => vec![&row.label],
             false => wrap(&row.label, row.font(), 0, room),
@@ -215,7 +215,8 @@ impl Row {
     }
 }
 
-/// The nodes that get a lane, from left to right: every replica, and the others that a row involves.
+/// Returns the nodes that get a vertical line, from left to right: every replica, and any other node that appears in a
+/// row.
 fn nodes(replicas: &[BrokerId], rows: &[Row]) -> Vec<Node> {
     let mut nodes: Vec<Node> = replicas.iter().copied().map(Node::Broker).collect();
     for row in rows {

@@ -1,4 +1,4 @@
-//! Chooses and words the rows of the sequence diagram.
+//! Chooses the rows of the sequence diagram and writes their labels.
 //!
 //! Rows follow the run's events. A message has its row where it arrives, so its effects are directly below it.
 
@@ -20,25 +20,26 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// A pause longer than this gets a row if it hides messages, and a message that travels longer says when it was sent.
+/// The shortest delay that the diagram mentions. A longer pause gets a row if it hides messages, and a message that
+/// travels longer shows when it was sent.
 const NOTICEABLE: Millis = Millis(20);
-/// A pause longer than this always gets a row.
+/// A pause longer than this gets a row even if it hides no messages.
 const LONG: Millis = Millis(300);
 
 /// A row of the sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The kind of row.
+    /// Whether the row is a message, a note, a step or a pause.
     pub kind: Kind,
-    /// The row's label.
+    /// The row's text, before it is wrapped.
     pub label: String,
-    /// The y of the top edge.
+    /// The row's top, in px below the diagram's heading.
     pub top: u32,
-    /// The y of the bottom edge.
+    /// The row's bottom, which is also the top of the next row.
     pub bottom: u32,
     /// The first event that the row shows. For a pause, the event that ends it.
     pub event: EventId,
-    /// The brokers' lines beside the row.
+    /// The leaders and the stopped brokers at this row, which decide how their lines are drawn.
     pub roles: Roles,
     pub(super) at: Millis,
 }
@@ -52,25 +53,25 @@ pub enum Kind {
     Note(BrokerId),
     /// A script step or a decision of the controller.
     Step,
-    /// A pause, with the idle period of the [`Clock`] that expands it, if it has messages to show.
+    /// A pause between two rows. If it hides messages, it holds the idle period of the [`Clock`] that a click expands.
     Pause(Option<Segment>),
 }
 
-/// How an arrow ends.
+/// The fate of a message, which decides the tip of its arrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// The message arrived.
+    /// The message arrived. Its arrow has a normal head.
     Arrived,
-    /// The message was lost.
+    /// The message was lost. Its arrow ends in a cross.
     Lost,
     /// The message is in transit when the run ends.
     Open,
 }
 
-/// The arrow of a message.
+/// A message, drawn as an arrow from its sender to its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrow {
-    /// The message.
+    /// The message's id in the run.
     pub message: MessageId,
     pub(super) from: Node,
     pub(super) to: Node,
@@ -104,8 +105,8 @@ impl Row {
     }
 }
 
-/// Returns the roles at the start of the layout's range, the rows, which have no positions yet, and whether they leave
-/// out any idle message.
+/// Returns the brokers' roles at the start of the layout's range, the rows without their positions, and whether any
+/// idle message was left out.
 pub fn rows(
     text: &Text,
     source: &Source<'_>,
@@ -138,7 +139,7 @@ pub fn rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message to arrive is idle or left out. If it is a fetch, its wait gets no note.
+    // Whether the last message to arrive was idle or hidden. Such a fetch gets no note when it starts to wait.
     let mut is_quiet = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
@@ -194,7 +195,7 @@ pub fn rows(
             ));
         }
     }
-    // A run can end with minutes of retries.
+    // Add a final pause if the run ends with idle messages, such as minutes of retries.
     if let Some(last) = events
         .last()
         .filter(|last| last.at.since(list.latest) > LONG && !list.idle.is_empty())
@@ -209,7 +210,8 @@ pub fn rows(
     (start.into(), list.rows, list.omits_idle)
 }
 
-/// The message whose row belongs at this event: its arrival, its loss or, if it has neither, its departure.
+/// Returns the message to draw at this event. A message is drawn when it arrives or is lost, or when it is sent if
+/// neither happens.
 fn ending<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecord, End)> {
     let (id, end) = match event.kind {
         EventKind::MessageArrived { message } => (message, End::Arrived),
@@ -258,7 +260,7 @@ fn arrow(
     (arrow, label.text)
 }
 
-/// Collects rows, joins a broker's notes and inserts the pauses.
+/// Collects the diagram's rows. It merges a broker's simultaneous notes, and inserts a row for each pause.
 struct List<'a> {
     text: &'a Text,
     run: &'a Run,
@@ -279,14 +281,15 @@ impl List<'_> {
         (fold.from <= at).then_some(fold)
     }
 
-    /// Whether `at` is in or next to an expanded period, which is a little shorter than the pause between two rows.
+    /// Whether the user has expanded the idle period at `at`. The check has a tolerance, because an idle period is
+    /// slightly shorter than the pause between two rows.
     fn is_expanded(&self, at: Millis) -> bool {
         let near = [at.since(NOTICEABLE), at, at.plus(NOTICEABLE)];
         let mut folds = near.into_iter().filter_map(|at| self.fold(at));
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
-    /// Adds the pause that precedes `next`. An expanded one has its idle messages, and the pauses between them.
+    /// Adds a row for the pause before `next`. If the user has expanded the pause, also adds its idle messages.
     fn advance(&mut self, next: &Row) {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));

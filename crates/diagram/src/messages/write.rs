@@ -16,7 +16,8 @@ use crate::svg::escape;
 const BASELINE: u32 = 12;
 
 impl Diagram {
-    /// The names of the nodes. A name that would touch a broker's, or an earlier one, moves up a line.
+    /// Draws the nodes' names above their lines. A name that would overlap another moves up a line, and brokers are
+    /// placed first.
     pub fn heading(&self) -> Figure {
         let mut names: Vec<(&str, u32, u32, u32)> = Vec::new();
         for brokers in [true, false] {
@@ -52,7 +53,7 @@ impl Diagram {
         }
     }
 
-    /// The lanes and the [visible](Diagram::visible) rows between `top` and `bottom`.
+    /// Returns the SVG of the nodes' lines and of the [visible](Diagram::visible) rows between `top` and `bottom`.
     pub fn markup(&self, top: u32, bottom: u32) -> String {
         let (mut out, rows) = (String::new(), self.visible(top, bottom));
         let (roles, words) = &self.start;
@@ -110,7 +111,7 @@ impl Diagram {
         }
     }
 
-    /// Returns the y of the row's first line of text.
+    /// Writes a row's SVG, and returns the y of its first line of text.
     fn write_row(&self, out: &mut String, row: &Row) -> u32 {
         let lines = self.lines(row);
         let (class, x, y) = match row.kind {
@@ -181,7 +182,7 @@ impl Diagram {
         );
     }
 
-    /// Writes lines of text in a box. It is centred on `x`, as far as the drawing allows.
+    /// Writes lines of text in a box centred on `x`. The box shifts sideways if it would leave the diagram.
     fn write_label(
         &self,
         out: &mut String,

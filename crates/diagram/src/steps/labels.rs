@@ -67,7 +67,7 @@ pub fn of_broker(text: &Text, broker: BrokerId, phrase: &str) -> String {
     )
 }
 
-/// The name of a fault or an outage.
+/// Returns the name of a fault or an outage, or `None` for any other kind of interval.
 pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     Some(match kind {
         SpanKind::NoLeader => say!(text, TimelineNoLeader),
@@ -83,8 +83,8 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     })
 }
 
-/// The reason that a record is hidden at time `at`. A transaction that has ended holds the LSO back until the leader
-/// has committed its marker, but is no longer open.
+/// Explains why consumers cannot read a record at time `at`. A transaction that has ended still holds the LSO back
+/// until its marker is committed, so it gets different words from an open one.
 pub fn why_hidden(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
@@ -96,7 +96,7 @@ pub fn why_hidden(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> St
     }
 }
 
-/// Such as "✕ #5–7 lost" or "✕ COMMIT lost".
+/// Labels the loss of log entries that have no record name, such as "✕ #5–7 lost" or "✕ COMMIT lost".
 pub fn unnamed_loss(text: &Text, loss: UnnamedLoss) -> Label {
     let name = match loss {
         UnnamedLoss::Offsets(from, end) => format!("#{}", Arg::Offsets { from, end }.write(text)),
@@ -119,12 +119,12 @@ pub(crate) fn label(tone: Tone, strong: String, rest: String) -> Label {
     }
 }
 
-/// A label that is all emphasis.
+/// Creates a label whose whole text is emphasized in `tone`.
 pub(crate) fn strong(tone: Tone, strong: String) -> Label {
     label(tone, strong, String::new())
 }
 
-/// A label without emphasis.
+/// Creates a label whose whole text is plain.
 pub(crate) fn plain(rest: String) -> Label {
     label(Tone::Plain, String::new(), rest)
 }
@@ -275,7 +275,7 @@ impl<'a> Labeller<'a> {
         Some(marker_name(commit))
     }
 
-    /// The reason why an attempt to write failed.
+    /// Labels the error of a failed produce attempt. Returns `None` for any other mark.
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {

@@ -1,4 +1,4 @@
-//! Picks the few scenes and HW lags that a story marks as deciding its answer.
+//! Finds the scenes and HW lags that a story marks as causes of the run's result.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
@@ -30,7 +30,7 @@ pub fn is_deciding_fault(run: &Run, scene: &Scene) -> bool {
     is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
 }
 
-/// The brokers that truncate to their HW in the scenes that lead to the answer, and when.
+/// Returns each truncation to a follower's own HW in the scenes that cause the result, as `(broker, time)`.
 pub fn stale_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
     let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
     let events = involved

@@ -14,10 +14,11 @@ use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, why_hid
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
-/// A shorter time between an append and its commit is normal replication.
+/// The shortest wait that Story calls out. Normal replication takes less.
 const NOTICEABLY_HIDDEN: Millis = Millis(200);
 
-/// The producer's cell and the consumer's. `was_offline` is the state after the previous scene.
+/// Builds the producer's and the consumer's cell. `was_offline` tells whether the previous scene ended without a
+/// leader.
 pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
     let (is_offline, status) = (frame.is_offline(), frame.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
@@ -26,7 +27,8 @@ pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
             true => say!(frame.text, StoryLeaderSilent),
             false => say!(frame.text, TimelineNoLeader),
         });
-        // A record that becomes readable would otherwise seem to reach a consumer that is stuck.
+        // Repeat that reads are stopped next to any other label. Otherwise a newly readable record would seem to reach
+        // a consumer that is stuck.
         let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
         let stops = stops::labels(frame, service, repeats, &mut offline);
         let offline = offline.filter(|_| !was_offline || frame.is_last);
@@ -179,13 +181,13 @@ fn not_yet_readable(frame: &Frame<'_>) -> Option<String> {
     })
 }
 
-/// The records whose wait goes on at the end of the scene, and what the first of them waits for.
+/// Returns the records that are still waiting at the end of the scene, and the reason for the first one's wait.
 fn waiting<'a>(
     frame: &Frame<'a>,
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {
     let (now, mut records, mut by) = (frame.end.at, Vec::new(), None);
-    // The reason settles once the requests in flight have arrived.
+    // Take the reason from just before the next scene, when the requests in flight have arrived.
     let settled = frame
         .next
         .map_or(now, |next| next.since(Millis(1)).max(now));

@@ -17,7 +17,7 @@ use super::frame::Frame;
 use super::{clients, partition, stops};
 use crate::steps::labels::{duration, keep_durations_whole};
 
-/// The most phrases in one line.
+/// The most effects that are listed under one title.
 const MAX_PHRASES: usize = 3;
 
 /// Describes what followed from a whole scene. May be empty.
@@ -26,7 +26,7 @@ pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> 
     line(text, phrases(text, run, index, scene, events, true, &[]))
 }
 
-/// The line of a row. It lists the ISR's members, unless the row shows them separately.
+/// Describes the effects shown in one row. It includes the ISR's members, unless the row has a separate line for them.
 pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
     let with_isr = !frame.format.offsets;
     let mut all = Vec::from_iter(script_wait(frame, scene).or_else(|| stops::cause(frame, scene)));
@@ -86,7 +86,7 @@ fn phrases(
     // After an election, the brokers' cells say who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(unexpected_copy(text, run, index, events));
-    // A retry finds the new leader, so being sent to the old one matters only if the send fails.
+    // Mention a write to the old leader only if the send finally fails, because a retry usually finds the new one.
     let has_failure = events.iter().any(|e| {
         matches!(
             e.kind,
@@ -143,14 +143,14 @@ fn script_wait(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
 
 fn failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let records = scene.steps.iter().map(|step| &run.steps[*step as usize]);
-    // A later failure has not happened yet when the scene opens.
+    // Report only a step that fails at once. A later failure is still in the future when the scene opens.
     let mut immediate = records.filter(|record| record.began == record.done);
     immediate
         .find_map(|record| step::outcome(text, &record.outcome))
         .map(without_full_stop)
 }
 
-/// The effect that a step on a voter or a zone had on the controller.
+/// Describes how a step on a voter or a zone affected the controller, such as a failover or a lost quorum.
 fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.quorum_steps.iter();
     let actions = Vec::from_iter(steps.map(|step| &run.scenario.steps[*step as usize].action));
@@ -170,7 +170,7 @@ fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
 fn unexpected_copy(text: &Text, run: &Run, index: &RunIndex, events: &[Event]) -> Option<String> {
     let is_paused = |broker, before: &Event| index.after(before.id.0).paused.contains(broker);
     let first = events.first()?;
-    // A script that drives every fetch explains them in its titles.
+    // With `fetch=manual`, each fetch is a step with its own scene title, and needs no explanation.
     let is_manual = run.scenario.settings.fetch_mode == FetchMode::Manual;
     let (mut removed, mut seen) = (BrokerSet::new(), BrokerSet::new());
     events.iter().find_map(|event| match &event.kind {
@@ -228,7 +228,8 @@ fn partition_changes(
             (None, _) => Some(say!(text, SceneNoLeader)),
             (Some(broker), Election::Unclean) => Some(say!(text, SceneUnclean, broker)),
             (Some(broker), Election::FromElr) => Some(say!(text, SceneFromElr, broker)),
-            // An election from the ISR would look harmless.
+            // Name the records that the new leader lacks, because an election from the ISR would otherwise look
+            // harmless.
             (Some(broker), _) if !lost.is_empty() => Some(say!(
                 text,
                 SceneLeadsWithout,
@@ -298,7 +299,7 @@ fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
     }
 }
 
-/// Rarer events, in the words of their captions.
+/// Describes a less common event, such as a refused registration. Most of them reuse their playback caption.
 fn other(text: &Text, run: &Run, event: &Event) -> Option<String> {
     match event.kind {
         EventKind::RegistrationRefused { broker, .. } => {

@@ -11,23 +11,23 @@ use highwater_summary::{ClusterStatus, RunIndex};
 use super::{StoryFormat, StorySource};
 use crate::timeline::{Lane, Mark, SpanKind, Timeline};
 
-/// The part of a run that one row shows.
+/// The inputs for building one row of a story: the scene's events and times, and the cluster's status at its end.
 pub struct Frame<'a> {
     pub text: &'a Text,
     pub of: &'a StorySource<'a>,
-    /// The ids of the events so far in the scene.
+    /// The ids of the scene's events, up to `end`.
     pub events: Range<u32>,
     pub start: Millis,
     pub end: Instant,
-    /// When the next scene opens, unless that is hidden.
+    /// The time at which the next scene opens, or `None` if the story shows no later scene.
     pub next: Option<Millis>,
-    /// The times that belong to this row: from the scene's opening to the next one, or to the `limit`.
+    /// The period that the row covers: from the start of its scene to the start of the next, or else through `limit`.
     pub times: Range<Millis>,
     /// The last time that the story shows.
     pub limit: Millis,
     /// Whether a question hides the rest of the run.
     pub hides_future: bool,
-    /// The brokers that truncate to their HW on the way to a loss, and when.
+    /// Each truncation to a follower's own HW that leads to a loss, as `(broker, time)`.
     pub stale_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
     /// The faults, roles and ISR at `end`.
@@ -58,7 +58,7 @@ impl<'a> Frame<'a> {
         event.0 < self.events.end
     }
 
-    /// The marks of the scene in one lane.
+    /// Iterates over the timeline's point events in `lane` that belong to this scene.
     pub fn marks(&self, lane: Lane) -> impl Iterator<Item = &'a Mark> {
         let marks = &self.timeline().marks;
         let later = &marks[marks.partition_point(|mark| mark.at < self.start)..];

@@ -1,4 +1,4 @@
-//! A replica's log as a short line of blocks.
+//! Condenses a replica's log into a few blocks, such as "m1–4" and "m5".
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
@@ -12,12 +12,12 @@ use super::frame::Frame;
 use crate::marks::{RecordMark, committed_end, shared_end};
 use crate::steps::labels::marker_name;
 
-/// This many consecutive entries in one state become one block.
+/// The fewest consecutive entries in the same state that are drawn as one block, such as "m1–3".
 const MIN_FOLDED: u64 = 3;
-/// Earlier blocks are elided.
+/// The most blocks drawn for one log. The earliest ones are replaced by "…".
 const MAX_BLOCKS: usize = 6;
 
-/// Entries whose names are consecutive, and whose state is the same.
+/// Consecutive log entries in the same state, which can be drawn as one block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Stretch {
     batch: Batch,
@@ -67,7 +67,8 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
     blocks
 }
 
-/// The whole log, split where its state changes and where the part that all replicas share ends.
+/// Splits a broker's log wherever the state of its entries changes, and where it starts to differ from another
+/// replica's.
 fn stretches(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<Stretch> {
     let replicas = &cluster.controller.partition.replicas;
     let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
@@ -133,7 +134,8 @@ fn dropped(frame: &Frame<'_>, broker: &Broker) -> Vec<Batch> {
             _ => continue,
         };
         let state = before.get_or_insert_with(|| {
-            // A node handles an input at once, so the state before it is that of the previous millisecond or scene.
+            // Take the log from the previous millisecond or scene. Within one millisecond, a replay cannot stop between
+            // the events of one input.
             let earlier = run.events[frame.events.start as usize..event.id.0 as usize].iter();
             let last = earlier
                 .rev()

@@ -1,4 +1,4 @@
-//! The words of a row that are about the ISR.
+//! Describes the changes of the ISR in a story's row.
 
 use highwater_core::kafka::event::{ChangeReason, Election, EventKind};
 use highwater_core::kafka::ids::BrokerSet;
@@ -23,7 +23,8 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
     )
 }
 
-/// Names the ISR at the end of a row, if the story has offsets and the ISR differs from the `last` one that it named.
+/// Returns a row's line for the ISR, such as "ISR {1, 2, 3} → {1, 2}", and updates `last`. The line is empty if the ISR
+/// equals `last` or the story shows no offsets.
 pub fn isr(frame: &Frame<'_>, last: &mut Option<BrokerSet>) -> String {
     let isr = &frame.status.partition.isr;
     match last.replace(isr.clone()) {
@@ -32,7 +33,7 @@ pub fn isr(frame: &Frame<'_>, last: &mut Option<BrokerSet>) -> String {
     }
 }
 
-/// The abbreviations that a row's heading uses. `isr` is its line for the ISR.
+/// Returns the abbreviations that a row's heading uses. `isr` is the result of [`isr`] for that row.
 pub fn terms(frame: &Frame<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
     let steps = &frame.run().scenario.steps;
     let of_event = frame.events().iter().filter_map(|event| match &event.kind {
@@ -60,7 +61,8 @@ pub fn terms(frame: &Frame<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
     terms
 }
 
-/// Says which followers caught up in a scene whose title is about something else.
+/// Names the followers that rejoined the ISR during a scene that a script step opened. Its title would not mention
+/// them.
 pub fn rejoined(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
     let Opening::Step(_) = scene.opening else {
         return None;

@@ -12,7 +12,8 @@ use crate::steps::labels::{duration, incident};
 use crate::steps::{Fill, Line};
 use crate::timeline::SpanKind;
 
-/// The words for each broker's role or fault, with which the next scene's are compared.
+/// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones. `None` before the
+/// first row.
 pub type RoleWords = Option<Vec<String>>;
 
 pub fn cells(
@@ -35,7 +36,7 @@ pub fn cells(
     for (index, cell) in cells.iter_mut().enumerate() {
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
         let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
-        // The last row says who leads at the end.
+        // The last row always names the leader, and a story with offsets names every role except "in sync".
         let is_needed = (frame.format.offsets && !is_plain)
             || (frame.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
@@ -58,7 +59,7 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
     let is_up = !status.down.contains(broker.id);
     let fault = (status.fault_of(broker.id)).filter(|fault| *fault != BrokerFault::Down);
     let role = match fault.and_then(|fault| incident(text, SpanKind::Fault(fault))) {
-        // Nobody can tell what a silent machine believes.
+        // Omit the role of a broker that does not respond, because no client or broker can observe it.
         Some(_) if status.silent.contains(broker.id) => say!(text, StorySilent),
         Some(fault) if line == Some(Line::InSync) => fault,
         Some(fault) => say!(text, StoryRoleAndFault, a = role, b = fault),
@@ -83,7 +84,7 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
     }
 }
 
-/// The longest time that the follower's HW stayed behind, among those that began in this scene.
+/// Finds the longest period of HW lag that began in this scene for the follower `broker`.
 fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
     let spans = frame.timeline().spans_of(broker);
     let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));

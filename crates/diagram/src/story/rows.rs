@@ -16,7 +16,8 @@ use crate::cluster::history;
 use crate::steps::labels::duration;
 use crate::view::Panel;
 
-/// A longer story keeps its causes, its beginning and its end. Each row costs a replay.
+/// The most rows for one run, because each row replays the run to its scene. A longer story keeps its first and last
+/// scenes and its causes.
 const MAX_SCENES: usize = 60;
 
 impl Story {
@@ -60,7 +61,7 @@ impl Story {
         };
         let log_name = |&broker: &BrokerId| {
             let mut zones = sources.iter().map(|of| of.placement.zone_of(broker));
-            // Compared runs can place a broker differently.
+            // Name the zone only if the broker has the same one in both compared runs.
             match zones
                 .next()
                 .flatten()
@@ -82,7 +83,7 @@ impl Story {
     }
 }
 
-/// The part of one run that a story shows.
+/// The time range of one run that a story shows, and the numbers of its scenes.
 struct Extent<'a> {
     from: Millis,
     limit: Instant,
@@ -188,7 +189,8 @@ fn rows(
     rows
 }
 
-/// The indexes of the scenes that get a row, from `first` on.
+/// Returns the indexes of the scenes from `first` on that get a row: at most [`MAX_SCENES`], preferring the first, the
+/// last and the causes.
 fn shown(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {

@@ -1,4 +1,5 @@
-//! Marks the rows in which a stop of writes or reads begins and ends, so that a reader can find the answer's durations.
+//! Labels the rows in which writes or reads stop and resume, so that a reader can find the outages that the answer
+//! reports.
 
 use highwater_core::sim::impact::Blocker;
 use highwater_i18n::answer::stop_cause;
@@ -11,7 +12,8 @@ use super::frame::Frame;
 use crate::steps::labels::{duration, plain, strong};
 use crate::steps::{Label, Tone};
 
-/// The stops that overlap a row. Before a question, only those that have ended are known.
+/// Iterates over the outages of `service` that overlap a row. While a question hides the future, it omits those that
+/// have not ended.
 pub fn during<'a>(frame: &'a Frame<'_>, service: Service) -> impl Iterator<Item = &'a ServiceStop> {
     frame.index().stops.long(service).filter(move |stop| {
         let (period, times) = (&stop.period, &frame.times);
@@ -23,8 +25,8 @@ pub fn during<'a>(frame: &'a Frame<'_>, service: Service) -> impl Iterator<Item 
     })
 }
 
-/// The labels of the stops that begin or end in a row, in order. One that goes on is also named in the last row, or
-/// if `repeats` is set. `offline` says why no leader serves clients, and is left over if no label includes it.
+/// Labels each outage of `service` that begins or ends in a row. An ongoing outage is labelled again in the last row,
+/// or if `repeats` is set. If a label gives `offline` as its reason, `offline` is cleared.
 pub fn labels(
     frame: &Frame<'_>,
     service: Service,
@@ -54,7 +56,7 @@ pub fn labels(
             (false, None) if frame.is_last || repeats => say!(text, StoryStillStopped, name),
             (false, None) => return None,
         };
-        // Nothing else in a row shows that the consumer is fetching from the wrong broker.
+        // Give the reason if the consumer fetches from the wrong broker, because no other cell shows that.
         let stuck = (stop.blocker.as_ref()).filter(|by| {
             service == Service::Reads
                 && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
@@ -73,7 +75,7 @@ pub fn labels(
     during(frame, service).filter_map(label).collect()
 }
 
-/// The cause of the stop whose end opens a scene.
+/// For a scene that opens when writes or reads resume, explains why they had stopped.
 pub fn cause(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
     let Opening::Recovery(service) = scene.opening else {
         return None;

@@ -35,7 +35,8 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
         Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
             let action = |step: u32| &run.scenario.steps[step as usize].action;
-            // Where a voter takes the controller along, the title is the voter's.
+            // Stopping a voter can add a generated step that stops the controller. Take the title from the step that
+            // the author wrote.
             let is_written = |step: &u32| !scene.quorum_steps.contains(step);
             let first = scene
                 .steps
@@ -49,7 +50,7 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
                     .event
                     .is_some_and(|event| run.after(event) <= until)
             };
-            // Under traffic, sends go on during other scenes.
+            // Keep sends and other steps apart, because under steady traffic sends also happen during a fault's scene.
             let mut steps = scene.steps.clone();
             steps.retain(|&step| {
                 let is_alike = is_send(step) == is_send(first) && is_written(&step);
@@ -63,7 +64,8 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
     }
 }
 
-/// "Send m4–m40", if the steps are sends that need no further words.
+/// Returns a title such as "Send m4–m40" if the steps are sends. One or two sends with their own `acks` or target get
+/// none.
 fn of_sends(
     text: &Text,
     run: &Run,
@@ -98,7 +100,7 @@ fn of_sends(
     })
 }
 
-/// "Broker 3 is cut off from brokers 1 and 2", if the steps cut links of one broker to others.
+/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2" if every step cuts a link of the same broker.
 fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let link = |step: &u32| match run.scenario.steps[*step as usize].action {
         Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),
@@ -115,7 +117,8 @@ fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
-/// "Brokers 2 and 3 restart", if the steps have such a phrase and all took effect.
+/// Returns a title such as "Brokers 2 and 3 restart" if every step is a common action on a broker and none was
+/// impossible.
 fn of_brokers(text: &Text, run: &Run, index: &RunIndex, steps: &[u32]) -> Option<String> {
     let (mut brokers, mut phrase) = (BrokerSet::new(), None);
     for step in steps {
@@ -173,7 +176,7 @@ fn broker_phrase(action: &Action) -> Option<(BrokerId, Key)> {
     })
 }
 
-/// The steps in the script's own words.
+/// Returns the fallback title, which describes the first steps one by one and counts the rest.
 fn as_written(text: &Text, run: &Run, steps: &[u32]) -> String {
     let named = if steps.len() > 2 { 1 } else { 2 };
     let phrases = steps

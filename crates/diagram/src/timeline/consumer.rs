@@ -35,7 +35,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
                 _ if known.horizon.is_some() => Err(Missing::Pending),
                 _ => Err(Missing::NeverReadable),
             });
-        // A record that no broker has stored yet may still arrive after a question's pause.
+        // While a question hides the future, a record that no broker has stored is not yet lost, because it may still
+        // arrive.
         let is_certain = known.horizon.is_none() || !record.appended.is_empty();
         let loss = loss_event(known.run, known.impact, record).filter(|_| is_certain);
         let loss = loss.and_then(|event| known.event(event));

@@ -45,7 +45,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
     }
 }
 
-/// The replicas before the first event. Those of a prepared state get marks for their LEO and HW.
+/// Returns each replica's state before the first event. If the script has a `start` section, also adds marks for their
+/// initial LEO and HW.
 fn initial(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Replica> {
     let state = known.run.at(Instant::default());
     let brokers = timeline.brokers.iter();
@@ -70,7 +71,7 @@ fn initial(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Replica> {
     replicas
 }
 
-/// The broker whose log or role an event changes, or that serves the consumer in it.
+/// Returns the broker whose log or role an event changes, or from which the consumer reads.
 fn subject(kind: &EventKind) -> Option<BrokerId> {
     match *kind {
         EventKind::Appended { broker, .. }

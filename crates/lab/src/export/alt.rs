@@ -14,7 +14,7 @@ use crate::session::{Session, query};
 
 /// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
 pub const LONGEST: usize = 500;
-/// More scenes than this cannot fit.
+/// The most scenes to describe. More would never fit in [`LONGEST`] characters.
 const MAX_SCENES: usize = 50;
 
 /// Appends the author's `caption` to `title`, then as many of the `sentences` as fit the length limit.
@@ -32,7 +32,7 @@ pub(super) fn join(title: &str, caption: &str, sentences: Vec<String>) -> String
     alt
 }
 
-/// Describes a run: the offsets that its cluster shows, then its scenes in the words of Story.
+/// Describes a run in sentences: first the offsets that the cluster view shows, then each scene as Story words it.
 pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
     // The title of a comparison already states the outcome of both runs.
     if session.compared().is_some() {
@@ -41,7 +41,8 @@ pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec
     let result = session.result();
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
-    // Later scenes would answer an open question, and the cluster alone does not show them.
+    // Stop at an open question, which later scenes would give away, or at the playhead if the picture shows only the
+    // cluster.
     let moment = (!figure.answer && !figure.has_diagram()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
     let describe = |scene: &Scene| {
@@ -64,7 +65,7 @@ pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec
         .collect()
 }
 
-/// The drawn offsets of each drawn broker at an instant, in one sentence.
+/// Lists the LEO and HW that the cluster view shows for each broker at `instant`, in one sentence.
 fn logs(text: &Text, run: &Run, instant: Instant, parts: Parts) -> String {
     let snapshot = ClusterSnapshot::new(run, instant, COLUMNS);
     let nodes = snapshot.rows(parts).into_iter();

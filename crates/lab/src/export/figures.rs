@@ -56,7 +56,7 @@ pub fn draw(
         None => each_run(&mut |side| verdict(text, session, results[side], run_width)),
     }];
     if parts.has(FigurePart::Cluster) {
-        // The time matters only beside an answer or a diagram, which cover other moments too.
+        // Label the cluster view with its time only if the picture also shows other moments, in an answer or a diagram.
         let moment = match !options.figure.answer && !options.figure.has_diagram() {
             true => String::new(),
             false => say!(text, ClusterAt, time = millis(session.playhead().at)),
@@ -81,7 +81,7 @@ pub fn draw(
             )
         }));
     }
-    // A question turns the sequence diagram back into the timelines that it replaced.
+    // A figure that asks for the sequence diagram shows all three timelines instead while its question is open.
     let panels = match parts.has(FigurePart::Requests) {
         true => Parts::ALL,
         false => parts,
@@ -135,10 +135,10 @@ fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Fi
     let parts = Part::ALL.map(|part| answer::part(text, result.answer(), part));
     let mut cause = answer::cause(text, result.answer());
     if result.answer().reasons == [Finding::SendHint] {
-        // A picture's reader cannot follow the hint.
+        // Omit the hint to send a record, because a picture has no controls.
         cause.clear();
     } else if session.progress() != Progress::Finished {
-        // The cluster view may show an earlier instant.
+        // Label the cause as the end result, because the cluster view shows an earlier instant.
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();
@@ -146,7 +146,7 @@ fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Fi
         warning.severity == WarningSeverity::Warning && !cause.contains(&warning.text)
     });
     let warnings = text.sentences(warnings.map(|warning| warning.text));
-    // In a comparison, run B is the change that was tried.
+    // Omit "Prevented by" in a comparison, where run B already shows the effect of a change.
     let prevented_by = (session.compared().is_none())
         .then(|| Prevention::of(&result.script, &result.verdict, result.answer()))
         .flatten()

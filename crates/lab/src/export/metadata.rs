@@ -2,14 +2,14 @@
 
 use super::png;
 
-/// An image format.
+/// The format of an image file, as detected from its first bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImageFormat {
-    /// An SVG file.
+    /// An SVG file. An exported one has its link in `<metadata>`.
     Svg,
-    /// A PNG file.
+    /// A PNG file. An exported one has its link in a text chunk.
     Png,
-    /// Another image, which carries no link: JPEG, GIF, WebP.
+    /// A JPEG, GIF or WebP file, which never carries a link.
     Other,
 }
 

@@ -17,13 +17,13 @@ const CLUSTER_WIDTH: u32 = 600;
 /// Options for [`Export::of`](super::Export::of).
 #[derive(Clone, Debug, Default)]
 pub struct ExportOptions<'a> {
-    /// The figure to draw.
+    /// The picture's heading, diagrams, caption and theme.
     pub figure: FigureSpec,
     /// The width of the drawing in pixels. The default depends on the content.
     pub width: Option<u32>,
     /// The lab's URL without a query, used as the base of the link embedded in the picture. May be empty.
     pub page: &'a str,
-    /// The runs of a table of outcomes. The table is then the whole drawing.
+    /// The runs to draw as a table of outcomes, instead of the session's diagrams.
     pub outcomes: Option<&'a Outcomes>,
 }
 

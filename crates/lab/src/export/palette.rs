@@ -3,7 +3,7 @@
 /// Colours that differ by less than this in every channel share an entry.
 const MIN_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
-/// Colours are counted by the upper 6 bits of each channel.
+/// The number of buckets in which pixels are counted, one for each value of the upper 6 bits of red, green and blue.
 const BUCKETS: usize = 1 << 18;
 
 type Colour = [u8; 3];
@@ -12,12 +12,12 @@ type Colour = [u8; 3];
 pub struct Indexed {
     /// Red, green and blue of each entry.
     pub palette: Vec<Colour>,
-    /// The rows of indices, each after the zero that tells PNG that it is not filtered.
+    /// The pixel rows as palette indices. Each row starts with a zero byte, which is PNG's code for "no filter".
     pub scanlines: Vec<u8>,
 }
 
 impl Indexed {
-    /// Converts opaque RGBA pixels, `width` to a row. The most frequent colours make the palette.
+    /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours.
     pub fn new(rgba: &[u8], width: usize) -> Indexed {
         let (mut counts, mut seen) = (vec![0_u32; BUCKETS], Vec::new());
         for pixel in rgba.chunks_exact(4) {

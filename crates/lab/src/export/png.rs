@@ -19,7 +19,8 @@ pub struct PngError;
 
 /// Makes a PNG file of an [indexed](super::palette::Indexed) picture. `data` is its scanlines in the zlib format.
 pub fn encode((width, height): (u32, u32), palette: &[[u8; 3]], data: &[u8]) -> Vec<u8> {
-    // 8 bits per pixel, indexed, and the only compression and filter methods, without interlacing.
+    // The header fields: 8 bits per pixel, indexed colour, the standard compression and filter methods, and no
+    // interlacing.
     let format = [8, 3, 0, 0, 0];
     let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &format].concat();
     let mut out = SIGNATURE.to_vec();

@@ -20,7 +20,7 @@ pub fn figure(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Fi
     (Figure::column(4, blocks), sentences.collect())
 }
 
-/// The run's label, its Data part, and each other part that is a warning.
+/// Describes one run in a sentence: its label, what happened to its data, and any other result that is a warning.
 fn describe(text: &Text, label: &str, run: &Session) -> String {
     let [data, others @ ..] = Part::ALL.map(|part| answer::cell(text, run.result().answer(), part));
     let warnings = others.iter().filter(|p| p.severity >= Severity::Warning);

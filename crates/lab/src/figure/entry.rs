@@ -1,4 +1,4 @@
-//! The syntax of a table's rows and columns, and the rows that Share keeps between runs.
+//! Parses and writes the `rows` and `columns` of a table of outcomes, and the rows that the Share dialog saves.
 
 use highwater_core::scenario::{Expected, names};
 
@@ -8,9 +8,10 @@ use crate::session::Session;
 /// A row or a column of a table, written `LABEL: name=value name=value`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableEntry {
-    /// The author's name for it. May be empty.
+    /// The heading that the author gave the row or column. May be empty.
     pub label: String,
-    /// Link parameters or a whole link, separated by spaces. Without a scenario or script, it changes the figure's run.
+    /// The run, as link parameters separated by spaces or as a whole link. If it names no scenario or script, its
+    /// settings apply to the figure's own run.
     pub run: String,
 }
 
@@ -18,7 +19,7 @@ impl TableEntry {
     /// Reads one entry. A label ends in a colon and a space, or in the full-width colon of Chinese keyboards.
     pub fn parse(written: &str) -> TableEntry {
         let after_plain = written.rfind(": ").map_or(0, |at| at + 1);
-        // A script's title may have a full-width colon of its own.
+        // Search only before `script=`, because a script's title may also contain a full-width colon.
         let before_script = written[after_plain..].split("script=").next();
         let wide = before_script.and_then(|rest| rest.rfind('：'));
         let (label, run) = match wide.map(|at| written.split_at(after_plain + at)) {
@@ -47,10 +48,11 @@ impl TableEntry {
         Vec::from_iter(entries.iter().map(write)).join(" | ")
     }
 
-    /// The entry that repeats a session's run A in any figure.
+    /// Creates an entry with the scenario and settings of a session's run A, so that it gives the same run in any
+    /// figure.
     pub fn of_session(session: &Session) -> TableEntry {
         let mut view = link::read(&session.link(None)).view;
-        // A table loads no recordings, so the model runs the recorded script.
+        // A table cannot load a recording, so use the recording's script instead.
         if matches!(view.content, Content::Recording(_)) {
             view.content = Content::Script(session.text().to_string());
         }
@@ -60,7 +62,7 @@ impl TableEntry {
         }
     }
 
-    /// Replaces a link by its scenario and settings, and checks that the other words are parameters.
+    /// Replaces a pasted link with its scenario and settings, and checks that every other word is `name=value`.
     pub fn resolved(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             Some((address, _)) if !address.contains('=') => {
@@ -94,7 +96,8 @@ impl TableEntry {
         format!("{}\n{}", base.run, TableEntry::write_all(rows))
     }
 
-    /// Reads saved rows for a figure of `base`. Rows that changed another run now name it, so their results stay.
+    /// Reads saved rows into a figure whose own run is `base`. A row that was saved with another base gets that run's
+    /// parameters, so its result does not change.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);

@@ -13,7 +13,7 @@ use crate::figure::FigureSpec;
 use crate::toggle::Toggle;
 pub use errors::errors;
 
-/// The names of [`Toggle::ALL`] in the `controls` attribute. Their aliases are accepted too.
+/// The name of each of [`Toggle::ALL`] in the `controls` attribute. The settings' aliases are accepted too.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -71,16 +71,17 @@ pub enum Height {
     Auto,
     /// A fixed height in px.
     Fixed(u32),
-    /// The heights in px in a wide and in a narrow column, until the reader asks for more.
+    /// Two heights in px, for a wide and for a narrow column. They apply until the reader presses "Show all".
     Fitted([u32; 2]),
-    /// As tall as its content, which no page can reserve. The Share dialog measures a figure this way.
+    /// The widget is as tall as its content, so a page cannot reserve its space. The Share dialog uses this to measure
+    /// a figure.
     Content,
 }
 
 /// The options of an embedded widget, parsed from the attributes of `<highwater-lab>`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// The figure that the widget shows.
+    /// The widget's heading, diagrams, controls and question.
     pub figure: FigureSpec,
     /// The simulated time at which the widget's diagrams and playback start.
     pub start: Option<Millis>,

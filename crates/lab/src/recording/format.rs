@@ -21,7 +21,7 @@ pub struct IndexEntry {
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// The recording's title.
+    /// The name in the scenario picker.
     pub title: String,
 }
 

@@ -59,7 +59,8 @@ impl Playback {
                 latency: latency.plus(Millis(place)),
             },
         });
-        // Only as the first step does `then` run at once.
+        // A `then` step runs at 0 ms only if it is the first. Give it that time explicitly before inserting steps above
+        // it.
         if let Some(Step {
             when: when @ When::Settled,
             ..

@@ -6,10 +6,10 @@ use highwater_core::scenario::nearest;
 
 use super::words::{Script, join, normalize, split, split_camel_case};
 
-/// The rest of a longer query is ignored.
+/// The number of characters of a query that are read. The rest is ignored.
 const MAX_QUERY_CHARS: usize = 200;
 
-/// A word or phrase of a query, in normal form.
+/// A word or phrase of a query after [`normalize`], with its synonyms.
 #[derive(Debug)]
 pub struct Term {
     pub phrase: String,
@@ -23,7 +23,7 @@ pub struct Query {
     pub understood: bool,
 }
 
-/// The words that a query can use, in normal form.
+/// The normalized words of the index, against which a query is split, completed and corrected.
 #[derive(Debug)]
 pub struct Vocabulary {
     /// The text of all documents.
@@ -48,7 +48,7 @@ impl Vocabulary {
     pub fn read(&self, query: &str) -> Query {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
-        // For each word, the words that were typed with it without a space.
+        // For each word, the range of words that came from the same piece of the query between spaces.
         let mut chunks: Vec<Range<usize>> = Vec::new();
         for chunk in query.split_whitespace() {
             let start = words.len();
@@ -65,10 +65,12 @@ impl Vocabulary {
             let ignored = longest_prefix(&rest, self.ignored.iter());
             let length = match script {
                 Script::Letters | Script::Digits => self.compound(&words[at..chunk.end]),
-                // The rest of a Korean word is a particle or an ending, unless it is listed.
+                // Syllables after the first word in a Korean chunk are particles or endings, unless they are a known
+                // synonym.
                 Script::Hangul if !is_first => 0,
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
-                // Two characters make the usual word, unless the second begins a listed one.
+                // Most Chinese words have two characters. Do not pair these two if the second starts a synonym or an
+                // ignored word.
                 Script::Han if self.is_listed(&join(&words[at + 1..])) => 0,
                 _ if self.text.contains(&join(&words[at..at + 2])) => 2,
                 _ => 0,
@@ -116,7 +118,7 @@ impl Vocabulary {
         longest_prefix(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
-    /// The most leading words that occur together in a document, as in "KIP-101" or "min.insync.replicas".
+    /// Counts the leading words that also occur as a phrase in some document, as in "KIP-101" or "min.insync.replicas".
     fn compound(&self, words: &[(Script, String)]) -> usize {
         let is_latin =
             |(script, _): &&(Script, String)| matches!(script, Script::Letters | Script::Digits);
@@ -130,12 +132,12 @@ impl Vocabulary {
         texts.flat_map(|text| text.split_whitespace())
     }
 
-    /// The word that the user is probably still typing.
+    /// Returns a known word that begins with `start`, for a user who is still typing.
     fn complete(&self, start: &str) -> Option<&str> {
         self.words().find(|word| word.starts_with(start))
     }
 
-    /// The word that was probably mistyped.
+    /// Returns the known word that is closest to a misspelled one.
     fn correct(&self, typed: &str) -> Option<&str> {
         let initial = typed.chars().next()?;
         let similar = |word: &&str| {

@@ -1,4 +1,4 @@
-//! The normal form in which queries and documents are compared.
+//! Normalizes queries and documents, so that they match whatever their case, spacing and word endings.
 
 /// The writing system of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ pub fn join(words: &[(Script, String)]) -> String {
     [" "].into_iter().chain(spaced).collect()
 }
 
-/// The normal form of a text.
+/// Converts text to its lower-case word stems, each between spaces.
 pub fn normalize(text: &str) -> String {
     join(&split(text))
 }
@@ -78,7 +78,7 @@ fn stem(word: &mut String) {
             word.truncate(length);
         }
     }
-    // "stopped" has left "stopp".
+    // Remove a doubled final letter, so that "stopped" becomes "stop" and not "stopp".
     while let [_, _, .., a, b] = word.as_bytes()
         && a == b
         && a.is_ascii_alphabetic()

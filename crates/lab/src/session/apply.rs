@@ -186,7 +186,7 @@ impl Session {
         }
     }
 
-    /// Replaces the scenario and resets the view.
+    /// Opens the script `text`, ends any comparison and resets the view.
     pub(super) fn open(&mut self, text: Arc<str>) {
         self.compared = None;
         self.unfolded = Set::default();

@@ -4,7 +4,8 @@ use highwater_core::scenario::Script;
 
 use crate::link::query::encode;
 
-/// Name prefixes of the settings that only describe how a script is played. The page has its own scripts.
+/// Name prefixes of the settings that only affect how a script is simulated. They are omitted, because What if runs its
+/// own scripts.
 const OMITTED: [&str; 6] = [
     "isr",
     "settle",

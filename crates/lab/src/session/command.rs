@@ -1,4 +1,4 @@
-//! User actions.
+//! The commands through which the UI changes a session.
 
 use std::ops::Range;
 
@@ -9,7 +9,7 @@ use highwater_core::sim::Instant;
 use highwater_diagram::view::Style;
 use highwater_summary::trial::SettingsChange;
 
-/// A user action.
+/// A user action, which [`Session::apply`](super::Session::apply) carries out.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     // Scenario and edits
@@ -25,9 +25,9 @@ pub enum Command {
     LoadScenario(String),
     /// Opens a recording of a real cluster, in the format of [`crate::recording`].
     LoadTrace {
-        /// The recording's id.
+        /// The id that links use, or empty for a file that the user opened.
         id: String,
-        /// The file's content.
+        /// The recording as JSON.
         file: String,
     },
     /// Changes one setting of the open scenario.
@@ -51,7 +51,7 @@ pub enum Command {
     ActOnZone(String),
     /// Ends a sequence of keystrokes, so that the next edit is undone separately.
     FinishTyping,
-    /// Undoes the last edit.
+    /// Restores the script and run B's settings from before the last edit.
     Undo,
     /// Redoes the last undone edit.
     Redo,
@@ -74,7 +74,7 @@ pub enum Command {
     MatrixStep,
 
     // Playback
-    /// Moves the playhead.
+    /// Stops playback and moves the playhead to this instant.
     Seek(Instant),
     /// Puts the playhead just after an event.
     SeekEvent(EventId),
@@ -97,11 +97,11 @@ pub enum Command {
         /// The instant to stop at; by default the end of the run.
         to: Option<Instant>,
     },
-    /// Pauses playback.
+    /// Pauses playback, keeping any animation where it is.
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes playback go hop by hop even in Story, as it does while a scene is opened.
+    /// Makes playback stop at each message and change, even in Story. Sent when the user expands or collapses a scene.
     ShowHops(bool),
 
     // View

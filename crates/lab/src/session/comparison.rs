@@ -200,7 +200,7 @@ impl Session {
         self.set_compared(Some(Arc::new(before)));
     }
 
-    /// The instant just after a difference appears, in whichever run shows it first.
+    /// Returns the instant just after a difference appears, in whichever run shows it first.
     fn instant_of(&self, difference: &Difference) -> Instant {
         let other = self.compared.as_ref().map(|b| &b.result);
         let moments = [

@@ -67,12 +67,13 @@ impl Session {
         self.take_changed(script, text.into(), None);
     }
 
-    /// Runs a script whose settings have changed, and remarks on the change.
+    /// Runs a script whose settings have changed, and sets the remark that explains the effect.
     fn take_changed(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let (before, playhead) = (self.result.clone(), self.playhead);
         self.take_script(script, text);
         self.keep_scene(&before, playhead);
-        // During a comparison, the reader compares A with B and not with its past.
+        // Skip the "prevented" remark during a comparison, where the reader compares A with B instead of with the
+        // previous run.
         let prevented = prevented(&before, &self.result).filter(|_| self.compared.is_none());
         self.remark = prevented.or_else(|| same_answer(toggle?, &before, &self.result));
     }

@@ -44,7 +44,8 @@ impl Session {
         self.play_new_step(text, |script| script.statements()[index].steps.start);
     }
 
-    /// Runs `text`, unless it is invalid, and plays it from the step that `new_step` finds.
+    /// Runs the script `text` and plays it from the added step, whose index `new_step` returns. An invalid script only
+    /// sets the error.
     fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
         if naming::title_source(self).is_some() {
             text = lines::without_title(&text);

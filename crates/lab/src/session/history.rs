@@ -1,4 +1,4 @@
-//! Undo and redo.
+//! The undo and redo history of a session's edits.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use super::origin::Origin;
 pub struct UndoPoint {
     /// The text in the editor, which may be invalid.
     pub text: Arc<str>,
-    /// The last valid scenario.
+    /// The last valid scenario, which runs if `text` is invalid.
     pub scenario: Arc<Scenario>,
     /// The built-in scenario or recording that the script came from.
     pub origin: Origin,

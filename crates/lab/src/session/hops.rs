@@ -32,11 +32,11 @@ pub enum Weight {
 /// An instant at which playback stops to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hop {
-    /// The position of the playhead.
+    /// The instant at which the playhead stops.
     pub instant: Instant,
     /// The event that the caption describes.
     pub event: EventId,
-    /// The importance of the event.
+    /// Decides how long the caption stays on screen.
     pub weight: Weight,
 }
 
@@ -105,7 +105,8 @@ fn is_send(event: &Event) -> bool {
     matches!(event.kind, EventKind::ProduceCalled { .. })
 }
 
-/// The period in which playback shows sends only briefly: from the second send to the last. Empty without traffic.
+/// Returns the period from the second send to the last, in which playback shows each send only briefly. It is empty for
+/// a run with few sends.
 fn steady_traffic(run: &Run) -> Range<Millis> {
     let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
     match sends[..] {

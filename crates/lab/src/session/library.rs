@@ -22,11 +22,11 @@ const FORMER_TITLES: [(&str, &str); 8] = [
 pub struct Entry {
     /// The scenario's id, as used in links. It must not change once published.
     pub id: &'static str,
-    /// The script.
+    /// The text of the scenario's file in `scenarios/`.
     pub text: &'static str,
     /// The translation key of the name shown in the scenario picker.
     pub name: Key,
-    /// A one-line description.
+    /// The translation key of the one-line description in the scenario picker.
     pub about: Key,
 }
 
@@ -158,7 +158,7 @@ pub fn first() -> &'static Entry {
     &ENTRIES[0]
 }
 
-/// All entries, the featured ones first.
+/// Iterates over all built-in scenarios, starting with those in [`FEATURED`].
 pub fn by_prominence() -> impl Iterator<Item = &'static Entry> {
     let others = entries().filter(|entry| !FEATURED.contains(&entry.id));
     FEATURED.into_iter().filter_map(find).chain(others)

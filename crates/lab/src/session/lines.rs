@@ -22,7 +22,7 @@ fn assigns(word: &str, name: &str) -> bool {
         .is_some_and(|(written, _)| canonical_name(written) == canonical_name(name))
 }
 
-/// The words after `set`, without any comment. Empty for other lines.
+/// Iterates over the `name=value` words of a `set` line, up to any comment. Other lines have none.
 fn assignments(line: &str) -> impl Iterator<Item = &str> {
     let mut words = line.split_whitespace();
     let is_set = words.next() == Some("set");

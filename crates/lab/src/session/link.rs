@@ -54,14 +54,15 @@ impl Session {
         if self.selected != selected {
             view.record = Some(self.selected);
         }
-        // An edit may have removed an idle period that was expanded.
+        // List only the expanded idle periods that still exist, because an edit may have removed some.
         let open = self
             .clock
             .folds()
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
         (view.messages, view.idle) = (self.messages, self.idle);
-        // A link that points inside a scene and names no view opens Steps.
+        // Name the Story view explicitly if the link has a playhead or an expanded period. Without a view, such a link
+        // opens Steps.
         let style = query::style(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
         view.style = self
@@ -262,7 +263,8 @@ impl Session {
         self.open_pauses(read);
     }
 
-    /// Shows Steps where Story would be the default, for a link or widget that points inside a scene.
+    /// Switches from the default Story view to Steps, which can show an instant inside a scene. An explicitly chosen
+    /// view stays.
     pub fn prefer_steps(&mut self) {
         if self.style.is_none() && query::style(self) == Style::Story {
             self.style = Some(Style::Steps);
@@ -330,7 +332,8 @@ fn voters(read: &mut Link, settings: &Settings) -> Option<String> {
     }
 }
 
-/// The script of a link. An unknown scenario is reported and replaced by the default.
+/// Returns the script that a link opens, with the link's settings applied. An unknown scenario is reported and replaced
+/// by the default.
 fn resolve(read: &mut Link) -> String {
     let is_script = matches!(read.view.content, Content::Script(_));
     let mut text = match read.view.content.clone() {

@@ -13,7 +13,7 @@ use crate::record_table::Tone;
 /// The outcome matrix of a script, which may be incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matrix {
-    /// The script that each cell changes.
+    /// The script that every cell runs, each with its own settings.
     script: Script,
     /// Every combination of the four main settings, in table order.
     pub all: Vec<Toggles>,
@@ -72,11 +72,11 @@ impl Matrix {
 /// The text of a matrix cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The Data part of the answer.
+    /// The main text, which says whether data was lost.
     pub data: String,
-    /// A line for each other part that is a warning.
+    /// A line for each warning about copies, writes or reads.
     pub warnings: Vec<String>,
-    /// Selects the cell's colour.
+    /// The colour of `data`, which is the same as in the answer's Data tile.
     pub tone: Tone,
 }
 

@@ -46,7 +46,7 @@ impl Moments {
         self.list.iter().copied()
     }
 
-    /// The number of significant events.
+    /// Counts the significant events, for paging through their list.
     pub fn len(&self) -> usize {
         self.list.len()
     }

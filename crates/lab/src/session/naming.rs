@@ -18,7 +18,8 @@ pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
     is_same.then_some(entry)
 }
 
-/// Whether a scenario has the steps of a built-in one. This is asked with every toggle, so the last parse is kept.
+/// Whether a scenario has the initial state and the steps of the built-in `entry`. Every change of a setting calls
+/// this, so the last parsed entry is cached.
 fn has_own_steps(entry: &'static library::Entry, scenario: &Scenario) -> bool {
     thread_local! {
         static PARSED: RefCell<(&'static str, Scenario)> = RefCell::default();
@@ -85,7 +86,7 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     format!("{stem}.{extension}")
 }
 
-/// A name such as "Kafka 0.10", unless the settings are for the newest release.
+/// Returns the release's name, such as "Kafka 0.10", or `None` for the newest release.
 pub fn older_release(settings: &Settings) -> Option<String> {
     (settings.version != Settings::default().version)
         .then(|| format!("Kafka {}", settings.release_name()))

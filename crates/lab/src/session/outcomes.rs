@@ -19,26 +19,26 @@ const MAX_RUNS: usize = 12;
 /// The largest number of columns. More would not fit a phone.
 const MAX_COLUMNS: usize = 3;
 
-/// A few runs to compare.
+/// The simulated runs of a table of outcomes, with the rows and columns that define them.
 #[derive(Clone, Debug)]
 pub struct Outcomes {
-    /// The runs row by row, each ready to show its story.
+    /// A session for each run, row by row. Each is ready to show its whole story.
     pub runs: Vec<Session>,
     rows: Vec<Variant>,
-    /// If there are any, each row has a run for each of them.
+    /// The columns of a grid, in which every row is run once for each column. Empty if each row is a single run.
     columns: Vec<Variant>,
 }
 
-/// A row or a column: a change to the widget's run.
+/// A row or a column of the table, which changes the widget's scenario or settings.
 #[derive(Clone, Debug)]
 struct Variant {
-    /// Its name in errors, such as `rows[2]`.
+    /// The name that error messages use for it, such as `rows[2]`.
     place: String,
     entry: TableEntry,
-    /// Whether it names its own scenario or script.
+    /// Whether the entry has its own scenario or script, instead of changing the widget's.
     has_content: bool,
     settings: Vec<Setting>,
-    /// The run with this change alone.
+    /// The run with only this row's or column's change applied.
     session: Session,
 }
 
@@ -65,7 +65,8 @@ impl Outcomes {
             let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(rewound)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
         });
-        // A column that clashes with one row usually clashes with all of them.
+        // Report a setting that both a row and a column assign only once, because the conflict usually repeats in every
+        // row.
         mistakes.dedup_by(|a, b| {
             a.expected == Expected::Once && (&a.expected, &a.found) == (&b.expected, &b.found)
         });
@@ -81,7 +82,7 @@ impl Outcomes {
         self.runs.iter().map(|run| &*run.scenario)
     }
 
-    /// The name of each run.
+    /// Returns a label for each run: its row's label, followed by its column's in a grid.
     pub fn labels(&self, text: &Text) -> Vec<String> {
         let rows = self.rows.iter().map(|row| row.label(text));
         if self.columns.is_empty() {
@@ -94,7 +95,8 @@ impl Outcomes {
     }
 }
 
-/// Runs one written row. Returns it without links, and its label. An error calls the row `place`.
+/// Validates and runs one row that the author typed. Returns the row with any link replaced by parameters, and its
+/// label. `place` names the row in an error.
 pub fn check_row(
     text: &Text,
     base: &Session,
@@ -107,7 +109,7 @@ pub fn check_row(
     Ok((row.entry, label))
 }
 
-/// Reads up to `max` variants from an attribute, and runs them.
+/// Parses and runs up to `max` rows or columns from the value of an attribute. Errors are added to `mistakes`.
 fn variants(
     base: &Session,
     attribute: &str,
@@ -140,7 +142,8 @@ fn located(place: &str, error: LinkError) -> LinkError {
     }
 }
 
-/// The run with both changes. They may not overlap, because one heading would then be false.
+/// Runs a grid cell, with the changes of its row and its column. They may not assign the same setting, because one
+/// heading would then be wrong.
 fn combine(row: &Variant, column: &Variant) -> Result<Session, LinkError> {
     let (first, second) = match column.has_content {
         true => (column, row),
@@ -156,7 +159,7 @@ fn combine(row: &Variant, column: &Variant) -> Result<Session, LinkError> {
     result.map_err(|error| located(&format!("{} {}", row.place, column.place), error))
 }
 
-/// Prepares a run to show its whole story.
+/// Resets a session's view and ends its comparison, so that it shows the run's whole story.
 fn rewound(mut session: Session) -> Session {
     session.apply(Command::CloseB);
     (session.messages, session.style) = (false, None);
@@ -192,7 +195,7 @@ impl Variant {
         })
     }
 
-    /// The author's label, or else the scenario and the settings.
+    /// Returns the author's label, or else a label made of the scenario's name and the changed settings.
     fn label(&self, text: &Text) -> String {
         if !self.entry.label.is_empty() {
             return self.entry.label.clone();
@@ -202,7 +205,7 @@ impl Variant {
         parts.collect::<Vec<_>>().join(" · ")
     }
 
-    /// Each setting that it changes, with its value.
+    /// Describes each setting that the row or column changes, such as `acks=1`.
     fn changes(&self, text: &Text) -> Vec<String> {
         let describe = |Setting { name, value }: &Setting| match Toggle::from_name(name) {
             Some(toggle) => toggle.describe(text, &self.session.scenario.settings),

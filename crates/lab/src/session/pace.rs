@@ -1,4 +1,4 @@
-//! The real time that playback gives to the events and the waits that decide a run.
+//! Slows playback down at the failures, elections and timeouts that decide a run's outcome.
 
 use std::ops::Range;
 
@@ -7,12 +7,12 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
 
-/// The real time in ms for which playback rests on a turning point.
+/// The real time in ms for which playback pauses at a [turning point](is_turning_point).
 const PAUSE: f64 = 900.0;
-/// The real time in ms that a timeout takes to run down, however long it is.
+/// The real time in ms that playback spends on a timeout, whatever its simulated length.
 const WAIT: f64 = 2_400.0;
 
-/// The parts of a run that playback never hurries.
+/// The turning points and timeouts of a run, which playback shows slowly even when it speeds up the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pace {
     turning_points: Vec<Millis>,
@@ -56,7 +56,8 @@ pub(super) fn is_turning_point(event: &Event) -> bool {
     }
 }
 
-/// The time from a broker's last sign of life to `event`, if that is the expiry of its session or of its lag limit.
+/// If `event` is the expiry of a broker's session or lag limit, returns the period since the broker's last heartbeat or
+/// catch-up.
 fn expired_wait(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;

@@ -1,4 +1,4 @@
-//! Plays a run, scene by scene or hop by hop.
+//! Plays a run back, either one scene at a time or one [hop](super::hops) at a time.
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
@@ -27,7 +27,7 @@ const SCENE_HOLD: f64 = 1_200.0;
 pub enum Caption {
     /// The index of the current scene in run A and in run B, and whether that scene is over.
     Scenes([Option<(usize, bool)>; 2]),
-    /// A single hop.
+    /// A caption for one event, when playback moves hop by hop.
     Hop {
         /// The event to describe in run A and in run B.
         events: [Option<EventId>; 2],
@@ -38,19 +38,19 @@ pub enum Caption {
     },
 }
 
-/// How the playhead relates to the run's answer.
+/// How far playback has come, which decides how the run's answer is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// Playback is on its way to the end, so the answer waits.
+    /// Playback is running and has not reached the end, so the answer is not revealed yet.
     Playing,
-    /// The playhead is before the end of the last scene.
+    /// Playback is paused before the end of the last scene, so the answer is labelled as the end result.
     Midway,
-    /// Everything has happened.
+    /// The playhead is at or after the end of the last scene.
     Finished,
 }
 
 impl Session {
-    /// Whether a scene of the Story is open to its messages.
+    /// Whether the user has expanded a scene of the Story view, so that playback stops at each message.
     pub fn shows_hops(&self) -> bool {
         self.hop_by_hop
     }
@@ -65,7 +65,7 @@ impl Session {
         !self.messages && !self.hop_by_hop && query::style(self) != Style::Steps
     }
 
-    /// How the playhead relates to the run's answer.
+    /// Tells whether playback is running, paused midway or finished.
     pub fn progress(&self) -> Progress {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
@@ -92,7 +92,8 @@ impl Session {
         })
     }
 
-    /// Whether the cluster shows the messages in transit: during playback, and between the hops of a run.
+    /// Whether the cluster view draws messages in transit. It does during playback, and while the user steps through a
+    /// run hop by hop.
     pub fn shows_messages(&self) -> bool {
         self.player.progress.is_some() || !(self.plays_scenes() || self.is_finished())
     }
@@ -120,7 +121,7 @@ impl Session {
         earlier.fold(self.begin(), Instant::max)
     }
 
-    /// The nearest ends of scenes in either run: at or before the playhead, and after it.
+    /// Returns the last scene end at or before the playhead and the first one after it, over both runs.
     pub(super) fn scene_ends(&self) -> (Option<Instant>, Option<Instant>) {
         let ends = || self.runs().map(|run| run.scenes.ends_around(self.playhead));
         (
@@ -195,7 +196,7 @@ impl Session {
         next.all(|hop| hop.instant > self.last())
     }
 
-    /// The caption at the playhead.
+    /// Chooses the scene or the event that the caption below the playback controls describes.
     pub fn caption(&self) -> Caption {
         let runs = [
             Some(&*self.result),
@@ -255,7 +256,8 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. Unless it is hurried, it never passes the next stop.
+    /// Advances playback by `elapsed` ms of real time. One call never passes the next stop, unless [`Session::hurry`]
+    /// has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
@@ -304,7 +306,7 @@ impl Session {
         }
     }
 
-    /// The least real time in ms until the next frame, for a turning point or a timeout to be seen.
+    /// The minimum real time in ms until the next frame, so that a turning point or a timeout is on screen long enough.
     pub(super) fn emphasized_time(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.minimum(from, to));
@@ -336,7 +338,8 @@ impl Session {
         }
     }
 
-    /// The hops of a scene share its time, however many there are.
+    /// The real time in ms until the next frame within a scene. The scene's hops share a fixed total time, however many
+    /// there are.
     fn duration_in_scene(&self) -> f64 {
         let (previous, next) = self.scene_ends();
         if previous == Some(self.playhead) && self.playhead > self.begin() {

@@ -15,13 +15,13 @@ pub struct Window {
     pub to: Option<Millis>,
 }
 
-/// Whether and how a session is playing.
+/// The state of playback: whether it runs, how fast, and where it stops.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// A further factor on the speed of routine events, until the playhead is moved.
+    /// An extra speed factor for routine events, which `Session::hurry` sets. Moving the playhead resets it to 1.
     pub haste: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,

@@ -8,7 +8,7 @@ use crate::question;
 /// A question that the reader answers before seeing the outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prompt {
-    /// The kind of question.
+    /// The outcome that the reader has to predict.
     pub asks: widget::Asks,
     pub(super) custom: String,
 }

@@ -74,7 +74,7 @@ pub fn options(session: &Session, panels: Parts) -> Options {
     }
 }
 
-/// The Story view of the session.
+/// Builds the session's Story view, with all of its parts.
 pub fn story(text: &Text, session: &Session) -> Story {
     story_of(text, session, &timelines(session), Parts::ALL)
 }
@@ -97,7 +97,7 @@ pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], parts: P
     Story::new(&sources, session.shown(), session.until(), format, text)
 }
 
-/// The Steps view of the session.
+/// Builds the session's Steps view, with the timelines that `panels` selects.
 pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     Steps::new(
         &sources(text, session, &timelines(session)),
@@ -106,7 +106,7 @@ pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     )
 }
 
-/// The Charts view of the session.
+/// Builds the session's Charts view, with the timelines that `panels` selects.
 pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     Charts::new(
         &sources(text, session, &timelines(session)),
@@ -115,7 +115,8 @@ pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     )
 }
 
-/// The parts of a figure's cluster view. Two compared runs have no room for a tree.
+/// Adapts a figure's `parts` to its cluster view. The tree layout is turned off during a comparison, which has no room
+/// for it.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
     parts.tree &= session.compared().is_none();
     match parts.tree {

@@ -35,7 +35,8 @@ pub fn with_settings(text: &str, settings: &Settings) -> String {
     });
     let text = format!("{header}{body}");
     if let Some(script) = placed {
-        // These steps are meant to change with the settings.
+        // Keep the step lines of a script with zones or voters as written, because their expansion should follow the
+        // new settings.
         return match script.get(names::VOTERS) {
             Some(voters) if voters != "none" => lines::with_setting(&text, names::VOTERS, &voters),
             _ => text,

@@ -32,23 +32,23 @@ pub struct RunResult {
     pub summary: Summary,
     /// The significant events. The arrow keys step through them when the playback slider has focus.
     pub moments: Moments,
-    /// The parts of the run that Story and playback present.
+    /// The run divided into scenes, for the Story view and for playback.
     pub scenes: Scenes,
-    /// The instants that playback shows.
+    /// The instants at which playback stops to show a caption.
     pub hops: Hops,
-    /// The parts that playback never hurries.
+    /// The turning points and timeouts that playback shows slowly.
     pub pace: Pace,
     /// The start time of each step.
     pub times: Vec<Millis>,
 }
 
 impl RunResult {
-    /// Runs a scenario.
+    /// Simulates and analyses a scenario that has no zones, voters or client.
     pub fn of(scenario: &Scenario) -> Arc<RunResult> {
         RunResult::of_script(scenario.clone().into())
     }
 
-    /// Runs a script.
+    /// Simulates a script, and computes everything that the views need from its run.
     pub fn of_script(script: Script) -> Arc<RunResult> {
         let run = highwater_core::sim::run(script.scenario());
         let verdict = highwater_core::sim::verdict(&run);
@@ -70,7 +70,7 @@ impl RunResult {
         })
     }
 
-    /// The outcome in four parts.
+    /// The run's answer: what happened to data, copies, writes and reads.
     pub fn answer(&self) -> &Answer {
         &self.summary.answer
     }
@@ -99,7 +99,7 @@ impl RunResult {
         headline(text, self.answer())
     }
 
-    /// An event by its id.
+    /// Returns the event with this id, or `None` if the run has no such event.
     pub fn event(&self, id: EventId) -> Option<&Event> {
         self.run.events.get(usize::try_from(id.0).ok()?)
     }

@@ -33,11 +33,11 @@ pub enum CommandError {
     /// A setting has an invalid value.
     #[error("invalid value {value:?} for {name}")]
     Setting {
-        /// The setting's name.
+        /// The setting's name or alias, as the command gave it.
         name: String,
-        /// The value that was given.
+        /// The rejected value, in script syntax.
         value: String,
-        /// The reason for the rejection.
+        /// The expected values, and any suggested correction.
         error: SettingError,
     },
     /// An added step would make the script invalid.
@@ -180,7 +180,7 @@ impl Session {
         &self.errors
     }
 
-    /// The last valid scenario.
+    /// The scenario that was last parsed without errors, which is the one that ran.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
@@ -195,7 +195,7 @@ impl Session {
         &self.result
     }
 
-    /// The remark on the last edit, if it changed a setting.
+    /// The explanation of the last edit's effect, if it changed a setting.
     pub fn remark(&self) -> Option<&Remark> {
         self.remark.as_ref()
     }
@@ -210,7 +210,7 @@ impl Session {
         self.error.as_ref()
     }
 
-    /// The position of the playhead.
+    /// The instant of the run that the views show.
     pub fn playhead(&self) -> Instant {
         self.playhead
     }
@@ -225,7 +225,7 @@ impl Session {
         self.player.playing
     }
 
-    /// The selected record.
+    /// The number of the record that the views highlight: 1 for m1.
     pub fn selected(&self) -> Option<u64> {
         self.selected
     }

@@ -1,7 +1,7 @@
 //! Adds a step to a script that uses zones or voters.
 //!
-//! Its steps cannot be written back one by one: `kill zone:a` also stops the zone's separate controllers, and the steps
-//! that the voters add would be added twice. So the statements are written back instead.
+//! Such a script's statements expand to several steps: `kill zone:a` also stops the zone's controllers, for example.
+//! Writing those steps back would make them expand again, so this module rewrites the statements instead.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Script, When, print_when};
@@ -27,11 +27,11 @@ pub(super) fn add(
 ) -> (String, usize) {
     let (mut out, mut entries, trailing) = split(text, script, times);
     let place = entries.iter().take_while(|entry| entry.at <= at).count();
-    // The next statement gets another predecessor, so it is fixed at the time when it last ran.
+    // Pin the next statement to the time when it last ran, so that the insertion does not shift it.
     if let Some(next) = entries.get_mut(place) {
         next.when = When::At(next.at);
     }
-    // A later step at a fixed time would interrupt the wait, which would be reported as a timeout.
+    // Do not wait for the broker to start. A later step would interrupt the wait, which would be reported as a timeout.
     if action.starts_with("start ") && !action.contains("no-wait") {
         action += " no-wait";
     }

@@ -37,7 +37,7 @@ impl Session {
                 self.playhead = self.default_focus().1;
             }
         }
-        // A script's `check` step marks the moment for which the cluster is worth showing.
+        // Open the cluster view at the script's `check` step, which marks the moment that its author wants to show.
         if options.figure.parts.has(FigurePart::Cluster)
             && !has_playhead
             && let Some(marked) = self.result.marked_instant()

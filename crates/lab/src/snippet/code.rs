@@ -47,7 +47,8 @@ impl Embed {
         self.addresses.setup(self.form.platform)
     }
 
-    /// The code that the author pastes into a post. [`Embed::described`] supplies its words.
+    /// Returns the code that the author pastes into a post. Call [`Embed::described`] first, to fill in its fallback
+    /// text.
     pub fn code(&self) -> String {
         let platform = self.form.platform;
         let script = self.addresses.script_tag(platform);
@@ -94,7 +95,7 @@ impl Embed {
         text.sentences([text.fill(note, &[])].into_iter().chain(picture))
     }
 
-    /// A plain frame. A browser without scripts shows the figure's text above it.
+    /// Writes a plain `<iframe>`, preceded by the figure's text for browsers without scripts.
     fn frame(&self) -> String {
         let platform = self.form.platform;
         let mut url = self.frame_url();
@@ -131,7 +132,7 @@ impl Embed {
         written.join(" ")
     }
 
-    /// The heights in px in a wide and in a narrow column.
+    /// The heights in px that the page reserves for the widget, in a wide and in a narrow column.
     fn reserved_heights(&self) -> [u32; 2] {
         let height = self.height().map(|height| ("height", height));
         let attributes = [self.attributes(), Vec::from_iter(height)].concat();
@@ -148,7 +149,7 @@ impl Embed {
         }
     }
 
-    /// A linked picture, and a text link for the sites that remove the link from a picture.
+    /// Writes Markdown with a linked picture. A text link follows, for the sites that remove the link from a picture.
     fn markdown(&self) -> String {
         let target = |url: &str| {
             url.replace(' ', "%20")
@@ -172,7 +173,7 @@ impl Embed {
             [&self.alt, &self.invitation].map(|words| words.chars().flat_map(escape).collect());
         let link = target(&self.picture_target());
         let platform = self.form.platform;
-        // A PNG has two pixels for each of the picture's, and only HTML can give its width.
+        // Use an `<img>` where possible, because the PNG has double resolution and Markdown cannot set its width.
         let picture = match platform {
             Platform::Zhihu => format!("![{alt}]({source})"),
             _ => format!(

@@ -23,7 +23,7 @@ impl Embed {
         Embed { gallery_id, ..self }
     }
 
-    /// Adds the words that the snippet needs: the alt text of its picture, or else the figure's content as text.
+    /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure.
     pub fn described(mut self, session: &Session, text: &Text) -> Embed {
         if self.has_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
             self.alt = self.picture(session, text).alt;
@@ -33,7 +33,8 @@ impl Embed {
         self
     }
 
-    /// The open question, the table or the answer. A figure with none of them has a description of its diagram.
+    /// Returns the figure as lines of text: its table, its open question or its answer, or else a description of its
+    /// diagram.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.run(session);
         if let Some(outcomes) = outcomes {
@@ -45,7 +46,7 @@ impl Embed {
             return vec![question.wording(text)];
         }
         if !options.figure.answer {
-            // The caption has its own line, and could take the description's place in the alt text.
+            // Build the alt text without the caption, which is shown separately and could crowd out the description.
             let mut bare = self.clone();
             bare.form.figure.caption.clear();
             let alt = bare.picture(session, text).alt;
@@ -63,11 +64,11 @@ impl Embed {
         Vec::from(runs.map(|(run, lines)| say!(text, InRun, run, text = lines.join(" · "))))
     }
 
-    /// The content of `<highwater-lab>`. Its link names the run, and its style reserves the widget's height until
-    /// `embed.js` has loaded.
+    /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
+    /// reserves the widget's height.
     pub(super) fn fallback(&self) -> String {
         let (platform, height, link) = (self.form.platform, self.css_height(), self.run_link());
-        // Taller content scrolls, or else the element would shrink when the widget replaces it.
+        // Make taller content scroll. Otherwise the element would shrink when the widget replaces it.
         let reserve = [
             ("display", "block"),
             ("min-height", height.as_str()),
@@ -127,7 +128,8 @@ impl Embed {
         ))
     }
 
-    /// The escaped URL of the run. If readers have no lab, it opens the run in the author's own widget files.
+    /// Returns the escaped URL that opens the run: in the lab, or in the author's own widget files if no public lab is
+    /// known.
     fn run_link(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {
@@ -137,8 +139,8 @@ impl Embed {
         }
     }
 
-    /// The summary and the caption in a frame, below `title`, which is HTML. Only inline elements are used, because a
-    /// blog may wrap the snippet in a paragraph.
+    /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only inline elements, because
+    /// a blog may wrap the snippet in a paragraph.
     pub(super) fn card(&self, title: &str) -> String {
         let platform = self.form.platform;
         let paragraphs = [
@@ -164,7 +166,7 @@ impl Embed {
         format!("<span {style}><b>{title}</b>{body}</span>")
     }
 
-    /// The URL fragment from which a plain frame shows the title and the summary while it loads.
+    /// Builds the URL fragment that carries the title and the summary, which a plain iframe shows while it loads.
     pub(super) fn frame_fragment(&self) -> String {
         let mut fragment = "#heading=".to_owned();
         query::encode(&mut fragment, &self.title);

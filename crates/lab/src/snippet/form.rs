@@ -21,20 +21,21 @@ pub struct LessonStep {
     pub has_question: bool,
 }
 
-/// The choices that make a figure. Text is kept as typed; see [`Embed::errors`](super::Embed::errors).
+/// The options that the author has chosen in the Share dialog. Text is kept as typed, and
+/// [`Embed::errors`](super::Embed::errors) validates it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmbedForm {
     /// The kind of figure. [`EmbedForm::choose`] sets it.
     pub kind: Kind,
-    /// The step that the lesson kinds embed.
+    /// The lesson step that the dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
     /// The publishing platform that the embed code is for.
     pub platform: Platform,
-    /// The figure. Its rows and columns are kept while another kind is chosen.
+    /// The figure's content. A table's rows and columns are kept while another kind of figure is chosen.
     pub figure: FigureSpec,
     /// How the timelines are drawn.
     pub style: Style,
-    /// The moment of the cluster view, of Steps and of a question. `None` leaves it to the widget.
+    /// The playhead position for the cluster view, Steps or a question. With `None`, the widget uses its default.
     pub playhead: Option<Playhead>,
     /// The simulated time at which the widget starts.
     pub start: String,
@@ -42,7 +43,7 @@ pub struct EmbedForm {
     pub end: String,
     /// The `height` attribute. If empty, the measured heights are used.
     pub height: String,
-    /// The figure's language.
+    /// The language of the figure, which can differ from the dialog's.
     pub locale: Locale,
     /// Whether the preview and the picture have a phone's width instead of a blog column's.
     pub narrow: bool,
@@ -65,7 +66,8 @@ impl EmbedForm {
         }
     }
 
-    /// Creates the form of a ready figure, from the query of its `embed.html`. Also returns its session.
+    /// Creates the form and the session of an existing figure, such as the gallery's, from the query of its
+    /// `embed.html`.
     pub fn of_widget(query: &str, locale: Locale) -> (Session, EmbedForm) {
         let options = link::widget::read(query);
         let session = Session::from_link(&options.link);
@@ -89,7 +91,7 @@ impl EmbedForm {
         (session, form)
     }
 
-    /// The kinds that the dialog offers.
+    /// Lists the kinds of figure on offer: those of the lesson step, if any, and then those of the run.
     pub fn kinds(&self) -> Vec<Kind> {
         let of_lesson = self.lesson.iter().flat_map(|step| {
             let question = step.has_question.then_some(Kind::Question);
@@ -98,14 +100,15 @@ impl EmbedForm {
         of_lesson.flatten().chain(Kind::OF_A_RUN).collect()
     }
 
-    /// Makes a clean figure of a kind: its one diagram, and only the toggles that change the answer.
+    /// Switches to a kind of figure and resets the options to its defaults: one diagram, and only the toggles that
+    /// change the answer.
     pub fn choose(&mut self, kind: Kind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
         figure.parts = match kind {
             Kind::Story | Kind::Charts | Kind::Table => FigureSpec::default().parts,
             Kind::Requests => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
-            // The picture of a lesson is its cluster.
+            // A lesson is embedded as a page, but its saved picture shows the cluster view.
             Kind::Cluster | Kind::Step | Kind::Question | Kind::Lesson => {
                 Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Cluster])
             }
@@ -156,7 +159,8 @@ impl EmbedForm {
             .collect()
     }
 
-    /// Changes the platform. The width starts as a phone's where posts show only a picture, else as a blog column's.
+    /// Changes the platform. A platform that shows only pictures defaults to the phone width, and any other to the blog
+    /// width.
     pub fn set_platform(&mut self, platform: Platform) {
         if platform.needs_picture() != self.platform.needs_picture() {
             self.narrow = platform.needs_picture();
@@ -164,7 +168,7 @@ impl EmbedForm {
         self.platform = platform;
     }
 
-    /// Writes the figure's view into a link's.
+    /// Copies the figure's playhead and choice of view into `view`, from which its link is written.
     pub(super) fn apply(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.style == Style::Steps
@@ -177,7 +181,8 @@ impl EmbedForm {
         }
     }
 
-    /// The theme to write. A plain frame cannot see its page, and would turn black on a white blog at night.
+    /// The theme that the snippet specifies. A plain iframe defaults to light, because it cannot detect the page's
+    /// theme and could turn dark on a white blog.
     pub(super) fn written_theme(&self) -> &'static str {
         match (self.figure.theme.name(), self.platform) {
             ("auto", Platform::Frame | Platform::Tistory | Platform::DevTo) => "light",

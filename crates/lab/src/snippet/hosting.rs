@@ -4,30 +4,31 @@ use highwater_i18n::{Text, say};
 
 /// The zip of the widget files, in the site root.
 pub const ARCHIVE: &str = "highwater-widget.zip";
-/// The folder in that zip.
+/// The name of the top-level folder in [`ARCHIVE`].
 pub const FOLDER: &str = "highwater";
-/// The URL of that folder in the root of a blog.
+/// The URL of [`FOLDER`] when the author unpacks it in the root of their site.
 pub const FOLDER_URL: &str = "/highwater/";
 /// The public address that hints and errors give as an example.
 pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";
 
-/// The author's choices, as typed.
+/// The hosting options of the Share dialog, as the author typed them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hosting {
-    /// The URL of a public copy of Highwater. It applies only while this copy is on loopback.
+    /// The URL of a public copy of Highwater. It is used only if this copy runs on a loopback address such as
+    /// `localhost`.
     pub address: String,
     /// Whether the author's own site serves the widget files.
     pub own_files: bool,
-    /// The URL of those files. If empty, [`FOLDER_URL`].
+    /// The URL of the widget files on the author's site. If it is empty, [`FOLDER_URL`] is used.
     pub folder: String,
 }
 
 /// The URLs that a snippet uses, each with a trailing slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Addresses {
-    /// The copy of Highwater that has the lab. It is on loopback only if no public one is known.
+    /// The URL of the Highwater site that links open. It is a loopback address only if no public one is known.
     pub(super) site: String,
-    /// The author's own widget files.
+    /// The URL of the widget files on the author's own site, if they serve them.
     pub(super) folder: Option<String>,
 }
 
@@ -41,9 +42,9 @@ impl Addresses {
 /// An address that readers could not open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AddressError {
-    /// The text is no URL of the expected kind, for which there is an example.
+    /// The text is not a valid URL. Holds the text and an example of a valid one.
     Malformed(String, &'static str),
-    /// The URL is on loopback.
+    /// The URL has a loopback address such as `localhost`, which only the author can open.
     Loopback(String),
 }
 
@@ -60,7 +61,7 @@ impl AddressError {
 }
 
 impl Hosting {
-    /// Applies the valid choices to `site`, the URL of this copy.
+    /// Resolves the URLs for a snippet, ignoring invalid input. `site` is the URL of this copy of Highwater.
     pub fn addresses(&self, site: &str) -> Addresses {
         let public = self.public_site(site).unwrap_or_default();
         Addresses {

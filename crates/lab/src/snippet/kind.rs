@@ -12,28 +12,29 @@ use crate::link::Playhead;
 use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
-/// A run with more events than this is not repeated to find the toggles that matter, because the dialog would stall.
+/// The most events of a run that is rerun to find out which toggles matter. A larger run would stall the dialog, so all
+/// its toggles are offered.
 const MAX_REPEATED_EVENTS: usize = 30_000;
 
-/// The kind of a figure.
+/// The content that an author can embed: part of a lesson, or one view of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Kind {
     /// One step of a lesson, with its text.
     Step,
     /// Only the question of a lesson's step.
     Question,
-    /// A whole lesson.
+    /// A whole lesson, with the controls to move between its steps.
     Lesson,
-    /// The scenes of a run.
+    /// The Story view, with a row for each scene.
     #[default]
     Story,
     /// The cluster at one moment.
     Cluster,
     /// The three timelines as charts.
     Charts,
-    /// The sequence diagram.
+    /// The Messages view, which is a sequence diagram.
     Requests,
-    /// The answers of a few runs.
+    /// A table that compares the results of a few runs.
     Table,
 }
 
@@ -76,7 +77,8 @@ impl Kind {
     }
 }
 
-/// The toggles that change the answer on their own, each with the most serious part that it changes.
+/// Finds the toggles that change the run's answer when changed alone, each with the most serious part of the answer
+/// that it changes.
 pub(super) fn influence(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
     let changed_part = |toggle: Toggle| {
@@ -99,8 +101,8 @@ pub(super) fn influence(session: &Session) -> Vec<(Toggle, Part)> {
         .collect()
 }
 
-/// The toggle whose values make the most telling table. A weaker acks changes every run, so acks is chosen only if the
-/// run already has a weak one, or nothing else matters.
+/// Chooses the toggle that a new table compares. Weakening `acks` changes almost any run, so `acks` is chosen only if
+/// it is already below `all` or no other toggle matters.
 pub(super) fn deciding_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
@@ -130,7 +132,7 @@ pub(super) fn compared_rows(session: &Session) -> Option<String> {
     (!changed.is_empty()).then(|| format!("{} | {}", row(0), row(1)))
 }
 
-/// The tables that can be made of a session: each with its `rows` attribute and its name.
+/// Lists the tables that the dialog suggests for a session, as `(rows attribute, name)`.
 pub fn tables(text: &Text, session: &Session) -> Vec<(String, String)> {
     let toggles = Toggle::ALL.into_iter();
     let toggles = toggles.filter(|toggle| toggle.exists_in(&session.scenario().settings));
@@ -139,14 +141,15 @@ pub fn tables(text: &Text, session: &Session) -> Vec<(String, String)> {
     compared.into_iter().chain(of_toggles).collect()
 }
 
-/// The moment that a cluster figure starts with: the user's playhead, else the script's `check`, else the default one.
+/// Chooses the initial instant of a cluster figure: the playhead if the user has moved it, and otherwise the script's
+/// `check` step if it has one.
 pub(super) fn first_moment(session: &Session) -> Instant {
     let marked = session.result().marked_instant();
     let marked = marked.filter(|_| !session.is_positioned());
     marked.unwrap_or(session.playhead())
 }
 
-/// An instant as a link writes it.
+/// Converts an instant to a link's playhead position, using `end` for the end of the run.
 pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
     if instant == session.result().end() {
         Playhead::End
@@ -155,7 +158,8 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
     }
 }
 
-/// The moments that a cluster figure can show, with their names: the first one, and the end of each scene.
+/// Lists the instants that the author can choose for a cluster figure, with their names: the initial one and the end of
+/// each scene.
 pub fn moments(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
     let story = query::story(text, session);
     let scenes = story.rows.iter().filter(|row| row.heading.run != "B");

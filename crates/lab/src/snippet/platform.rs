@@ -26,7 +26,7 @@ pub enum Platform {
     Medium,
     /// Any site that takes Markdown but no scripts or frames. Posts show a picture that links to the lab.
     Markdown,
-    /// Zhihu, a Chinese platform. It gets plain Markdown and a PNG.
+    /// Zhihu, a Chinese publishing platform. It accepts only plain Markdown and PNG pictures.
     Zhihu,
     /// dev.to. Posts show a picture that links to the lab, or an iframe if Highwater is hosted on netlify.app.
     DevTo,

@@ -8,7 +8,8 @@ use leptos::prelude::*;
 use crate::components::timelines::row::{cell_class, tone_class};
 use crate::i18n::use_text;
 
-/// Remembers a value, and a class that alternates with each change so that its animation restarts.
+/// Pairs a value with a CSS class that flashes its cell. The class alternates with each change, which restarts the
+/// animation.
 fn with_flash<T: Clone + PartialEq + Send + Sync + 'static>(
     value: Signal<T>,
 ) -> Memo<(T, &'static str)> {

@@ -19,7 +19,7 @@ use crate::i18n::use_text;
 #[component]
 pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
-    // A row outlives its scene until the list removes it.
+    // Fall back to an empty row, because the story can shrink before `<For>` removes this component.
     let row = Memo::new(move |_| {
         state
             .story
@@ -31,7 +31,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     let heading = Memo::new(move |_| row.read().heading.clone());
     let is_open = Memo::new(move |_| state.opened.get() == Some(index));
-    // A row shows the end of its scene, so during playback it waits until the cluster has got there.
+    // During playback, keep the row pending until the playhead reaches the end of its scene, whose state it shows.
     let is_unfolding = Memo::new(move |_| {
         state.lab.playing.get() && !is_open.get() && state.lab.playhead.get() < row.read().end
     });
@@ -122,7 +122,7 @@ fn SceneSteps(state: StoryState, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     }
 }
 
-/// Up and Down move between the scenes' buttons.
+/// Moves the focus to the previous or next scene's button when the user presses Up or Down.
 fn move_focus(event: KeyboardEvent) {
     let neighbour: fn(&Element) -> Option<Element> = match event.key().as_str() {
         "ArrowDown" => Element::next_element_sibling,

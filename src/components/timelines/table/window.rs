@@ -8,9 +8,9 @@ use web_sys::Element;
 use super::Table;
 use crate::components::timelines::scroll;
 
-/// Up to this many rows are all rendered, so that Find and screen readers reach them.
+/// The most rows that are rendered all at once, so that the browser's Find and screen readers can reach them.
 const MAX_SHORT_RUN: usize = 200;
-/// The smallest height of a row in px, which a row that is not rendered is assumed to have.
+/// The minimum height of a row in px. Spacers assume this height for each row that is not rendered.
 pub const ROW_HEIGHT: usize = 18;
 /// How many rows are rendered beyond each edge of the viewport.
 pub const OVERSCAN: usize = 4;
@@ -60,7 +60,8 @@ impl Table {
         let row_height = ((bottom - top) / f64::from(rows.length())).max(ROW_HEIGHT as f64);
         self.capacity
             .set_value((view.height() / row_height).ceil() as usize);
-        // The scroll position is about to change, and filling the old one would remove the playhead's row.
+        // Wait for a pending scroll to the playhead. Rendering the rows at the old position would remove the playhead's
+        // row.
         if self.pending_scrolls.get_value() > 0 {
             return None;
         }
@@ -94,14 +95,15 @@ impl Table {
             let steps = self.steps.get_untracked();
             let fork = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
-            // Scrubbing slides the rows a few at a time. Paging would render half a screen in one frame.
+            // While the user drags the slider, shift the rendered rows a little at each move. Jumping by a page would
+            // render too many in one frame.
             let slides = previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
             if self.is_long() && (slides || !(from..to).contains(&index)) {
                 self.render_from(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
             if was_clicked {
-                // The row stays under the pointer.
+                // Do not scroll, so that the clicked row stays under the pointer.
             } else if fork.is_some() && fork == current {
                 scroll::to_top(self.scroller, ".tl-pair");
             } else if self.is_long() && slides {

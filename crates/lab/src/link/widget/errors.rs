@@ -1,11 +1,11 @@
-//! Words the errors in a widget's attributes.
+//! Writes the error messages for a widget's invalid attributes.
 
 use highwater_i18n::mistake::{expected, with_instead};
 use highwater_i18n::{Text, say};
 
 use crate::link::LinkError;
 
-/// A sentence for each error, then the syntax of a table if one of them is in its rows or columns.
+/// Returns a sentence for each error. If any is in `rows` or `columns`, a last sentence explains their syntax.
 pub fn errors(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
     let is_in_table = |error: &LinkError| {
         ["rows", "columns"]
@@ -18,7 +18,7 @@ pub fn errors(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
 }
 
 fn describe(text: &Text, error: &LinkError) -> String {
-    // Authors do not write the version, so the lab's explanation of a truncated or newer link applies.
+    // An error in `v` means that the link was cut short or is from a newer release, which the lab's message explains.
     if error.part == "v" {
         return error.message(text);
     }

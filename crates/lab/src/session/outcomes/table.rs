@@ -1,4 +1,4 @@
-//! Puts the runs of a table into words. A part of the answer that is alike in all of them is stated once.
+//! Writes the text of a table of outcomes. A result that all runs share is stated once, below the table.
 
 use highwater_diagram::outcomes::{Cell, Heading, Table};
 use highwater_diagram::part::{FigurePart, Parts};
@@ -9,11 +9,11 @@ use highwater_i18n::{Text, say};
 use super::{Outcomes, Variant};
 use crate::session::Session;
 
-/// The relative width of a column of runs.
+/// The relative width of each column of a grid, in which every cell is a run.
 const GRID_SHARE: u32 = 44;
 
 impl Outcomes {
-    /// The text of the table. It has the columns in `drawn`, or all of them if there are none.
+    /// Builds the table's text, with the result columns that `drawn` selects. If it selects none, all four are shown.
     pub fn table(&self, text: &Text, drawn: Parts) -> Table {
         let words = |run: &Session, part| answer::cell(text, run.result.answer(), part);
         let is_alike = |part: &Part| {
@@ -40,7 +40,7 @@ impl Outcomes {
         }
     }
 
-    /// A row for each run, and a column for each part.
+    /// Builds a table with a row for each run and a column for each of `parts`.
     fn list(&self, text: &Text, parts: &[Part]) -> Table {
         let row = |(run, (row, session)): (usize, (&Variant, &Session))| {
             let heading = Heading {
@@ -66,9 +66,10 @@ impl Outcomes {
         }
     }
 
-    /// A cell for each run. The ISR goes to the columns' headings or the rows', if it depends on those alone.
+    /// Builds a grid with a cell for each run. An ISR that is the same throughout each column, or each row, goes in
+    /// their headings instead of the cells.
     fn grid(&self, text: &Text, mut parts: Vec<Part>) -> Table {
-        // The same part leads in every cell: the most serious one in which the runs really differ.
+        // Start every cell with the same part of the answer: the most serious one in which the runs differ.
         let first = self.runs[0].result.answer();
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
         parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
@@ -104,7 +105,7 @@ impl Outcomes {
     }
 }
 
-/// One part of an answer.
+/// Builds the cell that shows one part of a run's answer.
 fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
     let words = answer::cell(text, answer, part);
     Cell {
@@ -119,7 +120,7 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
     }
 }
 
-/// Some parts of an answer in one cell. The first gives the cell its colour.
+/// Builds a grid cell that lists several parts of a run's answer. The first part decides the colour.
 fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
     let lead = parts[0];
     let line =
@@ -153,8 +154,8 @@ fn share(part: Part) -> u32 {
     }
 }
 
-/// The ISR at the start of a run and at its end, and between them the smallest if it is smaller than both. A row's
-/// copies at an ack would otherwise seem to be fewer than the ISR.
+/// Describes a run's ISR from start to end, such as "ISR {1, 2, 3} → {1} → {1, 2}". A smaller ISR in between is
+/// included, because it explains an ack with few copies.
 fn isr(text: &Text, session: &Session) -> String {
     let index = session.result.index();
     let (first, last) = (&index.after(0).partition, &index.last().partition);
