@@ -1,7 +1,7 @@
 //! Messages from the page that embeds this one. `boot.js` posts the height in the other direction.
 
 use gloo_timers::callback::Timeout;
-use highwater_lab::link::message::{self, RateLimiter, Request};
+use highwater_lab::link::message::{self, HostRequest, RateLimiter};
 use js_sys::{JsString, Object};
 use leptos::ev;
 use leptos::prelude::*;
@@ -31,7 +31,7 @@ pub fn frame_height() -> Option<u32> {
 }
 
 /// Passes each valid message from the parent window to `handle`. Above the rate limit, only the last one is kept.
-pub fn listen(handle: impl Fn(Vec<Request>) + Copy + 'static) {
+pub fn listen(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;
     };

@@ -15,7 +15,7 @@ use crate::store::{shared_memo, use_lab};
 use operator::OperatorView;
 use state::InternalState;
 
-const REFRESH: Duration = Duration::from_millis(100);
+const REFRESH_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Shows the internal state or the operator's tools for run A or B, at the playhead.
 #[component]
@@ -48,7 +48,7 @@ pub fn Inspector() -> impl IntoView {
     }
 }
 
-/// Follows the playhead at most once every [`REFRESH`], because rebuilding a long run's state and logs is too slow for
+/// Follows the playhead at most once every [`REFRESH_INTERVAL`], because rebuilding a long run's state and logs is too slow for
 /// every frame.
 fn use_throttled_playhead() -> ReadSignal<Instant> {
     let playhead = use_lab().playhead;
@@ -63,7 +63,7 @@ fn use_throttled_playhead() -> ReadSignal<Instant> {
     Effect::new(move || {
         if playhead.get() != instant.get_untracked() && !scheduled.get_value() {
             scheduled.set_value(true);
-            set_timeout(refresh, REFRESH);
+            set_timeout(refresh, REFRESH_INTERVAL);
         }
     });
     instant

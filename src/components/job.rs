@@ -12,7 +12,7 @@ use crate::i18n::use_text;
 
 /// The state of the job that [`use_job`] runs.
 #[derive(Clone, Copy)]
-pub struct Job {
+pub struct JobState {
     /// Whether more updates are expected.
     pub running: RwSignal<bool>,
     /// Whether the worker could not be loaded, or stopped responding.
@@ -24,8 +24,8 @@ pub struct Job {
 pub fn use_job(
     request: impl Fn() -> Option<Request> + 'static,
     on_update: impl Fn(Update) + Copy + 'static,
-) -> Job {
-    let job = Job {
+) -> JobState {
+    let job = JobState {
         running: RwSignal::new(false),
         failed: RwSignal::new(false),
         retry: Trigger::new(),
@@ -52,7 +52,7 @@ pub fn use_job(
 #[component]
 pub fn JobError(
     /// The job whose failure is reported, as returned by [`use_job`].
-    job: Job,
+    job: JobState,
 ) -> impl IntoView {
     let text = use_text();
     view! {

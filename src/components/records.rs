@@ -34,8 +34,8 @@ pub fn RecordsTable() -> impl IntoView {
             limit.get(),
         );
         view! {
-            <Table result=a.clone() other=b.clone() limit is_b=false />
-            {b.map(|b| view! { <Table result=b other=Some(a) limit is_b=true /> })}
+            <RunTable result=a.clone() other=b.clone() limit is_b=false />
+            {b.map(|b| view! { <RunTable result=b other=Some(a) limit is_b=true /> })}
         }
     };
     view! {
@@ -51,7 +51,7 @@ pub fn RecordsTable() -> impl IntoView {
 }
 
 #[component]
-fn Table(
+fn RunTable(
     result: Arc<RunResult>,
     other: Option<Arc<RunResult>>,
     limit: usize,
@@ -68,7 +68,7 @@ fn Table(
         None => say!(text, Verdict),
     };
     let rows = (0..result.verdict.records.len().min(limit))
-        .map(|index| view! { <Row result=result.clone() other=other.clone() index is_b /> });
+        .map(|index| view! { <RecordRow result=result.clone() other=other.clone() index is_b /> });
     view! {
         <div class="data-table" tabindex="0" role="region" aria-label=title.clone()>
             <table>
@@ -87,7 +87,7 @@ fn Table(
 }
 
 #[component]
-fn Row(
+fn RecordRow(
     result: Arc<RunResult>,
     other: Option<Arc<RunResult>>,
     index: usize,

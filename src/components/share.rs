@@ -22,7 +22,7 @@ use crate::browser::focus;
 use crate::i18n::{self, use_text};
 use crate::route::{Route, use_route};
 use destination::{AddressField, use_destination};
-use figure::{FigureOptions, Kinds};
+use figure::{FigureOptions, KindPicker};
 use link::Link;
 use more::MoreOptions;
 use output::Output;
@@ -32,7 +32,7 @@ const BUILDER_ID: &str = "share-builder";
 
 /// The state that the parts of the figure builder share, as context.
 #[derive(Clone, Copy)]
-struct Share {
+struct ShareState {
     session: StoredValue<Session>,
     form: RwSignal<EmbedForm>,
     /// The translations for the figure's language, which can differ from the dialog's.
@@ -47,7 +47,7 @@ struct Share {
     errors: RwSignal<Vec<String>>,
 }
 
-fn use_share() -> Share {
+fn use_share() -> ShareState {
     expect_context()
 }
 
@@ -82,7 +82,7 @@ pub fn ShareDialog(
     let mut props = Some((session, form, gallery_id, children));
     let builder = move || {
         let (session, form, gallery_id, more) = props.take_if(|_| is_building.get())?;
-        Some(view! { <Builder session form gallery_id more /> })
+        Some(view! { <FigureBuilder session form gallery_id more /> })
     };
     let gallery = use_route().href(&Route::Gallery, text.locale());
     view! {
@@ -103,7 +103,7 @@ pub fn ShareDialog(
 }
 
 #[component]
-fn Builder(
+fn FigureBuilder(
     session: Session,
     form: EmbedForm,
     gallery_id: Option<String>,
@@ -123,7 +123,7 @@ fn Builder(
             _ => embed,
         }
     });
-    provide_context(Share {
+    provide_context(ShareState {
         session,
         form,
         text,
@@ -134,7 +134,7 @@ fn Builder(
     });
     view! {
         <div class="share-builder" id=BUILDER_ID tabindex="-1">
-            <Kinds />
+            <KindPicker />
             <div class="share-columns">
                 <div class="share-form">
                     <FigureOptions />

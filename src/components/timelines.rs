@@ -26,10 +26,10 @@ use steps::StepsView;
 use story::StoryView;
 
 /// The timeline of run A, and of run B during a comparison.
-pub type Models = Memo<Arc<[Timeline]>>;
+pub type RunTimelines = Memo<Arc<[Timeline]>>;
 
 /// Derives the timelines of the [`Lab`](crate::store::Lab) in context. Moving the playhead does not recompute them.
-pub fn use_models() -> Models {
+pub fn use_timelines() -> RunTimelines {
     let lab = use_lab();
     let until = lab.select(Session::until);
     shared_memo(move || {
@@ -53,16 +53,16 @@ pub fn Timelines(
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, models) = (use_lab(), use_models());
+    let (lab, timelines) = (use_lab(), use_timelines());
     let options = lab.select(move |session| query::options(session, panels.get()));
     let style = lab.select(query::style);
     view! {
         <div class="timelines">
             <Show when=move || has_switch.get()><div class="timelines-bar"><StyleSwitch /></div></Show>
             {move || match style.get() {
-                Style::Story => view! { <StoryView models options compact /> }.into_any(),
-                Style::Steps => view! { <StepsView models options /> }.into_any(),
-                Style::Charts => view! { <ChartsView models options compact /> }.into_any(),
+                Style::Story => view! { <StoryView timelines options compact /> }.into_any(),
+                Style::Steps => view! { <StepsView timelines options /> }.into_any(),
+                Style::Charts => view! { <ChartsView timelines options compact /> }.into_any(),
             }}
         </div>
     }

@@ -29,13 +29,13 @@ pub fn WhatIfTable(
     let text = use_text();
     let cluster = Memo::new(move |_| what_if::cluster(&settings.read()).unwrap_or_default());
     let report = RwSignal::new(WhatIfReport::default());
-    let worded = RwSignal::new(Vec::<RowText>::new());
+    let row_texts = RwSignal::new(Vec::<RowText>::new());
     let last_finished = StoredValue::new(None::<(Query, WhatIfReport)>);
     let change = RwSignal::new(None::<String>);
     let job = use_job(
         move || {
             report.set(WhatIfReport::default());
-            worded.set(Vec::new());
+            row_texts.set(Vec::new());
             change.set(None);
             Some(Request::WhatIf(settings.get()))
         },
@@ -46,7 +46,7 @@ pub fn WhatIfTable(
             let known = report.read_untracked().rows.len();
             for row in update.rows.iter().skip(known) {
                 let words = RowText::new(text, &cluster.read_untracked(), row);
-                worded.write().extend(words);
+                row_texts.write().extend(words);
             }
             if update.done {
                 let finished = (settings.get_untracked(), (*update).clone());
@@ -73,7 +73,7 @@ pub fn WhatIfTable(
     };
     let caveats = Memo::new(move |_| {
         let (cluster, report) = (cluster.read(), report.read());
-        let mut all = words::caveats(text, &cluster, &worded.read(), &report.ladder);
+        let mut all = words::caveats(text, &cluster, &row_texts.read(), &report.ladder);
         all.insert(0, words::defaults(text, &settings.read(), &cluster));
         all
     });
@@ -99,11 +99,12 @@ pub fn WhatIfTable(
     };
     let row = move |(incident, runs)| {
         match runs {
-            true => view! { <FailureRow incident cluster report=report.read_only() worded=worded.read_only() /> }.into_any(),
+            true => view! { <FailureRow incident cluster report=report.read_only() row_texts=row_texts.read_only() /> }.into_any(),
             false => view! { <ZoneOffer incident cluster on_apply /> }.into_any(),
         }
     };
-    let has_durations = move || worded.read().len() == Incident::possible_in(&cluster.read()).len();
+    let has_durations =
+        move || row_texts.read().len() == Incident::possible_in(&cluster.read()).len();
     let evidence = use_route().href(&Route::Evidence, text.locale()) + "#failover";
     view! {
         <div class="what-if" class:what-if-failed=job.failed data-durations=has_durations>

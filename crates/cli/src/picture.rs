@@ -9,7 +9,7 @@ use highwater_diagram::style::Theme;
 use highwater_i18n::mistake::{expected, mistake};
 use highwater_i18n::{Locale, Text};
 use highwater_lab::export::{Export, ExportOptions, WIDTHS};
-use highwater_lab::link::widget::{self, Options as Widget};
+use highwater_lab::link::widget::{self, WidgetOptions as Widget};
 use highwater_lab::link::{self, LinkError, query};
 use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::session::{Command, Session};

@@ -13,9 +13,9 @@ use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{SendLatency, SpanKind, Timeline};
-use crate::view::{Options, Panel, Source};
-pub use draw::{Drawing, LEFT, RIGHT};
-use incidents::{Incident, incidents};
+use crate::view::{Panel, Source, TimelineOptions};
+pub use draw::{ChartDrawing, LEFT, RIGHT};
+use incidents::{LabelledBar, incidents};
 use series::Chart;
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
@@ -31,13 +31,13 @@ pub struct Charts {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct RunCharts {
     name: String,
-    incidents: Vec<Incident>,
+    incidents: Vec<LabelledBar>,
     charts: Vec<Chart>,
 }
 
 impl Charts {
     /// Builds the charts of one run, or of two compared runs.
-    pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Charts {
+    pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Charts {
         let end = sources
             .iter()
             .map(|source| source.timeline.end)

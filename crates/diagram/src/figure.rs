@@ -11,7 +11,7 @@ mod wrap;
 use std::fmt::Write;
 
 pub use answer::answer;
-use flow::Flow;
+use flow::TextFlow;
 pub use flow::TextStyle;
 pub use legend::legend;
 pub use outcomes::outcomes;
@@ -33,7 +33,7 @@ pub struct Figure {
 impl Figure {
     /// Draws a paragraph wrapped to `width`. As in HTML, consecutive white space becomes one space.
     pub fn paragraph(style: TextStyle, text: &str, width: u32) -> Figure {
-        let mut flow = Flow::new(width);
+        let mut flow = TextFlow::new(width);
         flow.push(
             style,
             &text.split_ascii_whitespace().collect::<Vec<_>>().join(" "),

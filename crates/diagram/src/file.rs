@@ -11,7 +11,7 @@ pub const MARGIN: u32 = 16;
 
 /// The content of an SVG file. An empty title, description or link is left out of it.
 #[derive(Clone, Debug, Default)]
-pub struct File<'a> {
+pub struct SvgFile<'a> {
     /// The visible content, which the file surrounds with [`MARGIN`].
     pub figure: Figure,
     /// The picture's title, which screen readers announce as its name.
@@ -26,7 +26,7 @@ pub struct File<'a> {
     pub theme: Theme,
 }
 
-impl File<'_> {
+impl SvgFile<'_> {
     /// The file's width and height in px, including the margins.
     pub fn size(&self) -> (u32, u32) {
         (
@@ -71,9 +71,9 @@ mod tests {
 
     #[test]
     fn texts_are_escaped_and_empty_ones_omitted() {
-        let svg = File {
+        let svg = SvgFile {
             title: "<b>&\"\u{1}\u{ffff}\u{fffe}a\u{202e}\u{2067}b",
-            ..File::default()
+            ..SvgFile::default()
         }
         .svg();
         assert!(

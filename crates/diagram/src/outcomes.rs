@@ -4,21 +4,21 @@ use highwater_i18n::answer::Severity;
 
 /// A table that compares the results of a few runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Table {
+pub struct OutcomeTable {
     /// Whether each cell shows a different run. If not, each row shows one run, with a column for each part of its
     /// answer.
     pub is_grid: bool,
     /// Each column's heading and relative width.
-    pub columns: Vec<(Heading, u32)>,
+    pub columns: Vec<(OutcomeHeading, u32)>,
     /// Each row's heading and cells.
-    pub rows: Vec<(Heading, Vec<Cell>)>,
+    pub rows: Vec<(OutcomeHeading, Vec<OutcomeCell>)>,
     /// A sentence that states the results that all runs share, shown below the table. May be empty.
     pub common: String,
 }
 
 /// The heading of a row or column.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Heading {
+pub struct OutcomeHeading {
     /// The author's label, or a description of the run or of the column's content.
     pub label: String,
     /// The settings that the row or column changes, if its label does not state them. May be empty.
@@ -29,7 +29,7 @@ pub struct Heading {
 
 /// A table cell, which shows one or more parts of a run's answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cell {
+pub struct OutcomeCell {
     /// The position of the cell's run among the table's runs, counted row by row.
     pub run: usize,
     /// The main text, such as "nothing lost".

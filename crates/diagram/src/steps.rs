@@ -12,7 +12,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Key, Text};
 
 use crate::marks::{LegendEntry, RecordMark, Sample};
-use crate::timeline::{Lane, Records};
+use crate::timeline::{Lane, RecordRange};
 use crate::view::Panel;
 
 /// The table of a run's changes over time, or of two compared runs.
@@ -20,21 +20,21 @@ use crate::view::Panel;
 pub struct Steps {
     /// A single run has one section. A comparison has up to two: the initial rows that A and B have in common, then the
     /// remaining rows of both runs side by side.
-    pub sections: Vec<Section>,
+    pub sections: Vec<StepsSection>,
 }
 
 /// A group of table rows that share their column headings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Section {
+pub struct StepsSection {
     /// One heading, or one for each run if the section shows A and B side by side.
-    pub headings: Vec<Heading>,
+    pub headings: Vec<StepsHeading>,
     /// The rows, in order of time.
-    pub rows: Vec<Arc<Row>>,
+    pub rows: Vec<Arc<StepsRow>>,
 }
 
 /// The column headings of one run, or of the rows that A and B have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Heading {
+pub struct StepsHeading {
     /// The name of the run, such as "B: acks=1". It is empty outside a comparison.
     pub run: String,
     /// The heading of each visible timeline, such as producer acks.
@@ -54,18 +54,18 @@ pub struct PanelHeading {
 
 /// A table row, which shows all changes that have the same timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Row {
+pub struct StepsRow {
     /// The simulated time of the row's changes.
     pub at: Millis,
     /// The long idle period between the previous row and this one, if any.
-    pub gap: Option<Gap>,
+    pub gap: Option<IdleGap>,
     /// The row's content for each run, in the order of the section's headings.
-    pub sides: Vec<Side>,
+    pub sides: Vec<RunCells>,
 }
 
 /// A long idle period between two table rows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Gap {
+pub struct IdleGap {
     /// The time of the previous row.
     pub from: Millis,
     /// The idle period's duration and what ended it, such as "10.1 s later: broker 1's session expires".
@@ -76,16 +76,16 @@ pub struct Gap {
 
 /// The cells of a table row that belong to one run. In an A/B comparison, a row can have two such parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Side {
+pub struct RunCells {
     /// The labels in the table's "What happens" column, such as script steps and elections.
     pub story: Vec<Label>,
     /// One cell for each producer, broker or consumer column.
-    pub cells: Vec<Cell>,
+    pub cells: Vec<StepsCell>,
 }
 
 /// One table cell: the producer, a broker or the consumer at one row's time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Cell {
+pub struct StepsCell {
     /// The column that the cell is in.
     pub lane: Lane,
     /// The vertical line at the cell's left edge, which shows a broker's role or a client's wait.
@@ -108,7 +108,7 @@ pub struct Label {
     /// The rest of the label, in plain text. It may be empty.
     pub rest: String,
     /// The records that the label is about.
-    pub records: Option<Records>,
+    pub records: Option<RecordRange>,
 }
 
 /// The style of a label's emphasized part: either styled text, or text in a rounded box.
@@ -236,19 +236,19 @@ impl Steps {
     }
 
     /// The rows of all sections, in order of time.
-    pub fn rows(&self) -> impl DoubleEndedIterator<Item = &Arc<Row>> {
+    pub fn rows(&self) -> impl DoubleEndedIterator<Item = &Arc<StepsRow>> {
         self.sections.iter().flat_map(|section| &section.rows)
     }
 
     /// The last row at or before a time.
-    pub fn row_at(&self, at: Millis) -> Option<&Arc<Row>> {
+    pub fn row_at(&self, at: Millis) -> Option<&Arc<StepsRow>> {
         self.sections.iter().rev().find_map(|section| {
             section.rows[..section.rows.partition_point(|row| row.at <= at)].last()
         })
     }
 }
 
-impl Row {
+impl StepsRow {
     /// The row's time. Seconds always have three decimals, so that a column of them lines up.
     pub fn time(&self) -> String {
         match (self.at.0 / 1000, self.at.0 % 1000) {
@@ -258,7 +258,7 @@ impl Row {
     }
 }
 
-impl Side {
+impl RunCells {
     /// Iterates over the "What happens" labels, then over those of each cell.
     pub fn labels(&self) -> impl Iterator<Item = &Label> {
         let cells = self.cells.iter().flat_map(|cell| &cell.labels);

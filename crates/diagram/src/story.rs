@@ -5,7 +5,7 @@
 mod causes;
 mod clients;
 mod consequences;
-mod frame;
+mod context;
 mod log;
 mod partition;
 mod replica;
@@ -154,7 +154,7 @@ pub struct ReplicaCell {
     /// The cell's background, if the broker is down, paused, frozen or cut off.
     pub fill: Option<Fill>,
     /// The broker's log, followed by the records that it dropped in this scene.
-    pub blocks: Vec<Block>,
+    pub blocks: Vec<LogBlock>,
     /// The broker's role or fault, if that changed in this scene. A story with offsets also repeats an unchanged one,
     /// except "in sync".
     pub role: String,
@@ -177,7 +177,7 @@ pub struct Lag {
 
 /// One or more consecutive entries of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Block {
+pub struct LogBlock {
     /// The text in the block, such as "m2" or "m1–4".
     pub name: String,
     /// The state of the entries, or `None` for the "…" that replaces earlier entries.
@@ -290,7 +290,7 @@ impl ReplicaCell {
 
     /// The cell as plain text, in which words replace the colours.
     pub fn describe(&self, text: &Text) -> String {
-        let block = |block: &Block| match block.mark {
+        let block = |block: &LogBlock| match block.mark {
             None | Some(RecordMark::Committed | RecordMark::Offline) => block.name.clone(),
             Some(mark) => say!(
                 text,

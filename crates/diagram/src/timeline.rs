@@ -50,14 +50,14 @@ pub enum Lane {
 
 /// Consecutive records, such as m1–m500.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Records {
+pub struct RecordRange {
     /// The first record's number: m1 is 1.
     pub first: u64,
     /// The length of the range: m1–m500 has 500.
     pub count: u64,
 }
 
-impl Records {
+impl RecordRange {
     /// Whether the range includes this record number.
     pub fn contains(self, record: u64) -> bool {
         (self.first..self.end()).contains(&record)
@@ -68,9 +68,9 @@ impl Records {
     }
 
     /// Joins two ranges, or returns `None` if `next` does not start where this one ends.
-    fn join(self, next: Records) -> Option<Records> {
+    fn join(self, next: RecordRange) -> Option<RecordRange> {
         let count = self.count.saturating_add(next.count);
-        (self.end() == next.first).then_some(Records { count, ..self })
+        (self.end() == next.first).then_some(RecordRange { count, ..self })
     }
 }
 
@@ -84,7 +84,7 @@ pub struct Mark {
     /// The kind of event, with its data.
     pub kind: MarkKind,
     /// The records that the event is about, if the script sent them.
-    pub records: Option<Records>,
+    pub records: Option<RecordRange>,
     /// The simulator event that this timeline entry was derived from.
     pub event: Option<EventId>,
     /// The number of times that the event occurred. Repeats of a failure are merged into its first occurrence.
@@ -193,7 +193,7 @@ pub enum SpanKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
     /// The records that were sent together in one `send` step.
-    pub records: Records,
+    pub records: RecordRange,
     /// When the application sent the batch.
     pub at: Millis,
     /// The time from the send to its acknowledgement, or the reason that there is none.
@@ -232,23 +232,23 @@ impl Missing {
 
 /// The part of a run that the timeline may show. While the user has a question to answer, later events are left out so
 /// that they do not reveal the answer.
-struct Known<'a> {
+struct VisibleRun<'a> {
     run: &'a Run,
     verdict: &'a Verdict,
     impact: &'a Impact,
     index: &'a RunIndex,
     events: &'a [Event],
     /// The time from which significant events are hidden, or `None` if the whole run is shown.
-    horizon: Option<Millis>,
+    hidden_from: Option<Millis>,
 }
 
-impl Known<'_> {
+impl VisibleRun<'_> {
     fn event(&self, id: EventId) -> Option<&Event> {
         self.events.get(id.0 as usize)
     }
 
     fn covers(&self, at: Millis) -> bool {
-        self.horizon.is_none_or(|horizon| at < horizon)
+        self.hidden_from.is_none_or(|hidden_from| at < hidden_from)
     }
 }
 
@@ -264,19 +264,19 @@ impl Timeline {
     ) -> Timeline {
         let count = until.map_or(run.events.len(), |until| run.events_before(until));
         let (events, later) = run.events.split_at(count);
-        let horizon = until.map(|until| {
+        let hidden_from = until.map(|until| {
             let mut same_ms = later.iter().take_while(|event| event.at == until.at);
             until.at.plus(Millis(u64::from(
                 !same_ms.any(|event| Prominence::Activity.includes(event)),
             )))
         });
-        let known = Known {
+        let known = VisibleRun {
             run,
             verdict,
             impact,
             index,
             events,
-            horizon,
+            hidden_from,
         };
         let mut timeline = Timeline {
             brokers: run.scenario.all_replicas(),
@@ -319,7 +319,7 @@ impl Timeline {
         end.since(hold.start) <= Millis(10)
     }
 
-    fn add_outages(&mut self, known: &Known<'_>) {
+    fn add_outages(&mut self, known: &VisibleRun<'_>) {
         let outages = known.impact.outages.iter();
         for outage in outages.filter(|outage| known.covers(outage.wait.start)) {
             self.spans.push(Span {
@@ -340,7 +340,7 @@ impl Timeline {
             let earlier = self.marks.iter_mut().rev();
             let mut same_cell =
                 earlier.take_while(|other| (other.at, other.lane) == (mark.at, mark.lane));
-            if !same_cell.any(|other| other.absorb(&mark)) {
+            if !same_cell.any(|other| other.try_merge(&mark)) {
                 self.marks.push(mark);
             }
         }
@@ -348,7 +348,7 @@ impl Timeline {
 }
 
 impl Mark {
-    fn new(lane: Lane, at: Millis, kind: MarkKind, records: Option<Records>) -> Mark {
+    fn new(lane: Lane, at: Millis, kind: MarkKind, records: Option<RecordRange>) -> Mark {
         Mark {
             lane,
             at,
@@ -360,7 +360,7 @@ impl Mark {
         }
     }
 
-    fn of(lane: Lane, event: &Event, kind: MarkKind, records: Option<Records>) -> Mark {
+    fn of(lane: Lane, event: &Event, kind: MarkKind, records: Option<RecordRange>) -> Mark {
         Mark {
             event: Some(event.id),
             ..Mark::new(lane, event.at, kind, records)
@@ -373,7 +373,7 @@ impl Mark {
     }
 
     /// Merges the event `next` into this one if one label can describe both. Returns whether they were merged.
-    fn absorb(&mut self, next: &Mark) -> bool {
+    fn try_merge(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
         // Do not merge losses from different events, because Story assigns each loss to the scene of its event.
         if self.kind == Lost && self.event != next.event {

@@ -74,7 +74,7 @@ pub(crate) fn brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> Vec<
 
 /// The choice of timelines, time range and expanded idle periods for Steps and Charts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Options {
+pub struct TimelineOptions {
     /// The timelines to show.
     pub panels: Parts,
     /// The time range to show (inclusive), or `None` for the whole run.

@@ -13,7 +13,7 @@ use crate::session::comparison::{ComparedRun, reason};
 
 /// The text that describes how runs A and B differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Summary {
+pub struct DifferenceText {
     /// A heading with the time of the first difference, or saying that there is none.
     pub title: String,
     /// A sentence that describes the first difference between the runs.
@@ -25,7 +25,7 @@ pub struct Summary {
 }
 
 /// Summarizes how `b` differs from `a`.
-pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
+pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText {
     let differences = &b.comparison.differences;
     let changed = b.changed(&a.script).into_iter();
     let settings = changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a, b));
@@ -40,10 +40,10 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
             (None, 0) => say!(text, NoDifference),
             (None, n) => say!(text, NoDifferenceTiming, n),
         };
-        return Summary {
+        return DifferenceText {
             title,
             reasons: settings.collect(),
-            ..Summary::default()
+            ..DifferenceText::default()
         };
     };
     let in_a = cause(text, a, first.subject, first.a.as_ref());
@@ -53,7 +53,7 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
     } else {
         [("A", in_a), ("B", in_b)].map(|(run, cause)| Some(say!(text, InRun, run, text = cause?)))
     };
-    Summary {
+    DifferenceText {
         title: say!(text, FirstDifferenceAt, time = first.at()),
         sentence: sentence(text, first, [&a.run, &b.result.run]),
         reasons: causes.into_iter().flatten().chain(settings).collect(),

@@ -3,7 +3,7 @@
 use highwater_core::scenario::{ScriptError, normalize};
 
 /// The maximum length of each of the three text fields of `ErrorSpan`, in characters.
-const EXCERPT: usize = 80;
+const MAX_EXCERPT_CHARS: usize = 80;
 
 /// An excerpt of the script line that has an error, and the range to select in the editor's `<textarea>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,14 +33,14 @@ impl ErrorSpan {
         ErrorSpan {
             before: before
                 .iter()
-                .skip(before.len().saturating_sub(EXCERPT))
+                .skip(before.len().saturating_sub(MAX_EXCERPT_CHARS))
                 .collect(),
             marked: if marked.is_empty() {
                 " ".to_owned()
             } else {
-                marked.iter().take(EXCERPT).collect()
+                marked.iter().take(MAX_EXCERPT_CHARS).collect()
             },
-            after: after.iter().take(EXCERPT).collect(),
+            after: after.iter().take(MAX_EXCERPT_CHARS).collect(),
             selection: (start as u32, (start + units(marked)) as u32),
         }
     }

@@ -11,7 +11,7 @@ mod table;
 
 use highwater_core::scenario::{Scenario, print};
 use highwater_diagram::figure::{Figure, TextStyle};
-use highwater_diagram::file::File;
+use highwater_diagram::file::SvgFile;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::view::Panel;
 use highwater_i18n::{Text, say};
@@ -93,7 +93,7 @@ impl Export {
         blocks.push(Figure::column(2, caption));
         let invitation = invitation(text, options.page);
         blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
-        let file = File {
+        let file = SvgFile {
             figure: Figure::column(8, blocks),
             title: &title,
             about: &about,

@@ -6,7 +6,7 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 
 pub use self::entry::TableEntry;
-use crate::link::widget::{Asks, QUESTIONS, TOGGLES};
+use crate::link::widget::{PredictionKind, QUESTIONS, TOGGLES};
 use crate::toggle::Toggle;
 
 /// The content of a figure, apart from its run. [`link::widget::read`](crate::link::widget::read) parses it.
@@ -29,7 +29,7 @@ pub struct FigureSpec {
     /// The settings that the reader can change.
     pub controls: Vec<Toggle>,
     /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
-    pub question: Option<(Asks, String)>,
+    pub question: Option<(PredictionKind, String)>,
     /// Whether the figure is light, dark or follows the reader's preference.
     pub theme: Theme,
 }
@@ -74,13 +74,13 @@ impl FigureSpec {
     /// Returns the widget attributes that differ from their defaults. The theme is not among them, because it also
     /// depends on the publishing platform.
     pub fn attributes(&self) -> Vec<(&'static str, String)> {
-        let defaults = FigureSpec::default().written();
-        let mut attributes = Vec::from(self.written());
+        let defaults = FigureSpec::default().all_attributes();
+        let mut attributes = Vec::from(self.all_attributes());
         attributes.retain(|attribute| !defaults.contains(attribute));
         attributes
     }
 
-    fn written(&self) -> [(&'static str, String); 10] {
+    fn all_attributes(&self) -> [(&'static str, String); 10] {
         let names = |views, shown| {
             let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
             Vec::from_iter(parts.map(FigurePart::name)).join(",")

@@ -12,7 +12,7 @@ use highwater_core::operator::{self, Topic};
 use highwater_core::sim::{Instant, MessageRecord, Run};
 use highwater_i18n::Text;
 
-pub use table::Table;
+pub use table::InspectorTable;
 
 use crate::message_fields::{Field, fields, name, node};
 
@@ -20,7 +20,7 @@ const RECENT_MESSAGES: usize = 16;
 const TAIL_LINES: usize = 200;
 
 /// Builds the inspector's tables for `instant`: the replicas' state, then the controller's.
-pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<Table> {
+pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
     let state = run.at(instant);
     let cluster = state.cluster();
     let context = Context {

@@ -113,8 +113,8 @@ pub fn fields(body: &Body) -> Vec<Field> {
                 Key::FieldBaseOffset,
             ),
         ],
-        Body::FetchRequest(request) => fetch(request),
-        Body::FetchResponse(response) => fetched(response),
+        Body::FetchRequest(request) => fetch_request_fields(request),
+        Body::FetchResponse(response) => fetch_response_fields(response),
         Body::OffsetsForLeaderEpochRequest(request) => vec![
             replica(request.replica),
             current_epoch(request.current_leader_epoch),
@@ -147,7 +147,7 @@ pub fn fields(body: &Body) -> Vec<Field> {
             field("offset (earliest)", response.earliest, Key::FieldEarliest),
             field("offset (latest)", response.latest, Key::FieldLatest),
         ],
-        other => of_controller(other),
+        other => partition_change_fields(other),
     }
 }
 
@@ -160,7 +160,7 @@ fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
     field("currentLeaderEpoch", value, Key::FieldCurrentLeaderEpoch)
 }
 
-fn of_controller(body: &Body) -> Vec<Field> {
+fn partition_change_fields(body: &Body) -> Vec<Field> {
     match body {
         Body::AlterPartitionRequest(request) => {
             let members = request
@@ -234,11 +234,11 @@ fn of_controller(body: &Body) -> Vec<Field> {
                 Key::FieldMinIsr,
             ),
         ],
-        other => of_session(other),
+        other => broker_session_fields(other),
     }
 }
 
-fn of_session(body: &Body) -> Vec<Field> {
+fn broker_session_fields(body: &Body) -> Vec<Field> {
     match body {
         Body::RegistrationRequest(request) => vec![
             field("brokerId", request.broker, Key::FieldBrokerId),
@@ -289,7 +289,7 @@ fn of_session(body: &Body) -> Vec<Field> {
     }
 }
 
-fn fetch(request: &FetchRequest) -> Vec<Field> {
+fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
     vec![
         replica(request.replica),
         field(
@@ -320,7 +320,7 @@ fn fetch(request: &FetchRequest) -> Vec<Field> {
     ]
 }
 
-fn fetched(response: &FetchResponse) -> Vec<Field> {
+fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
     let aborted = response.aborted.iter().map(ToString::to_string);
     let batches = response.batches.iter().map(batch);
     let mut fields = vec![

@@ -8,7 +8,7 @@ use highwater_i18n::describe::record_line;
 use highwater_i18n::{Arg, Text, say};
 use serde::{Deserialize, Serialize};
 
-use crate::link::widget::Asks;
+use crate::link::widget::PredictionKind;
 use crate::session::run_result::RunResult;
 
 /// The maximum number of records listed as choices in a question.
@@ -56,12 +56,14 @@ pub enum Response {
 
 impl Question {
     /// Builds a question that asks the reader to predict the run's outcome, such as which records are lost.
-    pub fn about_run(asks: Asks, result: &RunResult, text: &Text) -> Question {
+    pub fn about_run(asks: PredictionKind, result: &RunResult, text: &Text) -> Question {
         match asks {
-            Asks::Leader => Self::about_leader(result, text),
-            Asks::Lost => Self::about_records(result, text, |r| r.lost.is_some()),
-            Asks::Acknowledged => Self::about_records(result, text, |r| r.acknowledged.is_some()),
-            Asks::Visible => Self::about_records(result, text, |r| r.visible.is_some()),
+            PredictionKind::Leader => Self::about_leader(result, text),
+            PredictionKind::Lost => Self::about_records(result, text, |r| r.lost.is_some()),
+            PredictionKind::Acknowledged => {
+                Self::about_records(result, text, |r| r.acknowledged.is_some())
+            }
+            PredictionKind::Visible => Self::about_records(result, text, |r| r.visible.is_some()),
         }
     }
 
@@ -168,12 +170,12 @@ impl Question {
 }
 
 /// The wording of [`Question::about_run`] when the author gives none.
-pub fn default_prompt(asks: Asks, text: &Text) -> String {
+pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     match asks {
-        Asks::Lost => say!(text, QuestionLost),
-        Asks::Acknowledged => say!(text, QuestionAcknowledged),
-        Asks::Visible => say!(text, QuestionVisible),
-        Asks::Leader => say!(text, QuestionLeader),
+        PredictionKind::Lost => say!(text, QuestionLost),
+        PredictionKind::Acknowledged => say!(text, QuestionAcknowledged),
+        PredictionKind::Visible => say!(text, QuestionVisible),
+        PredictionKind::Leader => say!(text, QuestionLeader),
     }
 }
 
@@ -233,8 +235,8 @@ mod tests {
         let result = RunResult::of(&highwater_core::scenario::parse(script).expect("valid script"));
         let solution =
             |asks| Question::about_run(asks, &result, &Text::english()).solution_labels();
-        assert_eq!(solution(Asks::Acknowledged), ["m1", "m2"]);
-        assert_eq!(solution(Asks::Lost), ["m2"]);
-        assert_eq!(solution(Asks::Leader), ["broker 2"]);
+        assert_eq!(solution(PredictionKind::Acknowledged), ["m1", "m2"]);
+        assert_eq!(solution(PredictionKind::Lost), ["m2"]);
+        assert_eq!(solution(PredictionKind::Leader), ["broker 2"]);
     }
 }

@@ -20,7 +20,7 @@ pub const COLUMNS: [Key; 7] = [
 
 /// The meaning of a cell's value, which selects its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
+pub enum CellTone {
     /// No emphasis. Used for routine facts, such as a record's offset.
     Plain,
     /// The cell reports that an event, such as a commit, did not happen.
@@ -33,33 +33,33 @@ pub enum Tone {
     Bad,
 }
 
-impl Tone {
+impl CellTone {
     /// The CSS class that colours the cell. Empty for plain text.
     pub fn class(self) -> &'static str {
         match self {
-            Tone::Plain => "",
-            Tone::Muted => "tone-muted",
-            Tone::Good => "tone-good",
-            Tone::Warning => "tone-warning",
-            Tone::Bad => "tone-bad",
+            CellTone::Plain => "",
+            CellTone::Muted => "tone-muted",
+            CellTone::Good => "tone-good",
+            CellTone::Warning => "tone-warning",
+            CellTone::Bad => "tone-bad",
         }
     }
 }
 
 /// One cell of the record table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cell {
+pub struct RecordCell {
     /// The cell's main text. Only this field is compared between runs A and B.
     pub value: String,
     /// The formatted time of the event that the cell reports, or empty.
     pub timing: String,
     /// Selects the cell's colour.
-    pub tone: Tone,
+    pub tone: CellTone,
 }
 
-impl Cell {
-    fn new(value: String, tone: Tone) -> Cell {
-        Cell {
+impl RecordCell {
+    fn new(value: String, tone: CellTone) -> RecordCell {
+        RecordCell {
             value,
             timing: String::new(),
             tone,
@@ -88,10 +88,10 @@ pub fn cells(
     record: &RecordVerdict,
     impact: &Impact,
     baseline: Option<&RecordVerdict>,
-) -> [Cell; 7] {
-    let no = || Cell::new(say!(text, CellNo), Tone::Muted);
+) -> [RecordCell; 7] {
+    let no = || RecordCell::new(say!(text, CellNo), CellTone::Muted);
     let since = |since: Option<Since>, key, tone| {
-        since.map_or_else(no, |since| Cell {
+        since.map_or_else(no, |since| RecordCell {
             value: text.fill(key, &[]),
             timing: millis(since.at),
             tone,
@@ -99,7 +99,7 @@ pub fn cells(
     };
     let flag = |set| {
         if set {
-            Cell::new(say!(text, CellYes), Tone::Warning)
+            RecordCell::new(say!(text, CellYes), CellTone::Warning)
         } else {
             no()
         }
@@ -116,11 +116,11 @@ pub fn cells(
     [
         appends
             .reduce(|a, b| format!("{a}\n{b}"))
-            .map_or_else(no, |all| Cell::new(all, Tone::Plain)),
+            .map_or_else(no, |all| RecordCell::new(all, CellTone::Plain)),
         timeout(text, record, impact).unwrap_or_else(|| response(text, record, baseline)),
-        since(record.committed, Key::CellYes, Tone::Plain),
-        since(record.visible, Key::CellYes, Tone::Plain),
-        since(record.lost, Key::CellLost, Tone::Bad),
+        since(record.committed, Key::CellYes, CellTone::Plain),
+        since(record.visible, Key::CellYes, CellTone::Plain),
+        since(record.lost, Key::CellLost, CellTone::Bad),
         flag(record.duplicated),
         flag(record.unknown),
     ]
@@ -128,25 +128,25 @@ pub fn cells(
 
 /// Returns the acknowledgement cell of a send that timed out, or `None` for any other send. The cell shows the
 /// exception that the application receives, not the last error that the producer retried.
-fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<Cell> {
+fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<RecordCell> {
     let write = impact.record(record.record)?;
     let wait = write.ack.as_ref()?.duration()?;
-    (write.delivery == Delivery::TimedOut && record.acknowledged.is_none()).then(|| Cell {
+    (write.delivery == Delivery::TimedOut && record.acknowledged.is_none()).then(|| RecordCell {
         value: "TimeoutException".to_owned(),
         timing: say!(text, CellAfter, wait),
-        tone: Tone::Warning,
+        tone: CellTone::Warning,
     })
 }
 
-fn response(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> Cell {
+fn response(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> RecordCell {
     let (value, tone, since) = match (record.acknowledged, record.refused, record.last_outcome) {
-        (Some(since), ..) => (say!(text, CellOk), Tone::Good, since),
-        (_, Some((error, since)), _) => (error.name().to_owned(), Tone::Warning, since),
+        (Some(since), ..) => (say!(text, CellOk), CellTone::Good, since),
+        (_, Some((error, since)), _) => (error.name().to_owned(), CellTone::Warning, since),
         (.., Some((Outcome::NoAnswerExpected, _))) => {
-            return Cell::new(say!(text, CellNoPromise), Tone::Muted);
+            return RecordCell::new(say!(text, CellNoPromise), CellTone::Muted);
         }
-        (.., Some((outcome, since))) => (outcome_words(text, outcome), Tone::Warning, since),
-        (.., None) => return Cell::new(say!(text, CellWaiting), Tone::Warning),
+        (.., Some((outcome, since))) => (outcome_words(text, outcome), CellTone::Warning, since),
+        (.., None) => return RecordCell::new(say!(text, CellWaiting), CellTone::Warning),
     };
     let wait = say!(text, CellAfter, wait = since.at.since(record.sent.at));
     let acks = record
@@ -156,7 +156,7 @@ fn response(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict
         None | Some(0) => wait,
         Some(delay) => format!("{wait} ({delay:+} ms)"),
     };
-    Cell {
+    RecordCell {
         value,
         timing,
         tone,

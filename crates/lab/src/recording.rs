@@ -5,4 +5,4 @@ mod format;
 mod playback;
 
 pub use convert::{file, from_trace, index};
-pub use format::{INDEX_PATH, IndexEntry, Recording, Row, Totals, path};
+pub use format::{INDEX_PATH, IndexEntry, RecordedValue, Recording, Totals, path};

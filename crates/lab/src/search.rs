@@ -16,12 +16,12 @@ use words::normalize;
 const MAX_PER_KIND: usize = 6;
 /// The minimum score of a result: as a fraction of the best score of its kind, and of the best score overall. The
 /// second is lower because lessons have more text than scenarios, and so score higher.
-const CUT_OFFS: (f32, f32) = (0.3, 0.15);
+const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
 /// The weight of a synonym, relative to the typed word.
-const SYNONYM: f32 = 0.6;
+const SYNONYM_WEIGHT: f32 = 0.6;
 /// The weight of a word that is in no title and no list of synonyms. Such a word is rare, but seldom the topic of the
 /// query.
-const INCIDENTAL: f32 = 0.3;
+const BODY_ONLY_WEIGHT: f32 = 0.3;
 
 /// Returns the path of a language's index file, relative to the site root.
 pub fn path(locale: Locale) -> String {
@@ -30,7 +30,7 @@ pub fn path(locale: Locale) -> String {
 
 /// The kind of page that a document opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Kind {
+pub enum DocumentKind {
     /// A built-in scenario.
     Scenario,
     /// A lesson or a challenge.
@@ -43,7 +43,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Document {
     /// Whether the document is a scenario, a lesson or a recording.
-    pub kind: Kind,
+    pub kind: DocumentKind,
     /// The id that links use.
     pub id: String,
     /// The name in the picker.
@@ -80,19 +80,19 @@ pub struct Results<'a> {
 #[derive(Debug)]
 pub struct Search {
     documents: Vec<Document>,
-    fields: Vec<Fields>,
+    fields: Vec<NormalizedText>,
     vocabulary: Vocabulary,
 }
 
 /// A document's text after [`normalize`], split by how much a match in it weighs.
 #[derive(Debug)]
-struct Fields {
+struct NormalizedText {
     title: String,
     about: String,
     body: String,
 }
 
-impl Fields {
+impl NormalizedText {
     /// Scores the document for one term. The score is 0 if the document has neither the term nor a synonym.
     fn weight(&self, term: &Term) -> f32 {
         let weight = |phrase: &String| {
@@ -100,7 +100,10 @@ impl Fields {
             let field = |text: &str, weight| if text.contains(phrase) { weight } else { 0.0 };
             field(&self.title, 3.0) + field(&self.about, 1.5) + 2.0 * mentions / (mentions + 4.0)
         };
-        let synonyms = term.synonyms.iter().map(|phrase| SYNONYM * weight(phrase));
+        let synonyms = term
+            .synonyms
+            .iter()
+            .map(|phrase| SYNONYM_WEIGHT * weight(phrase));
         synonyms.fold(weight(&term.phrase), f32::max)
     }
 }
@@ -108,12 +111,12 @@ impl Fields {
 impl Search {
     /// Normalizes the text of an index once, so that queries are fast.
     pub fn new(index: Index) -> Search {
-        let fields = |document: &Document| Fields {
+        let fields = |document: &Document| NormalizedText {
             title: normalize(&document.title) + &normalize(&document.keywords),
             about: normalize(&document.about),
             body: normalize(&document.body),
         };
-        let fields: Vec<Fields> = index.documents.iter().map(fields).collect();
+        let fields: Vec<NormalizedText> = index.documents.iter().map(fields).collect();
         let texts = fields
             .iter()
             .flat_map(|one| [&one.title, &one.about, &one.body]);
@@ -134,7 +137,7 @@ impl Search {
     /// have only a title, so they would make every word look rare.
     fn rarity(&self, weights: &[f32]) -> f32 {
         let pairs = self.documents.iter().zip(weights);
-        let counted = pairs.filter(|(document, _)| document.kind != Kind::Recording);
+        let counted = pairs.filter(|(document, _)| document.kind != DocumentKind::Recording);
         let with_term = counted.clone().filter(|(_, weight)| **weight > 0.0).count();
         (1.0 + counted.count() as f32 / with_term.max(1) as f32).ln()
     }
@@ -152,7 +155,7 @@ impl Search {
                     .fields
                     .iter()
                     .any(|one| one.title.contains(&term.phrase));
-            let rarity = self.rarity(&weights) * if is_topic { 1.0 } else { INCIDENTAL };
+            let rarity = self.rarity(&weights) * if is_topic { 1.0 } else { BODY_ONLY_WEIGHT };
             all_terms += rarity;
             for ((score, found), weight) in totals.iter_mut().zip(weights) {
                 *score += rarity * weight;
@@ -167,7 +170,7 @@ impl Search {
             let has_all = coverage >= 1.0;
             complete |= has_all;
             // There are so many recordings that partial matches would bury everything else.
-            if score > 0.0 && (has_all || document.kind != Kind::Recording) {
+            if score > 0.0 && (has_all || document.kind != DocumentKind::Recording) {
                 ranked.push((score * coverage * coverage, document));
             }
         }
@@ -175,16 +178,18 @@ impl Search {
         let mut documents: Vec<&Document> = Vec::new();
         for (score, document) in &ranked {
             let best = ranked.iter().find(|(_, other)| other.kind == document.kind);
-            let is_close = best.is_some_and(|(best, _)| *score >= best * CUT_OFFS.0)
-                && *score >= ranked[0].0 * CUT_OFFS.1;
+            let is_close = best.is_some_and(|(best, _)| *score >= best * MIN_RELATIVE_SCORES.0)
+                && *score >= ranked[0].0 * MIN_RELATIVE_SCORES.1;
             let same_kind = documents.iter().filter(|other| other.kind == document.kind);
-            if is_close && (document.kind == Kind::Recording || same_kind.count() < MAX_PER_KIND) {
+            if is_close
+                && (document.kind == DocumentKind::Recording || same_kind.count() < MAX_PER_KIND)
+            {
                 documents.push(document);
             }
         }
         Results {
             documents,
-            exact: complete && query.understood,
+            exact: complete && query.is_exact,
         }
     }
 }

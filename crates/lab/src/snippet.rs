@@ -15,7 +15,7 @@ use highwater_i18n::{Text, say};
 
 pub use fallback::gallery_picture;
 pub use form::{EmbedForm, LessonStep};
-pub use kind::Kind;
+pub use kind::FigureKind;
 pub use platform::Platform;
 
 use self::hosting::{Addresses, Hosting};
@@ -132,12 +132,12 @@ impl Embed {
 
     /// The URL of the figure's own page, for use as an iframe's `src`.
     pub fn frame_url(&self) -> String {
-        self.url_with(self.form.written_theme(), self.height())
+        self.url_with(self.form.snippet_theme(), self.height())
     }
 
     /// The URL of a preview inside a page with the given theme. Unless a height is typed, it is as tall as its content.
     pub fn preview_url(&self, page_theme: Option<&str>) -> String {
-        let theme = match self.form.written_theme() {
+        let theme = match self.form.snippet_theme() {
             "auto" => page_theme.unwrap_or("auto"),
             theme => theme,
         };
@@ -177,7 +177,8 @@ impl Embed {
             return Vec::new();
         }
         let (_, options, outcomes) = self.run(session);
-        if self.form.kind == Kind::Table && outcomes.is_none() && options.mistakes.is_empty() {
+        if self.form.kind == FigureKind::Table && outcomes.is_none() && options.mistakes.is_empty()
+        {
             return vec![say!(text, TableNoRows)];
         }
         widget::errors(text, &options.mistakes)
@@ -185,7 +186,7 @@ impl Embed {
 
     /// Applies the form's options to a copy of `session`, as the published widget will. Also runs its table, if it has
     /// one.
-    fn run(&self, session: &Session) -> (Session, widget::Options, Option<Outcomes>) {
+    fn run(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
         attributes.extend(self.typed_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_url(attributes));
@@ -254,8 +255,8 @@ impl Embed {
     /// Returns the attribute that limits a lesson to one step or one question, or `None` for the whole lesson.
     fn lesson_part(&self) -> Option<(&'static str, String)> {
         let name = match self.form.kind {
-            Kind::Step => "step",
-            Kind::Question => "question",
+            FigureKind::Step => "step",
+            FigureKind::Question => "question",
             _ => return None,
         };
         Some((name, self.lesson()?.number.to_string()))
@@ -290,7 +291,9 @@ impl Embed {
     /// tables.
     fn picture_target(&self) -> String {
         match self.form.kind {
-            Kind::Table => self.url_with(self.form.figure.theme.name(), Some("content".to_owned())),
+            FigureKind::Table => {
+                self.url_with(self.form.figure.theme.name(), Some("content".to_owned()))
+            }
             _ => self.page_url(),
         }
     }

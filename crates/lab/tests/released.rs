@@ -176,7 +176,7 @@ fn links_of_ddd2747_keep_their_view() {
 }
 
 /// Opens a link of `bd2b9009`. Its link to What if is in `e2e/tests/released.spec.ts`.
-fn open_bd2b9009(name: &str) -> (Session, highwater_lab::link::widget::Options) {
+fn open_bd2b9009(name: &str) -> (Session, highwater_lab::link::widget::WidgetOptions) {
     let (_, query) = link(BD2B9009, name).split_once('?').unwrap();
     let (session, options) = Session::of_widget(query);
     assert_eq!(options.mistakes, [], "{name}");
@@ -184,7 +184,7 @@ fn open_bd2b9009(name: &str) -> (Session, highwater_lab::link::widget::Options) 
     (session, options)
 }
 
-fn attribute(options: &highwater_lab::link::widget::Options, name: &str) -> String {
+fn attribute(options: &highwater_lab::link::widget::WidgetOptions, name: &str) -> String {
     let mut attributes = options.figure.attributes().into_iter();
     attributes.find(|(found, _)| *found == name).unwrap().1
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::MessageId;
 use highwater_core::sim::Instant;
 use highwater_i18n::say;
-use highwater_lab::inspector::{self, RecentMessage, Table};
+use highwater_lab::inspector::{self, InspectorTable, RecentMessage};
 use highwater_lab::session::RunResult;
 use leptos::prelude::*;
 
@@ -29,7 +29,7 @@ pub fn InternalState(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>)
 }
 
 #[component]
-fn StateTable(table: Table, tables: Memo<Vec<Table>>) -> impl IntoView {
+fn StateTable(table: InspectorTable, tables: Memo<Vec<InspectorTable>>) -> impl IntoView {
     let (text, name) = (use_text(), table.name.clone());
     let rows = Memo::new(move |_| {
         let tables = tables.read();

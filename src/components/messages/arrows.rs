@@ -1,20 +1,20 @@
 //! The click targets, highlights and keyboard control over the arrows of one run.
 
 use highwater_core::kafka::ids::MessageId;
-use highwater_diagram::messages::{Diagram, Row};
+use highwater_diagram::messages::{Diagram, MessageRow};
 use highwater_i18n::say;
 use highwater_lab::messages::{Move, counterpart};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
-use super::diagram::Drawing;
+use super::diagram::DrawnDiagram;
 use super::state::MessagesState;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn Arrows(state: MessagesState, drawing: Drawing) -> impl IntoView {
-    let Drawing {
+pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
+    let DrawnDiagram {
         is_b,
         diagram,
         window,
@@ -70,7 +70,7 @@ pub fn Arrows(state: MessagesState, drawing: Drawing) -> impl IntoView {
 }
 
 /// The rectangle of a row, as path data.
-fn outline(diagram: &Diagram, row: &Row) -> String {
+fn outline(diagram: &Diagram, row: &MessageRow) -> String {
     format!("M0 {}H{}V{}H0z", row.top + 1, diagram.width, row.bottom + 1)
 }
 

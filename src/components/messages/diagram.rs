@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
-use highwater_diagram::messages::{Diagram, Kind, Row};
+use highwater_diagram::messages::{Diagram, MessageRow, MessageRowKind};
 use highwater_diagram::part::Parts;
 use highwater_lab::session::{Command, query};
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::observe::use_width;
-use crate::components::timelines::{Models, scroll, use_models};
+use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
@@ -23,7 +23,7 @@ const MAX_HEIGHT: u32 = 4_000;
 
 /// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.
 #[derive(Clone, Copy)]
-pub struct Drawing {
+pub struct DrawnDiagram {
     pub is_b: bool,
     pub diagram: Memo<Arc<Diagram>>,
     /// The top and the bottom in px of the rows that are currently rendered.
@@ -35,13 +35,13 @@ pub struct Drawing {
 pub fn Diagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
     #[prop(optional)]
-    overlay: Option<Callback<Drawing, AnyView>>,
+    overlay: Option<Callback<DrawnDiagram, AnyView>>,
 ) -> impl IntoView {
-    let (lab, models) = (use_lab(), use_models());
+    let (lab, timelines) = (use_lab(), use_timelines());
     view! {
         <div class="messages-runs">
-            <RunDiagram is_b=false models overlay />
-            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true models overlay /></Show>
+            <RunDiagram is_b=false timelines overlay />
+            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true timelines overlay /></Show>
         </div>
     }
 }
@@ -49,11 +49,11 @@ pub fn Diagrams(
 #[component]
 fn RunDiagram(
     is_b: bool,
-    models: Models,
-    overlay: Option<Callback<Drawing, AnyView>>,
+    timelines: RunTimelines,
+    overlay: Option<Callback<DrawnDiagram, AnyView>>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let diagram = use_diagram(is_b, models, use_width(scroller));
+    let diagram = use_diagram(is_b, timelines, use_width(scroller));
     let scrolled = RwSignal::new(0);
     let measure = move |_| {
         scrolled.set(
@@ -78,8 +78,8 @@ fn RunDiagram(
         let _ = (playhead.get(), lab.playhead.get());
         scroll::reveal(scroller, ".messages-playhead");
     });
-    let pause_button = move |row: &Row| {
-        let Kind::Pause(Some(fold)) = row.kind else {
+    let pause_button = move |row: &MessageRow| {
+        let MessageRowKind::Pause(Some(fold)) = row.kind else {
             return None;
         };
         Some(view! {
@@ -121,7 +121,7 @@ fn RunDiagram(
                     aria-label=move || is_image.then(|| diagram.read().describe(text))
                 >
                     <g aria-hidden="true" inner_html=move || diagram.get().markup(window.get().0, window.get().1) />
-                    {overlay.map(|overlay| overlay.run(Drawing { is_b, diagram, window }))}
+                    {overlay.map(|overlay| overlay.run(DrawnDiagram { is_b, diagram, window }))}
                 </svg>
                 {pause_buttons}
                 <div class="messages-playhead" style:top=move || format!("{}px", playhead.get() + 1) />
@@ -130,15 +130,15 @@ fn RunDiagram(
     }
 }
 
-fn use_diagram(is_b: bool, models: Models, width: Memo<u32>) -> Memo<Arc<Diagram>> {
+fn use_diagram(is_b: bool, timelines: RunTimelines, width: Memo<u32>) -> Memo<Arc<Diagram>> {
     let (lab, text) = (use_lab(), use_text());
     let parts = use_context::<Parts>().unwrap_or_default();
     let layout = lab.select(move |session| query::message_layout(session, width.get(), parts));
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
     shared_memo(move || {
-        let (models, clock, layout) = (models.get(), clock.get(), layout.get());
+        let (timelines, clock, layout) = (timelines.get(), clock.get(), layout.get());
         lab.peek(|session| {
-            let sources = query::sources(text, session, &models);
+            let sources = query::sources(text, session, &timelines);
             let source = sources.get(usize::from(is_b)).unwrap_or(&sources[0]);
             Arc::new(Diagram::new(
                 text,

@@ -20,13 +20,13 @@ pub fn MessageList(state: MessagesState) -> impl IntoView {
     view! {
         <details class="message-list" on:toggle=toggled>
             <summary>{say!(use_text(), MessageList)}{move || state.in_b.get().then_some(" (B)")}</summary>
-            <Show when=move || open.get()><Pages state /></Show>
+            <Show when=move || open.get()><MessagePages state /></Show>
         </details>
     }
 }
 
 #[component]
-fn Pages(state: MessagesState) -> impl IntoView {
+fn MessagePages(state: MessagesState) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let listed = Memo::new(move |_| {
         let (side, idle) = (state.active(), state.show_idle.get());
@@ -80,13 +80,13 @@ fn Pages(state: MessagesState) -> impl IntoView {
             <span class="quiet">{range}</span>
         </p>
         <ol aria-label=say!(text, MessageList)>
-            <For each=rows key=|id| *id let:id><Row id state /></For>
+            <For each=rows key=|id| *id let:id><MessageItem id state /></For>
         </ol>
     }
 }
 
 #[component]
-fn Row(id: MessageId, state: MessagesState) -> impl IntoView {
+fn MessageItem(id: MessageId, state: MessagesState) -> impl IntoView {
     let text = use_text();
     let content = move || {
         let result = state.active().result.get();

@@ -13,7 +13,7 @@ use crate::store::{Lab, shared_memo, use_lab};
 
 /// The messages of run A or run B.
 #[derive(Clone, Copy)]
-pub struct Side {
+pub struct RunMessages {
     /// The element id of the run's diagram, which gets the focus when the details close.
     pub id: &'static str,
     pub result: Memo<Arc<RunResult>>,
@@ -23,7 +23,7 @@ pub struct Side {
 #[derive(Clone, Copy)]
 pub struct MessagesState {
     lab: Lab,
-    sides: [Side; 2],
+    sides: [RunMessages; 2],
     /// Whether the selection and the list belong to run B.
     pub in_b: RwSignal<bool>,
     pub selected: RwSignal<Option<MessageId>>,
@@ -38,11 +38,12 @@ impl MessagesState {
                 .get()
                 .map_or_else(|| lab.run.get(), |b| b.result.clone())
         });
-        let sides = [("messages-a", lab.run), ("messages-b", run_b)].map(|(id, result)| Side {
-            id,
-            result,
-            index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
-        });
+        let sides =
+            [("messages-a", lab.run), ("messages-b", run_b)].map(|(id, result)| RunMessages {
+                id,
+                result,
+                index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
+            });
         let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
         // Clear the selection when the run changes, because message ids are valid only within one run.
         Effect::new(move || {
@@ -59,11 +60,11 @@ impl MessagesState {
         }
     }
 
-    pub fn side(self, is_b: bool) -> Side {
+    pub fn side(self, is_b: bool) -> RunMessages {
         self.sides[usize::from(is_b)]
     }
 
-    pub fn active(self) -> Side {
+    pub fn active(self) -> RunMessages {
         self.side(self.in_b.get())
     }
 

@@ -13,20 +13,20 @@ use crate::browser::storage;
 use crate::i18n::use_text;
 use crate::route::use_route;
 
-const PLATFORM: &str = "highwater.share.platform";
-const ADDRESS: &str = "highwater.share.address";
-const OWN_FILES: &str = "highwater.share.own-files";
-const FOLDER: &str = "highwater.share.folder";
+const PLATFORM_KEY: &str = "highwater.share.platform";
+const ADDRESS_KEY: &str = "highwater.share.address";
+const OWN_FILES_KEY: &str = "highwater.share.own-files";
+const FOLDER_KEY: &str = "highwater.share.folder";
 
 thread_local! {
     /// The author's platform and hosting options. They outlive the dialog, so they last for the page even if the
     /// browser blocks storage.
     static CHOICES: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
-        let platform = storage::read(PLATFORM).and_then(|name| Platform::from_name(&name));
+        let platform = storage::read(PLATFORM_KEY).and_then(|name| Platform::from_name(&name));
         let hosting = Hosting {
-            address: storage::read(ADDRESS).unwrap_or_default(),
-            own_files: storage::read(OWN_FILES).is_some(),
-            folder: storage::read(FOLDER).unwrap_or_default(),
+            address: storage::read(ADDRESS_KEY).unwrap_or_default(),
+            own_files: storage::read(OWN_FILES_KEY).is_some(),
+            folder: storage::read(FOLDER_KEY).unwrap_or_default(),
         };
         (ArcRwSignal::new(platform.unwrap_or(Platform::Html)), ArcRwSignal::new(hosting))
     };
@@ -53,9 +53,9 @@ impl Destination {
     fn edit(self, change: impl FnOnce(&mut Hosting)) {
         self.hosting.update(change);
         let hosting = self.hosting.read_untracked();
-        storage::write(ADDRESS, Some(&hosting.address));
-        storage::write(OWN_FILES, hosting.own_files.then_some("yes"));
-        storage::write(FOLDER, Some(&hosting.folder));
+        storage::write(ADDRESS_KEY, Some(&hosting.address));
+        storage::write(OWN_FILES_KEY, hosting.own_files.then_some("yes"));
+        storage::write(FOLDER_KEY, Some(&hosting.folder));
     }
 
     /// The URL at which readers can open the lab, if there is one.
@@ -75,7 +75,7 @@ pub fn PlatformField() -> impl IntoView {
     let platform = use_destination().platform;
     let choose = move |index: usize| {
         platform.set(Platform::ALL[index]);
-        storage::write(PLATFORM, Some(Platform::ALL[index].name()));
+        storage::write(PLATFORM_KEY, Some(Platform::ALL[index].name()));
     };
     view! {
         <Dropdown

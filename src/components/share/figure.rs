@@ -3,7 +3,7 @@
 use highwater_diagram::part::Parts;
 use highwater_i18n::say;
 use highwater_lab::session::{naming, query};
-use highwater_lab::snippet::{Kind, kind};
+use highwater_lab::snippet::{FigureKind, kind};
 use leptos::prelude::*;
 
 use super::fields::{Dropdown, Switch, TextField};
@@ -13,23 +13,23 @@ use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
 /// The outline of a kind's icon, in a box of 24 by 18.
-fn icon(kind: Kind) -> &'static str {
+fn icon(kind: FigureKind) -> &'static str {
     match kind {
-        Kind::Step => "M2 4h8M2 9h8M2 14h5M14 3h8v12h-8z",
-        Kind::Question => "M8 6a4 4 0 1 1 6 3.4c-1.3.8-2 1.3-2 2.6M12 15.5v.5",
-        Kind::Lesson => "M12 4C9 2 6 2 2 2v12c4 0 7 0 10 2 3-2 6-2 10-2V2c-4 0-7 0-10 2v12",
-        Kind::Story => "M2 3h1M7 3h15M2 9h1M7 9h11M2 15h1M7 15h14",
-        Kind::Cluster => "M2 2h20v5H2zM7 2v5M12 2v5M17 2v5M2 11h10v5H2zM7 11v5",
-        Kind::Charts => "M2 2v14h20M5 13h4V8h4V4h3v9h6",
-        Kind::Requests => "M2 1v16M22 1v16M5 5h14l-3-2.5M19 13H5l3 2.5",
-        Kind::Table => "M2 2h20v14H2zM2 7h20M2 11.5h20M9 2v14",
+        FigureKind::Step => "M2 4h8M2 9h8M2 14h5M14 3h8v12h-8z",
+        FigureKind::Question => "M8 6a4 4 0 1 1 6 3.4c-1.3.8-2 1.3-2 2.6M12 15.5v.5",
+        FigureKind::Lesson => "M12 4C9 2 6 2 2 2v12c4 0 7 0 10 2 3-2 6-2 10-2V2c-4 0-7 0-10 2v12",
+        FigureKind::Story => "M2 3h1M7 3h15M2 9h1M7 9h11M2 15h1M7 15h14",
+        FigureKind::Cluster => "M2 2h20v5H2zM7 2v5M12 2v5M17 2v5M2 11h10v5H2zM7 11v5",
+        FigureKind::Charts => "M2 2v14h20M5 13h4V8h4V4h3v9h6",
+        FigureKind::Requests => "M2 1v16M22 1v16M5 5h14l-3-2.5M19 13H5l3 2.5",
+        FigureKind::Table => "M2 2h20v14H2zM2 7h20M2 11.5h20M9 2v14",
     }
 }
 
 #[component]
-pub fn Kinds() -> impl IntoView {
+pub fn KindPicker() -> impl IntoView {
     let (share, text, route) = (use_share(), use_text(), use_route());
-    let card = move |kind: Kind| {
+    let card = move |kind: FigureKind| {
         let choose = move |_| share.form.write().choose(kind, &share.session.read_value());
         view! {
             <label>
@@ -58,11 +58,11 @@ pub fn FigureOptions() -> impl IntoView {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
             <TextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
             {move || match kind.get() {
-                Kind::Cluster => Some(view! { <Moment /> }.into_any()),
-                Kind::Table => Some(view! { <TableRows /> }.into_any()),
+                FigureKind::Cluster => Some(view! { <MomentPicker /> }.into_any()),
+                FigureKind::Table => Some(view! { <TableRows /> }.into_any()),
                 _ => None,
             }}
-            <div hidden=move || kind.get() == Kind::Table>
+            <div hidden=move || kind.get() == FigureKind::Table>
                 <Switch label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
             </div>
         </div>
@@ -70,7 +70,7 @@ pub fn FigureOptions() -> impl IntoView {
 }
 
 #[component]
-fn Moment() -> impl IntoView {
+fn MomentPicker() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let (moments, options): (Vec<_>, _) = kind::moments(text, &share.session.read_value())
         .into_iter()

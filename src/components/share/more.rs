@@ -4,9 +4,9 @@ use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
 use highwater_diagram::view::Style;
 use highwater_i18n::{Locale, say};
-use highwater_lab::link::widget::Asks;
+use highwater_lab::link::widget::PredictionKind;
 use highwater_lab::question::default_prompt;
-use highwater_lab::snippet::Kind;
+use highwater_lab::snippet::FigureKind;
 use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn MoreOptions() -> impl IntoView {
         <div class="share-fields" hidden=move || form.read().kind.is_lesson()>
             <TextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
         </div>
-        <div class="share-fields" hidden=move || form.read().kind != Kind::Table>
+        <div class="share-fields" hidden=move || form.read().kind != FigureKind::Table>
             <TextField label=say!(text, EmbedColumns) field=|form| &mut form.figure.columns />
         </div>
         <div class="share-fields" hidden=move || !form.read().has_diagram_options()><DiagramOptions /></div>
@@ -89,13 +89,13 @@ fn DiagramOptions() -> impl IntoView {
     });
     let styles = Style::ALL.map(|style| style.label(text));
     let mut questions = vec![say!(text, EmbedNoQuestion)];
-    questions.extend(Asks::ALL.map(|asks| default_prompt(asks, text)));
+    questions.extend(PredictionKind::ALL.map(|asks| default_prompt(asks, text)));
     let question = Signal::derive(move || {
         let asked = form.read().figure.question.clone();
         Some(asked.map_or(0, |(asks, _)| asks as usize + 1))
     });
     let ask = move |index: usize| {
-        let asks = index.checked_sub(1).map(|place| Asks::ALL[place]);
+        let asks = index.checked_sub(1).map(|place| PredictionKind::ALL[place]);
         form.write().figure.question = asks.map(|asks| (asks, String::new()));
     };
     view! {

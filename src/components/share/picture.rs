@@ -11,7 +11,7 @@ use crate::browser::raster::{self, RasterError};
 use crate::i18n::use_text;
 
 #[derive(Debug, thiserror::Error)]
-pub(super) enum FileError {
+pub(super) enum PictureError {
     #[error(transparent)]
     Raster(#[from] RasterError),
     #[error(transparent)]
@@ -22,7 +22,7 @@ pub(super) enum FileError {
 pub(super) async fn file(
     name: &str,
     export: &Export,
-) -> Result<(&'static str, Vec<u8>), FileError> {
+) -> Result<(&'static str, Vec<u8>), PictureError> {
     if name.ends_with(".svg") {
         return Ok(("image/svg+xml", export.svg.clone().into_bytes()));
     }

@@ -18,7 +18,7 @@ use crate::i18n::use_text;
 /// The pause in typing, in ms, after which the preview is updated.
 const DEBOUNCE_MS: u32 = 200;
 /// How long to wait for the widget to report its height, in ms. After that, the snippet uses the default height.
-const PATIENCE_MS: u32 = 15_000;
+const HEIGHT_TIMEOUT_MS: u32 = 15_000;
 
 #[component]
 pub fn Preview() -> impl IntoView {
@@ -45,18 +45,18 @@ pub fn Preview() -> impl IntoView {
     // Each run of the effect drops the previous timeout, which cancels it.
     Effect::new(move |_| {
         share.measuring.set(url.read().is_some());
-        Timeout::new(PATIENCE_MS, move || share.measuring.set(false))
+        Timeout::new(HEIGHT_TIMEOUT_MS, move || share.measuring.set(false))
     });
     let stage = NodeRef::<html::Div>::new();
     let available = use_width(stage);
     let frame = move |column: usize| {
         let shown =
             Signal::derive(move || !shows_picture.get() && is_narrow.get() == (column == 1));
-        view! { <Frame column url shown available /> }
+        view! { <WidgetPreview column url shown available /> }
     };
     view! {
         <div class="share-preview">
-            <Errors />
+            <OptionErrors />
             <div class="share-tools">
                 <div hidden=move || !is_live.get()>
                     <Segmented
@@ -77,7 +77,7 @@ pub fn Preview() -> impl IntoView {
             <div class="share-stage" tabindex="0" role="group" aria-label=say!(text, EmbedPreview)>
                 <div node_ref=stage>
                     {[0, 1].map(frame)}
-                    <Show when=move || shows_picture.get()><Picture status /></Show>
+                    <Show when=move || shows_picture.get()><PicturePreview status /></Show>
                 </div>
             </div>
         </div>
@@ -87,7 +87,7 @@ pub fn Preview() -> impl IntoView {
 /// Lists the errors in the author's options. A URL that is too long is reported elsewhere, because its picture can
 /// still be saved.
 #[component]
-fn Errors() -> impl IntoView {
+fn OptionErrors() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     Effect::new(move |_| {
         let embed = share.embed.get();
@@ -110,7 +110,7 @@ fn Errors() -> impl IntoView {
 /// Previews the widget at the width of one of [`COLUMNS`]. It loads even while hidden, because the snippet needs the
 /// height at both widths.
 #[component]
-fn Frame(
+fn WidgetPreview(
     column: usize,
     url: Memo<Option<String>>,
     shown: Signal<bool>,
@@ -175,11 +175,11 @@ fn Frame(
 
 /// The file that "Save picture" writes, at the width that the chosen column gives it.
 #[component]
-fn Picture(status: RwSignal<String>) -> impl IntoView {
+fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let shown = RwSignal::new((None::<String>, String::new()));
     // Holds the picture's object URL, which is revoked when it is dropped.
-    let kept = StoredValue::new_local(None::<ObjectUrl>);
+    let object_url = StoredValue::new_local(None::<ObjectUrl>);
     let draw = move || async move {
         let embed = share.embed.try_get_untracked()?;
         let export = embed.picture(&share.session.read_value(), share.text.get_untracked());
@@ -202,7 +202,7 @@ fn Picture(status: RwSignal<String>) -> impl IntoView {
         let blob = |(mime, bytes): (&str, Vec<u8>)| Blob::new_with_options(&bytes[..], Some(mime));
         let url = file.ok().map(blob).map(ObjectUrl::from);
         shown.set((url.as_deref().map(str::to_owned), export.alt));
-        kept.set_value(url);
+        object_url.set_value(url);
         Some(())
     };
     Effect::new(move |_| {

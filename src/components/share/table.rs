@@ -29,7 +29,7 @@ struct TableDraft {
 
 impl TableDraft {
     /// Shows `rows` as the author's own, and stores them.
-    fn keep(self, rows: Vec<TableEntry>) {
+    fn save_as_own(self, rows: Vec<TableEntry>) {
         let saved = TableEntry::save(&rows, &self.this_run.read_value());
         storage::write(STORAGE_KEY, (!rows.is_empty()).then_some(saved.as_str()));
         self.own.set_value(rows.clone());
@@ -39,7 +39,7 @@ impl TableDraft {
     fn edit(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
         let mut rows = self.shown.get_untracked();
         change(&mut rows);
-        self.keep(rows);
+        self.save_as_own(rows);
     }
 
     /// Adds a row. One with its own scenario joins the author's rows, and one with only settings joins the table on
@@ -50,7 +50,7 @@ impl TableDraft {
             false => self.shown.get_untracked(),
         };
         rows.push(row);
-        self.keep(rows);
+        self.save_as_own(rows);
     }
 }
 
@@ -98,7 +98,7 @@ pub fn TableRows() -> impl IntoView {
             storage::write(STORAGE_KEY, None);
             draft.shown.set(suggested.read_value()[place].clone());
         }
-        None => draft.keep(draft.own.get_value()),
+        None => draft.save_as_own(draft.own.get_value()),
     };
     let indexes = move || 0..draft.shown.read().len();
     view! {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, Charts, LEFT, RIGHT};
-use highwater_diagram::view::Options;
+use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use highwater_lab::session::{Command, query};
@@ -12,7 +12,7 @@ use leptos::ev::{KeyboardEvent, MouseEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::Models;
+use super::RunTimelines;
 use super::run_choice::RunChoice;
 use crate::browser::observe::use_width;
 use crate::i18n::use_text;
@@ -22,22 +22,27 @@ use crate::store::{shared_memo, use_lab};
 const STATIC_WIDTH: u32 = 480;
 
 #[component]
-pub fn ChartsView(models: Models, options: Memo<Options>, compact: Signal<bool>) -> impl IntoView {
+pub fn ChartsView(
+    timelines: RunTimelines,
+    options: Memo<TimelineOptions>,
+    compact: Signal<bool>,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let charts = shared_memo(move || {
-        let (models, options) = (models.get(), options.get());
-        let mut charts = lab
-            .peek(|session| Charts::new(&query::sources(text, session, &models), &options, text));
+        let (timelines, options) = (timelines.get(), options.get());
+        let mut charts = lab.peek(|session| {
+            Charts::new(&query::sources(text, session, &timelines), &options, text)
+        });
         charts.compact = compact.get();
         Arc::new(charts)
     });
     let pointer = RwSignal::new(None);
     let shows_b = RwSignal::new(false);
     view! {
-        <Show when=move || compact.get() && models.read().len() == 2><RunChoice shows_b /></Show>
+        <Show when=move || compact.get() && timelines.read().len() == 2><RunChoice shows_b /></Show>
         <div class="timelines-scroll tl-charts" class:tl-shows-b=shows_b role="group" aria-label=say!(text, TabTimelines)>
-            <For each={move || 0..models.read().len()} key=|side| *side let:side>
-                <RunCharts side charts models pointer />
+            <For each={move || 0..timelines.read().len()} key=|side| *side let:side>
+                <RunCharts side charts timelines pointer />
             </For>
         </div>
         <p class="tl-hint">{say!(text, ChartHint)}</p>
@@ -48,7 +53,7 @@ pub fn ChartsView(models: Models, options: Memo<Options>, compact: Signal<bool>)
 fn RunCharts(
     side: usize,
     charts: Memo<Arc<Charts>>,
-    models: Models,
+    timelines: RunTimelines,
     /// The time under the mouse pointer, shared so that both runs mark it.
     pointer: RwSignal<Option<Millis>>,
 ) -> impl IntoView {
@@ -65,10 +70,10 @@ fn RunCharts(
     let playhead = move || lab.playhead.get().at;
     let values = Memo::new(move |_| {
         let at = pointer.get().unwrap_or_else(playhead);
-        let values = models
+        let values = timelines
             .get()
             .get(side)
-            .map(|model| charts::values_at(model, at, text));
+            .map(|timeline| charts::values_at(timeline, at, text));
         format!("{} · {}", millis(at), values.unwrap_or_default())
     });
 
@@ -84,7 +89,7 @@ fn RunCharts(
     let highlight = move |at: Option<Millis>| {
         let record = at.and_then(|at| {
             Some(
-                charts::send_at(models.get_untracked().get(side)?, at)?
+                charts::send_at(timelines.get_untracked().get(side)?, at)?
                     .records
                     .first,
             )
@@ -103,12 +108,12 @@ fn RunCharts(
         }
     };
     let keydown = move |event: KeyboardEvent| {
-        let (models, (from, to), now) = (models.get(), charts.get().range, playhead());
-        let mut sends = models
+        let (timelines, (from, to), now) = (timelines.get(), charts.get().range, playhead());
+        let mut sends = timelines
             .iter()
             .skip(side)
             .take(1)
-            .flat_map(|model| &model.sends)
+            .flat_map(|timeline| &timeline.sends)
             .map(|send| send.at);
         let at = match event.key().as_str() {
             _ if event.alt_key() || event.ctrl_key() || event.meta_key() => return,
@@ -124,9 +129,9 @@ fn RunCharts(
         seek(Some(at));
     };
     let record_sent = move || {
-        let (record, models) = (lab.hovered.get().or(lab.selected.get())?, models.get());
+        let (record, timelines) = (lab.hovered.get().or(lab.selected.get())?, timelines.get());
         Some(
-            models
+            timelines
                 .get(side)?
                 .sends
                 .iter()

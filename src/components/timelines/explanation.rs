@@ -2,21 +2,21 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::steps::Row;
+use highwater_diagram::steps::StepsRow;
 use highwater_i18n::say;
 use highwater_lab::session::describe;
 use leptos::prelude::*;
 
-use super::table::Table;
+use super::table::InspectorTable;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Explanation(table: Table, row: Arc<Row>) -> impl IntoView {
+pub fn Explanation(table: InspectorTable, row: Arc<StepsRow>) -> impl IntoView {
     let (text, at, sides) = (use_text(), row.at, row.sides.len());
     let sentences = move || {
-        let models = table.models.get();
+        let timelines = table.timelines.get();
         let sentences = table.lab.peek(|session| {
-            describe::explain_row(text, session, &models[..sides.min(models.len())], at)
+            describe::explain_row(text, session, &timelines[..sides.min(timelines.len())], at)
         });
         sentences
             .into_iter()

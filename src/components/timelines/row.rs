@@ -3,17 +3,17 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::steps::{Cell, Fill, Gap, Label, Line, Row, Side, Tone};
+use highwater_diagram::steps::{Fill, IdleGap, Label, Line, RunCells, StepsCell, StepsRow, Tone};
 use highwater_diagram::view::Panel;
 use highwater_lab::session::Command;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::explanation::Explanation;
-use super::table::Table;
+use super::table::InspectorTable;
 
 #[component]
-pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
+pub fn RowView(table: InspectorTable, row: Arc<StepsRow>) -> impl IntoView {
     let (at, time) = (row.at, row.time());
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {
@@ -42,8 +42,8 @@ pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
 }
 
 #[component]
-fn GapRow(table: Table, gap: Gap, to: Millis) -> impl IntoView {
-    let Gap { from, text, open } = gap;
+fn GapRow(table: InspectorTable, gap: IdleGap, to: Millis) -> impl IntoView {
+    let IdleGap { from, text, open } = gap;
     let toggle = move |_| {
         // Move the focus to the table first, because expanding the period replaces this button.
         table.close();
@@ -56,14 +56,14 @@ fn GapRow(table: Table, gap: Gap, to: Millis) -> impl IntoView {
     }
 }
 
-fn side_view(table: Table, side: &Side) -> impl IntoView + use<> {
+fn side_view(table: InspectorTable, side: &RunCells) -> impl IntoView + use<> {
     let labels = |labels: &[Label]| {
         labels
             .iter()
             .map(|label| label_view(table, label.clone()))
             .collect_view()
     };
-    let cell = |cell: &Cell| {
+    let cell = |cell: &StepsCell| {
         let panel = Panel::of(cell.lane).map_or("", panel_class);
         let spills = if cell.spills { "tl-spills" } else { "" };
         let class = format!("{} {panel} {spills}", cell_class(cell.line, cell.fill));
@@ -78,7 +78,7 @@ fn side_view(table: Table, side: &Side) -> impl IntoView + use<> {
     }
 }
 
-fn label_view(table: Table, label: Label) -> AnyView {
+fn label_view(table: InspectorTable, label: Label) -> AnyView {
     let lab = table.lab;
     let content = (
         (!label.strong.is_empty())

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use web_sys::DomRect;
 
 /// The height of the sticky headings that may cover the top, in px.
-const HEADINGS: f64 = 80.0;
+const HEADINGS_HEIGHT: f64 = 80.0;
 /// The gap in px to keep between the current row and the playback bar.
 const BAR_MARGIN: f64 = 8.0;
 
@@ -17,7 +17,7 @@ pub fn to_top(scroller: NodeRef<Div>, selector: &'static str) {
 /// Brings the first match of a selector into view, once pending changes have been rendered.
 pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, |view, target| {
-        if target.top() >= view.top() + HEADINGS && target.bottom() <= view.bottom() {
+        if target.top() >= view.top() + HEADINGS_HEIGHT && target.bottom() <= view.bottom() {
             return 0.0;
         }
         distance_to_align(view, target)
@@ -54,9 +54,9 @@ pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
 
 fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
     // Put the row 70% of the way down, so that the earlier rows that explain it stay in view.
-    let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
+    let above = (view.height() - HEADINGS_HEIGHT - target.height()).max(0.0) * 0.7;
     let lowest_that_fits = (view.height() - target.height()).max(0.0);
-    target.top() - view.top() - (HEADINGS + above).min(lowest_that_fits)
+    target.top() - view.top() - (HEADINGS_HEIGHT + above).min(lowest_that_fits)
 }
 
 fn scroll_by(

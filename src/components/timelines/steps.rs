@@ -2,28 +2,28 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::steps::{Heading, Section};
-use highwater_diagram::view::Options;
+use highwater_diagram::steps::{StepsHeading, StepsSection};
+use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::Models;
+use super::RunTimelines;
 use super::row::RowView;
 use super::run_choice::RunChoice;
-use super::table::{ROW_HEIGHT, Table};
+use super::table::{InspectorTable, ROW_HEIGHT};
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
 
 #[component]
 pub fn StepsView(
-    models: Models,
-    options: Memo<Options>,
+    timelines: RunTimelines,
+    options: Memo<TimelineOptions>,
     /// Whether the view is inside a scene of the story, whose legend then explains its marks.
     #[prop(optional)]
     is_nested: bool,
 ) -> impl IntoView {
-    let (text, table) = (use_text(), Table::new(models, options));
+    let (text, table) = (use_text(), InspectorTable::new(timelines, options));
     table.follow_playhead();
     let announcement = RwSignal::new(String::new());
     let keydown = move |event| {
@@ -71,7 +71,7 @@ pub fn StepsView(
         >
             <p class="unseen">{say!(text, TimelineKeys)}</p>
             <For each=sections key=|sides| *sides let:sides><SectionView table sides /></For>
-            <Show when=move || models.read().iter().all(|model| model.sends.is_empty())>
+            <Show when=move || timelines.read().iter().all(|timeline| timeline.sends.is_empty())>
                 <p class="tl-note">{say!(text, TimelineNoSends)}</p>
             </Show>
         </div>
@@ -82,9 +82,9 @@ pub fn StepsView(
 
 /// Renders one section of Steps: the rows common to both runs (`sides` is 1), or those that differ (`sides` is 2).
 #[component]
-fn SectionView(table: Table, sides: usize) -> impl IntoView {
+fn SectionView(table: InspectorTable, sides: usize) -> impl IntoView {
     let text = use_text();
-    let is_own = move |section: &&Section| section.headings.len() == sides;
+    let is_own = move |section: &&StepsSection| section.headings.len() == sides;
     let headings = Memo::new(move |_| {
         table
             .steps
@@ -129,7 +129,7 @@ fn SectionView(table: Table, sides: usize) -> impl IntoView {
 }
 
 #[component]
-fn Headings(heading: Heading) -> impl IntoView {
+fn Headings(heading: StepsHeading) -> impl IntoView {
     let mut columns = Vec::new();
     for panel in heading.panels {
         let count = panel.lanes.len();

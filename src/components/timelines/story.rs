@@ -8,14 +8,14 @@ use std::sync::Arc;
 
 use highwater_diagram::part::Parts;
 use highwater_diagram::story::Story;
-use highwater_diagram::view::{Options, Panel};
+use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::say;
 use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Command, query};
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::{Models, scroll};
+use super::{RunTimelines, scroll};
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
@@ -26,8 +26,8 @@ use row::SceneRow;
 #[derive(Clone, Copy)]
 struct StoryState {
     lab: Lab,
-    models: Models,
-    options: Memo<Options>,
+    timelines: RunTimelines,
+    options: Memo<TimelineOptions>,
     story: Memo<Arc<Story>>,
     panels: Memo<Parts>,
     /// The brokers' column names, which each cell repeats on a phone.
@@ -40,25 +40,25 @@ struct StoryState {
 }
 
 /// Derives the story of the [`Lab`] in context. Moving the playhead does not recompute it.
-fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
+fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Arc<Story>> {
     let (lab, text) = (use_lab(), use_text());
     let range = Memo::new(move |_| options.read().range);
     let parts = use_context::<Parts>().unwrap_or_default();
     shared_memo(move || {
-        let (models, _) = (models.get(), range.get());
-        Arc::new(lab.peek(|session| query::story_of(text, session, &models, parts)))
+        let (timelines, _) = (timelines.get(), range.get());
+        Arc::new(lab.peek(|session| query::story_of(text, session, &timelines, parts)))
     })
 }
 
 #[component]
 pub fn StoryView(
-    models: Models,
-    options: Memo<Options>,
+    timelines: RunTimelines,
+    options: Memo<TimelineOptions>,
     /// Folds rows until the rest fits the height that CSS allows.
     compact: Signal<bool>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let story = use_story(models, options);
+    let story = use_story(timelines, options);
     let is_midway = lab.select(|session| {
         session.is_positioned()
             && session.progress() != Progress::Finished
@@ -74,7 +74,7 @@ pub fn StoryView(
     let logs = Memo::new(move |_| story.read().log_names.clone());
     let state = StoryState {
         lab,
-        models,
+        timelines,
         options,
         story,
         panels: Memo::new(move |_| options.read().panels),

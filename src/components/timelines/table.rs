@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::steps::Steps;
-use highwater_diagram::view::Options;
+use highwater_diagram::view::TimelineOptions;
 use highwater_lab::session::{Command, query};
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::{Models, scroll};
+use super::{RunTimelines, scroll};
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 
@@ -21,9 +21,9 @@ use window::{INITIAL_CAPACITY, OVERSCAN};
 
 /// The signals that all rows of the Steps view read.
 #[derive(Clone, Copy)]
-pub struct Table {
+pub struct StepsState {
     pub lab: Lab,
-    pub models: Models,
+    pub timelines: RunTimelines,
     pub scroller: NodeRef<Div>,
     /// The time of the row at the playhead.
     pub current: Memo<Option<Millis>>,
@@ -42,18 +42,18 @@ pub struct Table {
     pending_scrolls: StoredValue<usize>,
 }
 
-impl Table {
-    pub fn new(models: Models, options: Memo<Options>) -> Table {
+impl StepsState {
+    pub fn new(timelines: RunTimelines, options: Memo<TimelineOptions>) -> StepsState {
         let (lab, text) = (use_lab(), use_text());
         let steps = shared_memo(move || {
-            let (models, options) = (models.get(), options.get());
+            let (timelines, options) = (timelines.get(), options.get());
             Arc::new(lab.peek(|session| {
-                Steps::new(&query::sources(text, session, &models), &options, text)
+                Steps::new(&query::sources(text, session, &timelines), &options, text)
             }))
         });
-        Table {
+        StepsState {
             lab,
-            models,
+            timelines,
             scroller: NodeRef::new(),
             current: Memo::new(move |_| {
                 steps.get().row_at(lab.playhead.get().at).map(|row| row.at)

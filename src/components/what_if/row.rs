@@ -17,11 +17,11 @@ pub fn FailureRow(
     incident: Incident,
     cluster: Memo<Script>,
     report: ReadSignal<WhatIfReport>,
-    worded: ReadSignal<Vec<RowText>>,
+    row_texts: ReadSignal<Vec<RowText>>,
 ) -> impl IntoView {
     let text = use_text();
     let row = Memo::new(move |_| {
-        let rows = worded.read();
+        let rows = row_texts.read();
         rows.iter().find(|row| row.incident == incident).cloned()
     });
     let script = Memo::new(move |_| {

@@ -1,11 +1,11 @@
 //! The state of a widget, which outlives a change of language.
 
 use highwater_i18n::Locale;
-use highwater_lab::link::message::Request;
+use highwater_lab::link::message::HostRequest;
 use highwater_lab::link::widget::Height;
 use highwater_lab::question::Response;
 use highwater_lab::session::outcomes::Outcomes;
-use highwater_lab::session::widget::{Options, Prompt};
+use highwater_lab::session::widget::{Prompt, WidgetOptions};
 use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -19,7 +19,7 @@ use crate::store::Lab;
 #[derive(Clone, Copy)]
 pub struct Widget {
     pub(super) lab: Lab,
-    pub(super) options: StoredValue<Options>,
+    pub(super) options: StoredValue<WidgetOptions>,
     pub(super) load_error: StoredValue<Option<RecordingLoadError>>,
     pub(super) prompt: RwSignal<Option<Prompt>>,
     pub(super) response: RwSignal<Option<Response>>,
@@ -117,14 +117,14 @@ impl Widget {
         });
     }
 
-    fn apply(self, requests: Vec<Request>, language: Language) {
+    fn apply(self, requests: Vec<HostRequest>, language: Language) {
         if !self.lab.peek(|session| session.accepts(&requests)) {
             return;
         }
         for request in requests {
             match request {
-                Request::Theme(theme) => set_theme(theme),
-                Request::Language(tag) => {
+                HostRequest::Theme(theme) => set_theme(theme),
+                HostRequest::Language(tag) => {
                     spawn_local(language.switch(Locale::of_tag(&tag).unwrap_or_default()))
                 }
                 other => self.lab.update(|session| session.apply_request(other)),

@@ -1,6 +1,6 @@
 //! A table of outcomes. Each run opens to its story.
 
-use highwater_diagram::outcomes::{Cell, Heading};
+use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading};
 use highwater_i18n::{answer, arg, say};
 use highwater_lab::export::settings_line;
 use leptos::prelude::*;
@@ -45,7 +45,12 @@ pub fn Table(widget: Widget) -> impl IntoView {
 }
 
 #[component]
-fn Row(widget: Widget, heading: Heading, cells: Vec<Cell>, is_grid: bool) -> impl IntoView {
+fn Row(
+    widget: Widget,
+    heading: OutcomeHeading,
+    cells: Vec<OutcomeCell>,
+    is_grid: bool,
+) -> impl IntoView {
     let (text, columns) = (use_text(), cells.len() + 1);
     let runs = cells[0].run..=cells[cells.len() - 1].run;
     let run = (!is_grid).then_some(*runs.start());
@@ -56,7 +61,7 @@ fn Row(widget: Widget, heading: Heading, cells: Vec<Cell>, is_grid: bool) -> imp
             .is_some_and(|open| runs.contains(&open))
     };
     let cause = move || answer::cause(text, widget.lab.run.read().answer());
-    let cell = |Cell {
+    let cell = |OutcomeCell {
                     run,
                     value,
                     notes,
@@ -85,7 +90,7 @@ fn Row(widget: Widget, heading: Heading, cells: Vec<Cell>, is_grid: bool) -> imp
 }
 
 #[component]
-fn Title(widget: Widget, heading: Heading, run: Option<usize>) -> impl IntoView {
+fn Title(widget: Widget, heading: OutcomeHeading, run: Option<usize>) -> impl IntoView {
     view! {
         <Label widget words=heading.label run />
         " "<span class="outcomes-isr">{heading.isr}</span>

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_i18n::{Key, Locale, say};
 use highwater_lab::link;
-use highwater_lab::search::{self, Kind, Search};
+use highwater_lab::search::{self, DocumentKind, Search};
 use highwater_lab::session::{Command, library, naming};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -20,7 +20,7 @@ use crate::route::Route;
 /// One entry of a list.
 #[derive(Clone, PartialEq)]
 struct PickerItem {
-    kind: Kind,
+    kind: DocumentKind,
     id: String,
     title: String,
     about: String,
@@ -109,7 +109,7 @@ fn Featured() -> impl IntoView {
     let text = use_text();
     let entries = library::FEATURED.into_iter().filter_map(library::find);
     let items = entries.map(|entry| PickerItem {
-        kind: Kind::Scenario,
+        kind: DocumentKind::Scenario,
         id: entry.id.to_owned(),
         title: text.fill(entry.name, &[]),
         about: text.fill(entry.about, &[]),
@@ -133,21 +133,24 @@ fn Suggestions(query: RwSignal<String>) -> impl IntoView {
 fn Results(items: Vec<PickerItem>) -> impl IntoView {
     let text = use_text();
     let mut groups = [
-        (Kind::Scenario, Key::Scenarios),
-        (Kind::Lesson, Key::NavLessons),
-        (Kind::Recording, Key::PickerRecordings),
+        (DocumentKind::Scenario, Key::Scenarios),
+        (DocumentKind::Lesson, Key::NavLessons),
+        (DocumentKind::Recording, Key::PickerRecordings),
     ];
-    if items.first().is_some_and(|best| best.kind == Kind::Lesson) {
+    if items
+        .first()
+        .is_some_and(|best| best.kind == DocumentKind::Lesson)
+    {
         groups.swap(0, 1);
     }
-    let list = |(kind, heading): (Kind, Key)| {
+    let list = |(kind, heading): (DocumentKind, Key)| {
         let items = items.iter().filter(|item| item.kind == kind).cloned();
         let choices: Vec<_> = items.map(|item| view! { <Choice item /> }).collect();
         let heading = text.fill(heading, &[]);
         (!choices.is_empty()).then(|| {
             view! {
                 <h3>{heading.clone()}</h3>
-                <ul aria-label=heading lang=(kind == Kind::Recording).then_some("en")>{choices}</ul>
+                <ul aria-label=heading lang=(kind == DocumentKind::Recording).then_some("en")>{choices}</ul>
             }
         })
     };
@@ -159,12 +162,12 @@ fn Choice(item: PickerItem) -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let content = view! { <b>{item.title}</b>" "<small>{item.about}</small> };
     let open_scenario = page.lab.peek(naming::library_entry);
-    let current =
-        item.kind == Kind::Scenario && open_scenario.is_some_and(|entry| entry.id == item.id);
+    let current = item.kind == DocumentKind::Scenario
+        && open_scenario.is_some_and(|entry| entry.id == item.id);
     let command = match item.kind {
-        Kind::Scenario => Command::LoadScenario(item.id),
-        Kind::Recording => Command::OpenLink(link::to_recording(&item.id)),
-        Kind::Lesson => {
+        DocumentKind::Scenario => Command::LoadScenario(item.id),
+        DocumentKind::Recording => Command::OpenLink(link::to_recording(&item.id)),
+        DocumentKind::Lesson => {
             let href = Route::Lab.href(&Route::Lesson(item.id), text.locale());
             return view! { <li><a href=href>{content}</a></li> }.into_any();
         }

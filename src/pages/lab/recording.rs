@@ -1,7 +1,7 @@
 //! The values that a real cluster reported, beside those of the model.
 
 use highwater_i18n::{Key, Text, say, step};
-use highwater_lab::recording::Row;
+use highwater_lab::recording::RecordedValue;
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
@@ -37,7 +37,7 @@ pub fn RecordingView() -> impl IntoView {
                 .filter(|row| show_all || row.differs()),
         );
         let steps = step::steps(text, &lab.run.read().run.scenario);
-        let label = |row: &Row| match row.step {
+        let label = |row: &RecordedValue| match row.step {
             Some(index) => steps.get(index).cloned().unwrap_or_default(),
             None => say!(text, AgainstStart),
         };
@@ -59,7 +59,7 @@ pub fn RecordingView() -> impl IntoView {
     }
 }
 
-fn line(text: &Text, row: &Row, step: Option<String>) -> impl IntoView + use<> {
+fn line(text: &Text, row: &RecordedValue, step: Option<String>) -> impl IntoView + use<> {
     let differs = row.differs();
     let mark = match row.values {
         None if row.name.is_empty() => say!(text, AgainstNotRead),

@@ -3,7 +3,7 @@
 use highwater_i18n::say;
 use highwater_lab::link::CORRECTIONS;
 use highwater_lab::session::Session;
-use highwater_lab::snippet::{EmbedForm, Kind};
+use highwater_lab::snippet::{EmbedForm, FigureKind};
 use leptos::prelude::*;
 
 use super::address;
@@ -17,13 +17,15 @@ pub fn Share() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let session = page.lab.peek(Session::clone);
     let kind = match page.tab.get_untracked() {
-        Tab::Details if page.detail.get_untracked() == Some(DetailView::Matrix) => Kind::Table,
-        Tab::Cluster => Kind::Cluster,
-        _ => Kind::of(&session),
+        Tab::Details if page.detail.get_untracked() == Some(DetailView::Matrix) => {
+            FigureKind::Table
+        }
+        Tab::Cluster => FigureKind::Cluster,
+        _ => FigureKind::of(&session),
     };
     let mut form = EmbedForm::new(text.locale());
     form.choose(kind, &session);
-    if kind == Kind::Story {
+    if kind == FigureKind::Story {
         form.style = session.style.unwrap_or(form.style);
     }
     let on_close = Callback::new(move |()| page.modal.set(None));

@@ -2,7 +2,7 @@
 #![no_main]
 
 use highwater_core::kafka::ids::Millis;
-use highwater_lab::link::message::{self, MAX_LENGTH, PREFIX, Request};
+use highwater_lab::link::message::{self, MAX_LENGTH, PREFIX, HostRequest};
 use highwater_lab::link::{self, widget};
 use highwater_lab::session::Session;
 use libfuzzer_sys::fuzz_target;
@@ -28,7 +28,7 @@ fuzz_target!(|bytes: &[u8]| {
         }
         for request in requests {
             // Skip setting changes: they start a new simulation, which the `scenario` fuzz target already covers.
-            if matches!(request, Request::Set(..)) {
+            if matches!(request, HostRequest::Set(..)) {
                 continue;
             }
             let mut session = SESSION.with(Session::clone);

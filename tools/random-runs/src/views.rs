@@ -13,12 +13,12 @@ use highwater_core::sim::{self, Impact, Run, Simulation, Verdict};
 use highwater_diagram::charts::Charts;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::messages::idle::MessageIndex;
-use highwater_diagram::messages::{Diagram, Kind, Layout};
+use highwater_diagram::messages::{Diagram, Layout, MessageRowKind};
 use highwater_diagram::part::Parts;
 use highwater_diagram::steps::{Fill, Label, Line, Steps};
 use highwater_diagram::story::{Role, Story, StoryFormat, StoryRow, StorySource};
 use highwater_diagram::timeline::{Lane, Timeline};
-use highwater_diagram::view::{Options, Source};
+use highwater_diagram::view::{Source, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 use highwater_summary::answer::Data;
@@ -40,7 +40,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
     });
     let at = |at: Millis| &states[states.partition_point(|(_, now, _)| *now <= at) - 1].2;
     let (views, text) = (Views::of(run), Text::english());
-    let (run, options) = (&views.run, Options::default());
+    let (run, options) = (&views.run, TimelineOptions::default());
 
     let story = views.story();
     // A replay of the millisecond in which a run was cut off goes past its last event.
@@ -67,7 +67,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
             }
         }
     }
-    let whole = Options {
+    let whole = TimelineOptions {
         range: Some((Millis(0), Millis(u64::MAX))),
         ..options
     };
@@ -92,7 +92,10 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
         let is_shown = |(.., state): &(usize, Millis, BrokerStates)| {
             (&state.down, &state.leaders) == (&row.roles.down, &row.roles.leaders)
         };
-        if !restarts && !matches!(row.kind, Kind::Pause(_)) && !during.iter().any(is_shown) {
+        if !restarts
+            && !matches!(row.kind, MessageRowKind::Pause(_))
+            && !during.iter().any(is_shown)
+        {
             return Err(format!(
                 "Messages show other roles at {}: {:?}",
                 event.at, row.roles

@@ -6,8 +6,8 @@ use std::ops::Range;
 use highwater_core::kafka::ids::Millis;
 
 use super::Charts;
-use super::incidents::{Incident, WARNING};
-use super::series::{Chart, FEW_SENDS, Form, Point, Series};
+use super::incidents::{LabelledBar, WARNING};
+use super::series::{Chart, MAX_SENDS_AS_ROWS, Point, Series, SeriesStyle};
 use crate::figure::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
@@ -16,27 +16,27 @@ use crate::view::Panel;
 pub const LEFT: i32 = 50;
 /// The margin right of the plots.
 pub const RIGHT: i32 = 10;
-const LINE: i32 = 16;
+const LINE_HEIGHT: i32 = 16;
 const TITLE_FONT: Font = Font {
     size: 13,
     bold: true,
 };
 /// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
 /// two runs, which has less room.
-const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
+const PLOT_SIZES: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
-const COMPACT_PLOTS: i32 = 90;
+const COMPACT_PLOTS_HEIGHT: i32 = 90;
 /// The most sends that compact mode has room to show as rows.
-const COMPACT_ROWS: usize = 3;
-const SYMBOL_STRIP: i32 = 9;
-const INCIDENT_ROW: i32 = LINE + 5;
+const MAX_COMPACT_ROWS: usize = 3;
+const SYMBOL_STRIP_HEIGHT: i32 = 9;
+const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 /// The radius of the dot that replaces a bar too short to see.
-const DOT: i32 = 4;
+const DOT_RADIUS: i32 = 4;
 const LINE_SHIFT: i32 = 2;
-const SWATCH: i32 = 20;
+const LEGEND_SAMPLE_WIDTH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
 
-struct Canvas<'a> {
+struct ChartWriter<'a> {
     charts: &'a Charts,
     width: i32,
     out: String,
@@ -47,7 +47,7 @@ struct Canvas<'a> {
 
 /// The SVG of one run's charts, and the positions of its plots.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Drawing {
+pub struct ChartDrawing {
     /// The markup inside the `<svg>`.
     pub markup: String,
     /// The height of the whole drawing, in px.
@@ -58,46 +58,50 @@ pub struct Drawing {
 
 impl Charts {
     /// Draws the charts of run A (`side` 0) or B (1). Compared runs get the same layout and scales.
-    pub fn svg(&self, side: usize, width: u32) -> Drawing {
+    pub fn svg(&self, side: usize, width: u32) -> ChartDrawing {
         let Some(own) = self.sides.get(side) else {
-            return Drawing::default();
+            return ChartDrawing::default();
         };
-        let mut canvas = Canvas {
+        let mut writer = ChartWriter {
             charts: self,
             width: width.clamp(200, 10_000) as i32,
             out: String::new(),
             plots: Vec::new(),
             has_time_labels: true,
         };
-        for (incident, (x, row)) in own.incidents.iter().zip(canvas.pack(&own.incidents)) {
-            let top = 2 + row * INCIDENT_ROW;
-            canvas.text("", x, top + 12, &incident.label);
-            let path = canvas.rectangles(&incident.intervals, top + LINE, 4);
-            canvas.path("chart-bar", incident.class, &path);
+        for (incident, (x, row)) in own
+            .incidents
+            .iter()
+            .zip(writer.place_incidents(&own.incidents))
+        {
+            let top = 2 + row * ROW_HEIGHT;
+            writer.text("", x, top + 12, &incident.label);
+            let path = writer.rectangles(&incident.intervals, top + LINE_HEIGHT, 4);
+            writer.path("chart-bar", incident.class, &path);
         }
         let positions = self
             .sides
             .iter()
-            .flat_map(|side| canvas.pack(&side.incidents));
-        let mut y = 2 + positions.map(|(_, row)| row + 1).max().unwrap_or(0) * INCIDENT_ROW;
+            .flat_map(|side| writer.place_incidents(&side.incidents));
+        let mut y = 2 + positions.map(|(_, row)| row + 1).max().unwrap_or(0) * ROW_HEIGHT;
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
-            canvas.has_time_labels = !self.compact || index + 1 == own.charts.len();
+            writer.has_time_labels = !self.compact || index + 1 == own.charts.len();
             let most_rows = if self.compact {
-                COMPACT_ROWS
+                MAX_COMPACT_ROWS
             } else {
-                FEW_SENDS
+                MAX_SENDS_AS_ROWS
             };
             y = if peers.iter().all(|peer| peer.sends <= most_rows) {
-                canvas.rows(chart, &peers, &own.incidents, y + 4)
+                writer.draw_rows(chart, &peers, &own.incidents, y + 4)
             } else {
-                canvas.chart(chart, &peers, &own.incidents, y + 4)
+                writer.draw_plot(chart, &peers, &own.incidents, y + 4)
             };
         }
-        Drawing {
-            markup: canvas.out,
+        ChartDrawing {
+            markup: writer.out,
             height: y.unsigned_abs(),
-            plots: canvas.plots,
+            plots: writer.plots,
         }
     }
 }
@@ -134,7 +138,7 @@ fn count_tick(count: u64) -> String {
     }
 }
 
-impl Canvas<'_> {
+impl ChartWriter<'_> {
     fn x(&self, at: Millis) -> i32 {
         LEFT + (self.charts.fraction(at) * f64::from(self.width - LEFT - RIGHT)).round() as i32
     }
@@ -163,9 +167,9 @@ impl Canvas<'_> {
     }
 
     /// Places the incidents in rows so that their labels and bars do not overlap. Returns each label's x and row.
-    fn pack(&self, incidents: &[Incident]) -> Vec<(i32, i32)> {
+    fn place_incidents(&self, incidents: &[LabelledBar]) -> Vec<(i32, i32)> {
         let mut placed: Vec<(i32, i32, i32)> = Vec::new();
-        for Incident {
+        for LabelledBar {
             label, intervals, ..
         } in incidents
         {
@@ -189,26 +193,32 @@ impl Canvas<'_> {
     }
 
     /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of each compared run.
-    fn rows(&mut self, chart: &Chart, peers: &[&Chart], incidents: &[Incident], top: i32) -> i32 {
+    fn draw_rows(
+        &mut self,
+        chart: &Chart,
+        peers: &[&Chart],
+        incidents: &[LabelledBar],
+        top: i32,
+    ) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
-        let (x, line, unit, _) = self.key(chart)[0];
-        self.text("", x, top + line * LINE + 13, unit);
-        let top = top + (line + 1) * LINE + 4;
+        let (x, line, unit, _) = self.legend(chart)[0];
+        self.text("", x, top + line * LINE_HEIGHT + 13, unit);
+        let top = top + (line + 1) * LINE_HEIGHT + 4;
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
-        let bottom = top + count as i32 * INCIDENT_ROW + DOT + 2;
+        let bottom = top + count as i32 * ROW_HEIGHT + DOT_RADIUS + 2;
         self.background(incidents, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
             let start = row.intervals.first().map_or(LEFT, |(at, _)| self.x(*at));
-            let x = (start + DOT + 3)
+            let x = (start + DOT_RADIUS + 3)
                 .min(self.width - text_width(&row.label))
                 .max(0);
-            let y = top + index * INCIDENT_ROW;
+            let y = top + index * ROW_HEIGHT;
             self.text("chart-row", x, y + 13, &row.label);
-            let mut path = self.rectangles(&row.intervals, y + LINE + 1, 4);
+            let mut path = self.rectangles(&row.intervals, y + LINE_HEIGHT + 1, 4);
             for &(from, to) in &row.intervals {
-                if self.x(to) - self.x(from) < 2 * DOT {
-                    let (x, y) = (self.x(from), y + LINE + 3 - DOT);
-                    let _ = write!(path, "M{x} {y}a{DOT} {DOT} 0 1 1-.1 0z");
+                if self.x(to) - self.x(from) < 2 * DOT_RADIUS {
+                    let (x, y) = (self.x(from), y + LINE_HEIGHT + 3 - DOT_RADIUS);
+                    let _ = write!(path, "M{x} {y}a{DOT_RADIUS} {DOT_RADIUS} 0 1 1-.1 0z");
                 }
             }
             self.path("chart-bar", row.class, &path);
@@ -218,7 +228,7 @@ impl Canvas<'_> {
     }
 
     /// Starts a plot, and shades the times at which clients wait. One path keeps overlapping waits equally pale.
-    fn background(&mut self, incidents: &[Incident], plot: Range<i32>) {
+    fn background(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
         let waits = incidents
             .iter()
             .filter(|incident| incident.class == WARNING);
@@ -231,13 +241,19 @@ impl Canvas<'_> {
 
     /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
     /// they share the y scale.
-    fn chart(&mut self, chart: &Chart, peers: &[&Chart], incidents: &[Incident], top: i32) -> i32 {
+    fn draw_plot(
+        &mut self,
+        chart: &Chart,
+        peers: &[&Chart],
+        incidents: &[LabelledBar],
+        top: i32,
+    ) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
-        for (x, line, name, series) in self.key(chart) {
-            let y = top + line * LINE + 13;
-            self.text("", x + series.map_or(0, |_| SWATCH), y, name);
+        for (x, line, name, series) in self.legend(chart) {
+            let y = top + line * LINE_HEIGHT + 13;
+            self.text("", x + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH), y, name);
             if let Some(series) = series {
-                let shape = if let Form::Symbol(symbol) = series.form {
+                let shape = if let SeriesStyle::Symbol(symbol) = series.form {
                     symbol
                 } else {
                     "m-8 0h14"
@@ -251,7 +267,7 @@ impl Canvas<'_> {
         }
         let last_line = peers
             .iter()
-            .filter_map(|peer| Some(self.key(peer).last()?.1))
+            .filter_map(|peer| Some(self.legend(peer).last()?.1))
             .max()
             .unwrap_or(0);
         let strips = peers
@@ -259,14 +275,17 @@ impl Canvas<'_> {
             .map(|peer| peer.symbols().count())
             .max()
             .unwrap_or(0) as i32;
-        let top = top + (last_line + 1) * LINE + 4;
+        let top = top + (last_line + 1) * LINE_HEIGHT + 4;
         let (height, intervals) = if self.charts.compact {
-            (COMPACT_PLOTS / self.charts.sides[0].charts.len() as i32, 3)
+            (
+                COMPACT_PLOTS_HEIGHT / self.charts.sides[0].charts.len() as i32,
+                3,
+            )
         } else {
-            PLOTS[usize::from(peers.len() > 1)]
+            PLOT_SIZES[usize::from(peers.len() > 1)]
         };
         // Reserve one line of text above the plot for the label of the highest peak.
-        let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + height;
+        let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
         self.background(incidents, top..bottom);
 
         let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
@@ -288,31 +307,31 @@ impl Canvas<'_> {
             self.text("chart-value", LEFT - 6, y(value) + 3, &label);
         }
         self.time_axis(bottom);
-        let mut strip = top + SYMBOL_STRIP / 2;
+        let mut strip = top + SYMBOL_STRIP_HEIGHT / 2;
         let mut lines = 0;
         for series in &chart.series {
             // Followers often have the same lag. A small shift keeps each of their lines visible.
             let shift = lines % 3 * LINE_SHIFT;
             self.series(series, &|value| y(value) - shift, strip);
-            lines += i32::from(series.form == Form::Line && !series.name.is_empty());
-            if matches!(series.form, Form::Symbol(_)) {
-                strip += SYMBOL_STRIP;
+            lines += i32::from(series.form == SeriesStyle::Line && !series.name.is_empty());
+            if matches!(series.form, SeriesStyle::Symbol(_)) {
+                strip += SYMBOL_STRIP_HEIGHT;
             }
         }
-        self.peaks(chart, &y);
+        self.label_peaks(chart, &y);
         bottom + self.time_axis_height()
     }
 
     /// Lays out the chart's legend after its title: the unit, then the name of each series. Returns each entry's x,
     /// line number, text and series.
-    fn key<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
+    fn legend<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
         let named = chart.series.iter().filter(|series| !series.name.is_empty());
         let entries = std::iter::once((&chart.unit, None))
             .chain(named.map(|series| (&series.name, Some(series))));
         let (mut x, mut line) = (bold_width(&chart.title) + 8, 0);
         let mut placed = Vec::new();
         for (name, series) in entries {
-            let width = text_width(name) + series.map_or(0, |_| SWATCH);
+            let width = text_width(name) + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH);
             if x + width > self.width {
                 (x, line) = (0, line + 1);
             }
@@ -323,7 +342,11 @@ impl Canvas<'_> {
     }
 
     fn time_axis_height(&self) -> i32 {
-        if self.has_time_labels { LINE + 6 } else { 6 }
+        if self.has_time_labels {
+            LINE_HEIGHT + 6
+        } else {
+            6
+        }
     }
 
     fn time_axis(&mut self, y: i32) {
@@ -339,7 +362,7 @@ impl Canvas<'_> {
             self.text(
                 "chart-time",
                 x.min(self.width - text_width(&label) / 2),
-                y + LINE + 1,
+                y + LINE_HEIGHT + 1,
                 &label,
             );
         }
@@ -352,18 +375,18 @@ impl Canvas<'_> {
         for point in &series.points {
             let (x, top) = (self.x(point.from), y(point.value));
             let _ = match series.form {
-                Form::Symbol(symbol) => write!(path, "M{x} {strip}{symbol}"),
-                Form::Stems => {
+                SeriesStyle::Symbol(symbol) => write!(path, "M{x} {strip}{symbol}"),
+                SeriesStyle::Stems => {
                     write!(path, "M{x} {}V{top}", y(0)).and(write!(dots, "M{x} {top}h.1"))
                 }
-                Form::Line if reached == Some(point.from) => {
+                SeriesStyle::Line if reached == Some(point.from) => {
                     write!(path, "V{top}H{}", self.x(point.to))
                 }
-                Form::Line => write!(path, "M{x} {top}H{}", self.x(point.to)),
+                SeriesStyle::Line => write!(path, "M{x} {top}H{}", self.x(point.to)),
             };
             reached = Some(point.to);
         }
-        if series.form == Form::Stems {
+        if series.form == SeriesStyle::Stems {
             self.path("chart-stems", &series.class, &path);
             self.path("chart-dots", &series.class, &dots);
         } else {
@@ -373,7 +396,7 @@ impl Canvas<'_> {
 
     /// Labels the highest peaks, highest first. Skips a peak that is at most a tenth of the highest, or whose label
     /// would repeat or touch an earlier label.
-    fn peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
+    fn label_peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
         let extent = |point: &Point, label: &str| {
             let half = bold_width(label) / 2;
             let middle = self.x(point.from).min(self.width - half).max(LEFT + half);

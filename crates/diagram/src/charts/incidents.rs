@@ -13,14 +13,14 @@ use crate::timeline::{Lane, Mark, MarkKind, SpanKind};
 use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
-const MAX_SEPARATE: usize = 3;
+const MAX_SEPARATE_LABELS: usize = 3;
 /// The CSS class of a wait that the application feels.
 pub const WARNING: &str = "chart-warning";
 
 /// A label and the time intervals that its bar covers, in order. It shows an incident such as a crash, a send or a
 /// follower's lag.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Incident {
+pub struct LabelledBar {
     pub label: String,
     pub class: &'static str,
     pub intervals: Vec<(Millis, Millis)>,
@@ -36,9 +36,13 @@ struct IncidentGroup {
 }
 
 impl IncidentGroup {
-    fn incidents(&self, text: &Text) -> impl Iterator<Item = Incident> {
+    fn incidents(&self, text: &Text) -> impl Iterator<Item = LabelledBar> {
         let count = self.occurrences.len();
-        let n = if count > MAX_SEPARATE { count } else { 1 };
+        let n = if count > MAX_SEPARATE_LABELS {
+            count
+        } else {
+            1
+        };
         self.occurrences.chunks(n).map(move |occurrences| {
             let total = occurrences
                 .iter()
@@ -48,7 +52,7 @@ impl IncidentGroup {
                 Some(wait) if n == 1 => say!(text, TimelineFor, state = self.name, wait),
                 Some(wait) => say!(text, ChartRepeated, state = self.name, n, wait),
             };
-            Incident {
+            LabelledBar {
                 label: self
                     .broker
                     .map(|broker| of_broker(text, broker, &label))
@@ -61,7 +65,11 @@ impl IncidentGroup {
 }
 
 /// Returns a labelled bar for each fault, outage or ISR change between `from` and `to`.
-pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
+pub fn incidents(
+    source: &Source<'_>,
+    (from, to): (Millis, Millis),
+    text: &Text,
+) -> Vec<LabelledBar> {
     let mut groups: Vec<IncidentGroup> = Vec::new();
     let mut add = |broker, name, class, occurrence| match groups
         .iter_mut()
@@ -77,7 +85,7 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
     };
     let marks = source.timeline.marks.iter();
     for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
-        if let Some(name) = turning_point(text, source.run, mark) {
+        if let Some(name) = point_label(text, source.run, mark) {
             add(None, name, "chart-instant", ((mark.at, mark.at), None));
         }
     }
@@ -124,7 +132,7 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
 
 /// Labels a point event that helps to explain the charts: a follower that leaves or rejoins the ISR, or a duplicated
 /// record. Returns `None` for other events.
-fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
+fn point_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));
     }

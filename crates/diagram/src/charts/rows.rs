@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
-use super::incidents::{Incident, WARNING};
+use super::incidents::{LabelledBar, WARNING};
 use super::series::missing;
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
@@ -17,7 +17,7 @@ pub fn sends(
     latency: fn(&SendLatency) -> Result<Millis, Missing>,
     class: &'static str,
     text: &Text,
-) -> Vec<Incident> {
+) -> Vec<LabelledBar> {
     let row = |send: &&SendLatency| {
         let records = record_range(send.records.first, send.records.count);
         let value = latency(send).map_or_else(|why| missing(text, why), duration);
@@ -28,7 +28,7 @@ pub fn sends(
             Err(_) => (label, WARNING),
         };
         let end = send.at.plus(latency(send).unwrap_or_default());
-        Incident {
+        LabelledBar {
             label,
             class,
             intervals: vec![(send.at, end)],
@@ -39,7 +39,7 @@ pub fn sends(
 
 /// Returns a row for each broker whose HW lagged the leader's between `from` and `to`, with a bar for each period of
 /// lag.
-pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
+pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<LabelledBar> {
     let row = |&broker| {
         let (mut intervals, mut peak) = (Vec::new(), 0);
         for span in timeline.spans_of(broker) {
@@ -56,7 +56,7 @@ pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> V
         }
         let total = intervals.iter().map(|(start, end)| end.since(*start).0);
         let wait = duration(Millis(total.sum()));
-        (peak > 0).then(|| Incident {
+        (peak > 0).then(|| LabelledBar {
             label: of_broker(text, broker, &say!(text, ChartLagRow, n = peak, wait)),
             class: "chart-quiet",
             intervals,
@@ -66,8 +66,8 @@ pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> V
 }
 
 /// Returns the placeholder row of a chart without data, such as "no record sent".
-pub fn none(panel: Panel, text: &Text) -> Incident {
-    Incident {
+pub fn placeholder(panel: Panel, text: &Text) -> LabelledBar {
+    LabelledBar {
         label: match panel {
             Panel::Lag => say!(text, ChartNoLag),
             Panel::Acks | Panel::Visibility => say!(text, ChartNoSends),

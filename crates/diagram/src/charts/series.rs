@@ -3,18 +3,18 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Arg, Text, say};
 
-use super::incidents::Incident;
+use super::incidents::LabelledBar;
 use super::rows;
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
 /// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
-const COLOURS: usize = 6;
+const BROKER_COLOURS: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
 /// The most sends for which a chart shows labelled bars instead of a plot.
-pub const FEW_SENDS: usize = 8;
+pub const MAX_SENDS_AS_ROWS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chart {
@@ -27,13 +27,13 @@ pub struct Chart {
     pub summary: String,
     /// The number of sends in the time range.
     pub sends: usize,
-    /// The chart's data as labelled bars. Empty if there are more than [`FEW_SENDS`] sends.
-    pub rows: Vec<Incident>,
+    /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_AS_ROWS`] sends.
+    pub rows: Vec<LabelledBar>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Series {
-    pub form: Form,
+    pub form: SeriesStyle,
     pub class: String,
     /// The series' name in the legend, or empty if the legend omits the series.
     pub name: String,
@@ -52,7 +52,7 @@ impl Series {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum SeriesStyle {
     /// Draws each send as a vertical line topped by a dot.
     Stems,
     /// A step line, interrupted where there is no value.
@@ -116,7 +116,7 @@ impl Chart {
             }
         }
         chart.sends = sends.len();
-        if sends.len() <= FEW_SENDS {
+        if sends.len() <= MAX_SENDS_AS_ROWS {
             chart.rows = match panel {
                 Panel::Acks => rows::sends(&sends, |send| send.ack, "chart-acked", text),
                 Panel::Lag => rows::lags(timeline, range, text),
@@ -125,7 +125,7 @@ impl Chart {
                 }
             };
             if chart.rows.is_empty() {
-                chart.rows.push(rows::none(panel, text));
+                chart.rows.push(rows::placeholder(panel, text));
             }
         }
         let highest = chart.peaks.iter().max_by_key(|(point, _)| point.value);
@@ -142,7 +142,7 @@ impl Chart {
     pub fn symbols(&self) -> impl Iterator<Item = &Series> {
         self.series
             .iter()
-            .filter(|series| matches!(series.form, Form::Symbol(_)))
+            .filter(|series| matches!(series.form, SeriesStyle::Symbol(_)))
     }
 
     /// The top of the y axis.
@@ -176,7 +176,7 @@ impl Chart {
             .map(|peak| (peak, duration(Millis(peak.value))))
             .collect();
         self.series.push(Series {
-            form: Form::Stems,
+            form: SeriesStyle::Stems,
             class: class.to_owned(),
             name: String::new(),
             points,
@@ -198,7 +198,7 @@ impl Chart {
             if count > 0 {
                 let name = why.map_or_else(|| say!(text, ChartLost), |why| missing(text, why));
                 self.series.push(Series {
-                    form: Form::Symbol(symbol),
+                    form: SeriesStyle::Symbol(symbol),
                     class: class.to_owned(),
                     name: say!(text, TimelineDetail, a = name, b = Arg::SomeRecords(count)),
                     points: failed.map(|send| point(send, 0)).collect(),
@@ -209,7 +209,7 @@ impl Chart {
 
     fn add_lags(&mut self, timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) {
         let line = |class, name, points| Series {
-            form: Form::Line,
+            form: SeriesStyle::Line,
             class,
             name,
             points,
@@ -236,7 +236,7 @@ impl Chart {
                 continue;
             }
             lag_peaks.extend(peaks(&hw).map(|peak| (broker, peak)));
-            let colour = format!("chart-broker-{}", index % COLOURS + 1);
+            let colour = format!("chart-broker-{}", index % BROKER_COLOURS + 1);
             self.series
                 .push(line(format!("chart-thin {colour}"), String::new(), leo));
             self.series

@@ -7,11 +7,15 @@ use super::{Figure, TextStyle};
 const GAP: u32 = 6;
 const PADDING: u32 = 8;
 /// The minimum width in px at which all four tiles fit on one line.
-const ONE_LINE: u32 = 560;
+const MIN_WIDTH_FOR_ONE_LINE: u32 = 560;
 
 /// Draws a tile for each part of an answer, in one line or in two.
 pub fn answer(parts: &[PartText], width: u32) -> Figure {
-    let columns = if width >= ONE_LINE { 4 } else { 2 };
+    let columns = if width >= MIN_WIDTH_FOR_ONE_LINE {
+        4
+    } else {
+        2
+    };
     let tile_width = (width - (columns - 1) * GAP) / columns;
     let content = |part: &PartText| {
         let lines = [

@@ -52,15 +52,15 @@ impl TextStyle {
 }
 
 /// A block of text under construction.
-pub(super) struct Flow {
+pub(super) struct TextFlow {
     figure: Figure,
     /// The x at which the next text starts on the last line. Zero starts a new line.
     x: u32,
 }
 
-impl Flow {
-    pub fn new(width: u32) -> Flow {
-        Flow {
+impl TextFlow {
+    pub fn new(width: u32) -> TextFlow {
+        TextFlow {
             figure: Figure {
                 width,
                 ..Figure::default()

@@ -1,22 +1,22 @@
 //! Draws a table of outcomes.
 
 use super::answer::classes;
-use super::flow::Flow;
+use super::flow::TextFlow;
 use super::{Figure, TextStyle};
-use crate::outcomes::{Cell, Heading, Table};
+use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
 /// The minimum width in px at which a row's heading is beside its cells instead of above them.
-const LABEL_BESIDE: u32 = 560;
+const MIN_WIDTH_FOR_LABEL_COLUMN: u32 = 560;
 const LABEL_SHARE: u32 = 38;
 
 /// Draws a table of outcomes, with its column headings, at `width` px.
-pub fn outcomes(table: &Table, width: u32) -> Figure {
+pub fn outcomes(table: &OutcomeTable, width: u32) -> Figure {
     let shares = || table.columns.iter().map(|(_, share)| share);
     let total: u32 = shares().sum();
     let label_percent = (100 * LABEL_SHARE / (LABEL_SHARE + total)).max(30);
-    let left = if width >= LABEL_BESIDE {
+    let left = if width >= MIN_WIDTH_FOR_LABEL_COLUMN {
         width * label_percent / 100
     } else {
         0
@@ -69,8 +69,8 @@ pub fn outcomes(table: &Table, width: u32) -> Figure {
     )
 }
 
-fn heading(style: TextStyle, heading: &Heading, width: u32) -> Figure {
-    let mut flow = Flow::new(width);
+fn heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figure {
+    let mut flow = TextFlow::new(width);
     let words: Vec<_> = heading.label.split_ascii_whitespace().collect();
     flow.push(style, &words.join(" "));
     flow.push(TextStyle::chip("mark mark-info"), &heading.isr);
@@ -78,7 +78,7 @@ fn heading(style: TextStyle, heading: &Heading, width: u32) -> Figure {
     Figure::column(0, [flow.finish(), settings])
 }
 
-fn cell((cell, width): (&Cell, u32)) -> (Option<&'static str>, Figure) {
+fn cell((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
     let (ground, ink) = classes(cell.severity);
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
     let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));

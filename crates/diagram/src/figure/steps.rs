@@ -5,21 +5,23 @@ use std::fmt::Write;
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 
-use super::flow::{Flow, LINE_HEIGHT, TextStyle};
+use super::flow::{LINE_HEIGHT, TextFlow, TextStyle};
 use super::{Figure, legend};
-use crate::steps::{Fill, Heading, Label, Line, Row, Section, Side, Steps, Tone};
+use crate::steps::{
+    Fill, Label, Line, RunCells, Steps, StepsHeading, StepsRow, StepsSection, Tone,
+};
 use crate::view::Panel;
 
 const TIME_WIDTH: u32 = 72;
 /// The minimum width of a broker's column. If the columns do not fit, the picture is widened.
-const MIN_LANE: u32 = 64;
+const MIN_LANE_WIDTH: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
 /// B side by side.
-const COMFORTABLE_LANE: u32 = 96;
+const PREFERRED_LANE_WIDTH: u32 = 96;
 /// The relative width of a broker's column. The next two constants are those of the client and description columns.
 const BROKER_SHARE: u32 = 4;
 const CLIENT_SHARE: u32 = 5;
-const STORY_SHARE: u32 = 6;
+const DESCRIPTION_SHARE: u32 = 6;
 /// The space reserved for the vertical status line at the left edge of a table column.
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
@@ -52,10 +54,10 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
             .map(|heading| lane_shares(heading).sum::<u32>())
             .max();
         // A narrow picture has no room for a column of times, so each time goes on a line above its row.
-        let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE / BROKER_SHARE <= width;
+        let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_SHARE <= width;
         let left = if has_times { TIME_WIDTH } else { 0 };
         let available = width - left;
-        let side_by_side = available * BROKER_SHARE >= shares * COMFORTABLE_LANE;
+        let side_by_side = available * BROKER_SHARE >= shares * PREFERRED_LANE_WIDTH;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
             tables.push(TableLayout::new(section, sides, left, available, highlight).draw(text));
         }
@@ -67,7 +69,7 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
     figure
 }
 
-fn lane_shares(heading: &Heading) -> impl Iterator<Item = u32> {
+fn lane_shares(heading: &StepsHeading) -> impl Iterator<Item = u32> {
     heading.panels.iter().flat_map(|panel| {
         let share = if panel.panel == Panel::Lag {
             BROKER_SHARE
@@ -87,11 +89,11 @@ struct Columns {
 }
 
 impl Columns {
-    fn new(heading: &Heading, side: usize, left: u32, width: u32) -> Columns {
+    fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
         let lanes: u32 = lane_shares(heading).sum();
-        let has_story = width * BROKER_SHARE >= (lanes + STORY_SHARE) * COMFORTABLE_LANE;
-        let story = if has_story { STORY_SHARE } else { 0 };
-        let width = width.max(lanes * MIN_LANE / BROKER_SHARE);
+        let has_story = width * BROKER_SHARE >= (lanes + DESCRIPTION_SHARE) * PREFERRED_LANE_WIDTH;
+        let story = if has_story { DESCRIPTION_SHARE } else { 0 };
+        let width = width.max(lanes * MIN_LANE_WIDTH / BROKER_SHARE);
         let mut used = 0;
         let edges = [story]
             .into_iter()
@@ -126,7 +128,7 @@ impl Columns {
 
 /// The table being drawn, with the rows of one run or of two runs side by side.
 struct TableLayout<'a> {
-    section: &'a Section,
+    section: &'a StepsSection,
     runs: Vec<Columns>,
     width: u32,
     highlight: Highlight,
@@ -134,7 +136,7 @@ struct TableLayout<'a> {
 
 impl<'a> TableLayout<'a> {
     fn new(
-        section: &'a Section,
+        section: &'a StepsSection,
         sides: &[usize],
         left: u32,
         available: u32,
@@ -217,7 +219,7 @@ impl<'a> TableLayout<'a> {
     }
 
     /// Draws the label of the long idle period before `row`. Returns an empty figure if there is none.
-    fn gap(&self, row: &Row) -> Figure {
+    fn gap(&self, row: &StepsRow) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {
             let label =
@@ -229,11 +231,11 @@ impl<'a> TableLayout<'a> {
         figure
     }
 
-    fn row(&self, row: &Row) -> Figure {
+    fn row(&self, row: &StepsRow) -> Figure {
         // If there is no room for a "What happens" column, draw its text above the row's cells.
         let (mut above, mut content) = <(Figure, Figure)>::default();
         for columns in &self.runs {
-            let Side { story, cells } = &row.sides[columns.side];
+            let RunCells { story, cells } = &row.sides[columns.side];
             match columns.story_width() {
                 Some(width) => content.place(&self.labels(story, width), columns.left, 0),
                 None => {
@@ -287,7 +289,7 @@ impl<'a> TableLayout<'a> {
 
     fn labels(&self, labels: &[Label], width: u32) -> Figure {
         let draw = |label: &Label| {
-            let mut flow = Flow::new(width);
+            let mut flow = TextFlow::new(width);
             flow.push(style(label.tone), &label.strong);
             flow.push(TextStyle::BODY, &label.rest);
             let (content, mut figure) = (flow.finish(), Figure::default());

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Role;
 
-use super::flow::Flow;
+use super::flow::TextFlow;
 use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle, legend};
 use crate::part::Parts;
@@ -17,13 +17,13 @@ const PADDING: u32 = 4;
 /// The left indent of a cell in px, which leaves room for the line that shows a broker's role.
 const INSET: u32 = 10;
 /// The minimum width of a broker's column, in px.
-const MIN_LANE: u32 = 84;
+const MIN_LANE_WIDTH: u32 = 84;
 /// The width of a broker's column, relative to the other columns.
 const LOG_SHARE: u32 = 4;
 /// The minimum width in px of the column of scene titles.
-const MIN_TITLE: u32 = 170;
+const MIN_TITLE_WIDTH: u32 = 170;
 /// The minimum picture width in px at which a scene's title is beside its cells instead of above them.
-const TITLE_BESIDE: u32 = 480;
+const MIN_WIDTH_FOR_TITLE_COLUMN: u32 = 480;
 
 const OFFSETS: TextStyle = TextStyle::new("x-hw", 12, false);
 
@@ -57,7 +57,7 @@ struct Grid {
     lines: Vec<Vec<Column>>,
     /// Whether each cell starts with its column's name. This replaces the headings when the clients' cells wrap below
     /// the brokers'.
-    names_cells: bool,
+    has_cell_names: bool,
 }
 
 impl Grid {
@@ -73,20 +73,20 @@ impl Grid {
             .chain(replicas.clone())
             .chain(consumer)
             .collect();
-        let needed = shares(&all) * MIN_LANE / LOG_SHARE;
-        let title = if width >= TITLE_BESIDE && needed + MIN_TITLE <= width {
-            MIN_TITLE
+        let needed = shares(&all) * MIN_LANE_WIDTH / LOG_SHARE;
+        let title = if width >= MIN_WIDTH_FOR_TITLE_COLUMN && needed + MIN_TITLE_WIDTH <= width {
+            MIN_TITLE_WIDTH
                 .max(2 * width / (all.len() as u32 + 2))
                 .min(width - needed)
         } else {
             0
         };
-        let names_cells = title == 0 && shown(Panel::Lag);
+        let has_cell_names = title == 0 && shown(Panel::Lag);
         let mut lines = vec![all];
-        if names_cells {
+        if has_cell_names {
             let replicas: Vec<Column> = replicas.collect();
             lines = replicas
-                .chunks((width / MIN_LANE).max(1) as usize)
+                .chunks((width / MIN_LANE_WIDTH).max(1) as usize)
                 .map(Vec::from)
                 .collect();
             lines.push(producer.into_iter().chain(consumer).collect());
@@ -95,7 +95,7 @@ impl Grid {
             width,
             title,
             lines,
-            names_cells,
+            has_cell_names,
         }
     }
 
@@ -163,7 +163,7 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
             Figure::column(0, [title, name])
         }
     };
-    let mut blocks = vec![match grid.names_cells {
+    let mut blocks = vec![match grid.has_cell_names {
         true => Figure::paragraph(TextStyle::STRONG, &story.logs_title, width),
         false => grid.row(|_| Figure::default(), heading, |_, _, _| {}),
     }];
@@ -189,14 +189,14 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
 }
 
 fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
-    let name = |key| match grid.names_cells {
+    let name = |key| match grid.has_cell_names {
         true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
         false => String::new(),
     };
     let content = |column, width| match column {
         Column::Producer => client(&name(Key::ClusterProducer), &row.producer, width),
         Column::Replica(index) => {
-            let name = if grid.names_cells {
+            let name = if grid.has_cell_names {
                 log_names[index].as_str()
             } else {
                 ""
@@ -246,7 +246,7 @@ fn title(row: &StoryRow, width: u32) -> Figure {
     } else {
         TextStyle::BODY
     };
-    let mut number = Flow::new(width);
+    let mut number = TextFlow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
     number.push(number_style(heading), &label);
     let indent = TextStyle::STRONG.font.width(&label) + 3 * PADDING;
@@ -264,7 +264,7 @@ fn title(row: &StoryRow, width: u32) -> Figure {
 
 fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
     let line = |(index, label): (usize, &Label)| {
-        let mut flow = Flow::new(width);
+        let mut flow = TextFlow::new(width);
         if index == 0 {
             flow.push(TextStyle::NOTE, name.trim_end());
         }
@@ -278,12 +278,12 @@ fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
 /// Draws a broker's cell. With a `name`, the first line has that name and the broker's role. Otherwise the role goes
 /// below the log.
 fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
-    let mut log = Flow::new(width);
+    let mut log = TextFlow::new(width);
     for block in &cell.blocks {
         let style = (block.mark).map_or(TextStyle::BODY, |mark| TextStyle::chip(mark.class()));
         log.push(style, &block.name);
     }
-    let mut role = Flow::new(width + PADDING);
+    let mut role = TextFlow::new(width + PADDING);
     role.push(TextStyle::NOTE, name);
     let leads = cell.line == Some(Line::Leader);
     role.push(

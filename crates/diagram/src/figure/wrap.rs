@@ -3,7 +3,7 @@
 use crate::steps::labels::is_in_duration;
 
 /// A run of at most this many Chinese characters is kept together like a word.
-const CHINESE_WORD: usize = 4;
+const MAX_CHINESE_WORD_LENGTH: usize = 4;
 
 /// The size and weight of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,14 +19,14 @@ impl Font {
     pub fn width(self, text: &str) -> u32 {
         let hundredths: u32 = text
             .chars()
-            .map(|c| advances(c)[usize::from(self.bold)])
+            .map(|c| glyph_widths(c)[usize::from(self.bold)])
             .sum();
         hundredths.saturating_mul(self.size).div_ceil(100)
     }
 }
 
 /// The regular and the bold width of a character, in hundredths of an em.
-fn advances(c: char) -> [u32; 2] {
+fn glyph_widths(c: char) -> [u32; 2] {
     match c {
         'i' | 'j' | 'l' | 'I' | 'J' | '\'' => [29, 35],
         ' ' | '\u{a0}' | '.' | ',' | ':' | ';' | '/' | '·' | '’' => [32, 38],
@@ -91,7 +91,7 @@ fn is_in_chinese_word(text: &str, index: usize) -> bool {
     let is_han = |c: &char| matches!(c, '\u{4e00}'..='\u{9fff}');
     let before = text[..index].chars().rev().take_while(is_han).count();
     let after = text[index..].chars().take_while(is_han).count();
-    before > 0 && after > 0 && before + after <= CHINESE_WORD
+    before > 0 && after > 0 && before + after <= MAX_CHINESE_WORD_LENGTH
 }
 
 #[cfg(test)]

@@ -27,24 +27,24 @@ impl From<&ClusterStatus> for Roles {
 /// Turns events into notes on the brokers' lines. It remembers the offsets that earlier notes gave, to avoid repeating
 /// them.
 #[derive(Default)]
-pub struct Brokers {
+pub struct NoteWriter {
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
-    reported: Map<(BrokerId, BrokerId), Offset>,
+    follower_leos: Map<(BrokerId, BrokerId), Offset>,
     /// The LEO before the first of several batches that one fetch appends, until their shared note is written.
-    appending: Option<Offset>,
+    append_start: Option<Offset>,
 }
 
-impl Brokers {
+impl NoteWriter {
     /// Whether the message that has just arrived is a fetch that reports a higher LEO to the leader, and so acts as an
     /// ack. `later` holds the events after the arrival.
-    pub fn takes_as_ack(&self, later: &[Event]) -> bool {
+    pub fn acts_as_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {
                 leader,
                 follower,
                 leo,
                 ..
-            } => (self.reported.get(&(leader, follower))).is_some_and(|known| *known < leo),
+            } => (self.follower_leos.get(&(leader, follower))).is_some_and(|known| *known < leo),
             _ => false,
         })
     }
@@ -63,12 +63,12 @@ impl Brokers {
                 broker, batch, leo, ..
             } => {
                 // The batches of one fetch share a note.
-                let from = self.appending.take().unwrap_or(batch.base);
+                let from = self.append_start.take().unwrap_or(batch.base);
                 let next = later
                     .iter()
                     .find(|next| !matches!(next.kind, EventKind::EpochAssigned { .. }));
                 if next.is_some_and(|next| next.at == event.at && matches!(next.kind, EventKind::Appended { broker: same, .. } if same == broker)) {
-                    self.appending = Some(from);
+                    self.append_start = Some(from);
                     return None;
                 }
                 Some((broker, format!("LEO {from} → {leo}")))
@@ -88,7 +88,7 @@ impl Brokers {
                 leo,
                 ..
             } => {
-                let is_news = self.reported.insert((leader, follower), leo) != Some(leo);
+                let is_news = self.follower_leos.insert((leader, follower), leo) != Some(leo);
                 is_news.then(|| {
                     (
                         leader,
@@ -101,7 +101,8 @@ impl Brokers {
                 if event.at == Millis(0) && index.after(event.id.0).leaders.contains(broker) {
                     return None;
                 }
-                self.reported.retain(|(leader, _), _| *leader != broker);
+                self.follower_leos
+                    .retain(|(leader, _), _| *leader != broker);
                 Some((
                     broker,
                     format!("{}, epoch {epoch}", say!(text, ClusterLeader)),

@@ -18,46 +18,49 @@ use highwater_summary::Prominence;
 #[derive(Clone, Debug, Default)]
 pub struct MessageIndex {
     /// Whether each message is more than idle polling, indexed by message id.
-    matters: Vec<bool>,
+    is_significant: Vec<bool>,
     /// The batches in each message as (first record, count), indexed by message id.
-    carried: Vec<Vec<(u64, u64)>>,
+    carried_records: Vec<Vec<(u64, u64)>>,
 }
 
 impl MessageIndex {
     /// Classifies every message of a run as significant or idle.
     pub fn new(run: &Run) -> MessageIndex {
-        let mut reading = MessageIndex {
-            matters: run
+        let mut index = MessageIndex {
+            is_significant: run
                 .messages
                 .iter()
-                .map(|m| has_a_reason(&m.message.body))
+                .map(|m| is_never_routine(&m.message.body))
                 .collect(),
-            carried: run
+            carried_records: run
                 .messages
                 .iter()
                 .map(|m| records(run, &m.message))
                 .collect(),
         };
-        reading.find_effects(run);
-        reading.find_losses(run);
-        reading.pair_up(run);
-        reading.find_repeated_errors(run);
-        reading
+        index.find_effects(run);
+        index.find_losses(run);
+        index.pair_with_responses(run);
+        index.find_repeated_errors(run);
+        index
     }
 
     /// Whether the message is idle polling, a heartbeat or a repeated failure.
     pub fn is_idle(&self, id: MessageId) -> bool {
-        self.matters.get(id.0 as usize) == Some(&false)
+        self.is_significant.get(id.0 as usize) == Some(&false)
     }
 
     /// The number of messages that are idle polling, heartbeats or repeated failures.
     pub fn idle(&self) -> usize {
-        self.matters.iter().filter(|matters| !**matters).count()
+        self.is_significant
+            .iter()
+            .filter(|is_significant| !**is_significant)
+            .count()
     }
 
     /// Whether the message carries the record, or answers the request that did.
     pub fn carries(&self, id: MessageId, record: u64) -> bool {
-        let batches = self.carried.get(id.0 as usize);
+        let batches = self.carried_records.get(id.0 as usize);
         let holds =
             |(first, count): &(u64, u64)| *first <= record && record < first.saturating_add(*count);
         batches.is_some_and(|list| list.iter().any(holds))
@@ -90,7 +93,7 @@ impl MessageIndex {
                 _ => Prominence::Activity.includes(event) || is_failed_fetch(event),
             };
             if let Some(id) = root.filter(|_| counts) {
-                self.matters[id.0 as usize] = true;
+                self.is_significant[id.0 as usize] = true;
             }
         }
     }
@@ -104,14 +107,14 @@ impl MessageIndex {
             let Message { from, to, body, .. } = &*message.message;
             let is_repeat = last.insert((*from, *to, kind(body)), loss) == Some(loss);
             if let Some(loss) = loss {
-                self.matters[message.id.0 as usize] =
+                self.is_significant[message.id.0 as usize] =
                     loss == Loss::Dropped || (!is_repeat && kind(body) != "heartbeat");
             }
         }
     }
 
     /// Makes a request and its delivered response both significant if either is.
-    fn pair_up(&mut self, run: &Run) {
+    fn pair_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(asked) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
@@ -120,10 +123,11 @@ impl MessageIndex {
 
             // A fetch response that comes only after the fetch has waited is idle, even if its request was significant.
             let expired = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
-            let is_significant = self.matters[own] || (self.matters[asked] && !expired);
+            let is_significant =
+                self.is_significant[own] || (self.is_significant[asked] && !expired);
             if is_significant && loss(run, message).is_none() {
-                self.matters[asked] = true;
-                self.matters[own] = true;
+                self.is_significant[asked] = true;
+                self.is_significant[own] = true;
             }
         }
     }
@@ -139,8 +143,8 @@ impl MessageIndex {
             let result = (rejection(&message.body), message.body.send());
             let previous = last.insert((message.from, message.to, kind(&message.body)), result);
             if result.0.is_some() && previous == Some(result) {
-                self.matters[asked.0 as usize] = false;
-                self.matters[record.id.0 as usize] = false;
+                self.is_significant[asked.0 as usize] = false;
+                self.is_significant[record.id.0 as usize] = false;
             }
         }
     }
@@ -169,7 +173,7 @@ fn is_failed_fetch(event: &Event) -> bool {
 }
 
 /// Whether this kind of message is always significant, because it is never part of idle polling or heartbeats.
-fn has_a_reason(body: &Body) -> bool {
+fn is_never_routine(body: &Body) -> bool {
     !matches!(
         body,
         Body::FetchRequest(_)

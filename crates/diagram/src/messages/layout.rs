@@ -7,7 +7,7 @@ use highwater_i18n::{Arg, Text, arg, say};
 
 use super::changes::Roles;
 use super::idle::MessageIndex;
-use super::rows::{Arrow, Kind, Row, rows};
+use super::rows::{Arrow, MessageRow, MessageRowKind, rows};
 use crate::clock::Clock;
 use crate::cluster::labels;
 use crate::figure::{Font, wrap};
@@ -21,11 +21,11 @@ pub(super) const FONT: Font = Font {
 };
 /// The font of messages and headings.
 pub(super) const BOLD: Font = Font { bold: true, ..FONT };
-pub(super) const LINE: u32 = 15;
+pub(super) const LINE_HEIGHT: u32 = 15;
 /// The space to the left and to the right of a label.
 pub(super) const PADDING: u32 = 5;
 /// The number of messages that the description for screen readers lists.
-const DESCRIBED: usize = 20;
+const MAX_DESCRIBED: usize = 20;
 
 /// The options that decide which messages a sequence diagram draws, and how wide it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub struct Layout {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Lane {
+pub(super) struct Lifeline {
     pub node: Node,
     pub name: String,
     pub x: u32,
@@ -55,16 +55,16 @@ pub(super) struct Lane {
 #[derive(Clone, Debug)]
 pub struct Diagram {
     /// The rows, from top to bottom.
-    pub rows: Vec<Row>,
+    pub rows: Vec<MessageRow>,
     /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
     /// Whether any idle message in the range is left out.
     pub omits_idle: bool,
-    pub(super) lanes: Vec<Lane>,
+    pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.
-    pub(super) pitch: u32,
+    pub(super) lane_spacing: u32,
     /// The width of the column of times.
-    pub(super) gutter: u32,
+    pub(super) time_width: u32,
     /// The brokers' roles before the first row, and the label of each, such as "leader".
     pub(super) start: (Roles, Vec<(BrokerId, String)>),
 }
@@ -84,24 +84,24 @@ impl Diagram {
         let (roles, rows, omits_idle) = rows(text, source, index, clock, layout);
         let width = layout.width.clamp(240, 10_000);
         let times = rows.iter().map(|row| FONT.width(&arg::millis(row.at)));
-        let gutter = times.max().unwrap_or(0) + PADDING;
+        let time_width = times.max().unwrap_or(0) + PADDING;
         let replicas = &source.timeline.brokers;
         let nodes = nodes(replicas, &rows);
-        let pitch = (width - gutter) / nodes.len().max(1) as u32;
+        let lane_spacing = (width - time_width) / nodes.len().max(1) as u32;
         let lanes = nodes.into_iter().zip(0..).map(|(node, place)| {
             let name = labels::name(text, node);
             let name = match node {
-                Node::Broker(id) if BOLD.width(&name) > pitch => id.to_string(),
+                Node::Broker(id) if BOLD.width(&name) > lane_spacing => id.to_string(),
                 _ => name,
             };
-            Lane {
+            Lifeline {
                 node,
                 name,
-                x: gutter + pitch * place + pitch / 2,
+                x: time_width + lane_spacing * place + lane_spacing / 2,
             }
         });
         let follower = Some(say!(text, MessagesFollower))
-            .filter(|word| FONT.width(word) + 2 * PADDING < pitch);
+            .filter(|word| FONT.width(word) + 2 * PADDING < lane_spacing);
         let role = |&id: &BrokerId| match roles.leaders.contains(id) {
             true => Some((id, say!(text, ClusterLeader))),
             false => follower
@@ -116,19 +116,19 @@ impl Diagram {
             width,
             omits_idle,
             lanes: lanes.collect(),
-            pitch,
-            gutter,
+            lane_spacing,
+            time_width,
             start,
         };
         for row in rows {
             let spacing = match row.kind {
-                Kind::Message(_) => 12,
-                Kind::Note(_) => 7,
-                Kind::Step | Kind::Pause(_) => 15,
+                MessageRowKind::Message(_) => 12,
+                MessageRowKind::Note(_) => 7,
+                MessageRowKind::Step | MessageRowKind::Pause(_) => 15,
             };
             let top = diagram.height();
-            let bottom = top + diagram.lines(&row).len() as u32 * LINE + spacing;
-            diagram.rows.push(Row { top, bottom, ..row });
+            let bottom = top + diagram.lines(&row).len() as u32 * LINE_HEIGHT + spacing;
+            diagram.rows.push(MessageRow { top, bottom, ..row });
         }
         diagram
     }
@@ -139,7 +139,7 @@ impl Diagram {
     }
 
     /// The rows that reach into the range from `top` to `bottom`.
-    pub fn visible(&self, top: u32, bottom: u32) -> &[Row] {
+    pub fn visible(&self, top: u32, bottom: u32) -> &[MessageRow] {
         let rest = &self.rows[self.rows.partition_point(|row| row.bottom <= top)..];
         &rest[..rest.partition_point(|row| row.top < bottom)]
     }
@@ -154,11 +154,11 @@ impl Diagram {
 
     /// The arrows, from top to bottom.
     pub fn arrows(&self) -> impl DoubleEndedIterator<Item = &Arrow> + Clone {
-        self.rows.iter().filter_map(Row::arrow)
+        self.rows.iter().filter_map(MessageRow::arrow)
     }
 
     /// The row of a message, if it is drawn.
-    pub fn row(&self, id: MessageId) -> Option<&Row> {
+    pub fn row(&self, id: MessageId) -> Option<&MessageRow> {
         self.rows
             .iter()
             .find(|row| row.arrow().is_some_and(|arrow| arrow.message == id))
@@ -187,17 +187,17 @@ impl Diagram {
             let sentence = say!(text, TimelineDetail, a = route, b = row.label.as_str());
             Some(say!(text, FullStop, sentence))
         });
-        text.sentences([about].into_iter().chain(messages.take(DESCRIBED)))
+        text.sentences([about].into_iter().chain(messages.take(MAX_DESCRIBED)))
     }
 
     pub(super) fn x(&self, node: Node) -> u32 {
         let lane = self.lanes.iter().find(|lane| lane.node == node);
-        lane.map_or(self.gutter, |lane| lane.x)
+        lane.map_or(self.time_width, |lane| lane.x)
     }
 
     /// Breaks a row's label into lines.
-    pub(super) fn lines<'a>(&self, row: &'a Row) -> Vec<&'a str> {
-        let room = self.width - self.gutter - 2 * PADDING;
+    pub(super) fn lines<'a>(&self, row: &'a MessageRow) -> Vec<&'a str> {
+        let room = self.width - self.time_width - 2 * PADDING;
         // Wrap only a label that does not fit. Wrapping every label of a long run would be slow.
         match row.font().width(&row.label) <= room {
             true => vec![&row.label],
@@ -206,24 +206,24 @@ impl Diagram {
     }
 }
 
-impl Row {
+impl MessageRow {
     pub(super) fn font(&self) -> Font {
         match self.kind {
-            Kind::Message(_) | Kind::Step => BOLD,
-            Kind::Note(_) | Kind::Pause(_) => FONT,
+            MessageRowKind::Message(_) | MessageRowKind::Step => BOLD,
+            MessageRowKind::Note(_) | MessageRowKind::Pause(_) => FONT,
         }
     }
 }
 
 /// Returns the nodes that get a vertical line, from left to right: every replica, and any other node that appears in a
 /// row.
-fn nodes(replicas: &[BrokerId], rows: &[Row]) -> Vec<Node> {
+fn nodes(replicas: &[BrokerId], rows: &[MessageRow]) -> Vec<Node> {
     let mut nodes: Vec<Node> = replicas.iter().copied().map(Node::Broker).collect();
     for row in rows {
         let involved = match row.kind {
-            Kind::Message(arrow) => [arrow.from, arrow.to],
-            Kind::Note(broker) => [Node::Broker(broker); 2],
-            Kind::Step | Kind::Pause(_) => continue,
+            MessageRowKind::Message(arrow) => [arrow.from, arrow.to],
+            MessageRowKind::Note(broker) => [Node::Broker(broker); 2],
+            MessageRowKind::Step | MessageRowKind::Pause(_) => continue,
         };
         for node in involved {
             let order = |node: &Node| match node {

@@ -10,7 +10,7 @@ use highwater_core::sim::{MessageRecord, Run};
 use highwater_i18n::{Text, say};
 use highwater_summary::ClusterStatus;
 
-use super::changes::{Brokers, Roles};
+use super::changes::{NoteWriter, Roles};
 use super::idle::MessageIndex;
 use super::layout::Layout;
 use crate::clock::{Clock, Segment, SegmentKind};
@@ -22,15 +22,15 @@ use crate::view::Source;
 
 /// The shortest delay that the diagram mentions. A longer pause gets a row if it hides messages, and a message that
 /// travels longer shows when it was sent.
-const NOTICEABLE: Millis = Millis(20);
+const MIN_SHOWN_DELAY: Millis = Millis(20);
 /// A pause longer than this gets a row even if it hides no messages.
-const LONG: Millis = Millis(300);
+const LONG_PAUSE: Millis = Millis(300);
 
 /// A row of the sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct MessageRow {
     /// Whether the row is a message, a note, a step or a pause.
-    pub kind: Kind,
+    pub kind: MessageRowKind,
     /// The row's text, before it is wrapped.
     pub label: String,
     /// The row's top, in px below the diagram's heading.
@@ -44,9 +44,9 @@ pub struct Row {
     pub(super) at: Millis,
 }
 
-/// The kinds of [`Row`].
+/// The kinds of [`MessageRow`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum MessageRowKind {
     /// A request or a response.
     Message(Arrow),
     /// Changes to a broker's log, HW or role.
@@ -59,7 +59,7 @@ pub enum Kind {
 
 /// The fate of a message, which decides the tip of its arrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum ArrowEnd {
     /// The message arrived. Its arrow has a normal head.
     Arrived,
     /// The message was lost. Its arrow ends in a cross.
@@ -75,7 +75,7 @@ pub struct Arrow {
     pub message: MessageId,
     pub(super) from: Node,
     pub(super) to: Node,
-    pub(super) end: End,
+    pub(super) end: ArrowEnd,
     pub(super) tone: Tone,
     pub(super) is_response: bool,
     pub(super) idle: bool,
@@ -83,17 +83,22 @@ pub struct Arrow {
     pub(super) carries: bool,
 }
 
-impl Row {
+impl MessageRow {
     /// The row's arrow, if it shows a message.
     pub fn arrow(&self) -> Option<&Arrow> {
         match &self.kind {
-            Kind::Message(arrow) => Some(arrow),
+            MessageRowKind::Message(arrow) => Some(arrow),
             _ => None,
         }
     }
 
-    fn new(kind: Kind, label: String, event: &Event, status: &ClusterStatus) -> Row {
-        Row {
+    fn new(
+        kind: MessageRowKind,
+        label: String,
+        event: &Event,
+        status: &ClusterStatus,
+    ) -> MessageRow {
+        MessageRow {
             kind,
             label,
             top: 0,
@@ -113,7 +118,7 @@ pub fn rows(
     index: &MessageIndex,
     clock: &Clock,
     layout: Layout,
-) -> (Roles, Vec<Row>, bool) {
+) -> (Roles, Vec<MessageRow>, bool) {
     let run = source.run;
     let (from, to) = layout.range.unwrap_or((Millis(0), clock.end()));
     let known = layout
@@ -128,9 +133,9 @@ pub fn rows(
     for mark in marks {
         steps.insert(mark.event, mark);
     }
-    let (labeller, mut brokers) = (Labeller::new(text, source), Brokers::default());
+    let (labeller, mut brokers) = (Labeller::new(text, source), NoteWriter::default());
     let mut start = source.index.after(0);
-    let mut list = List {
+    let mut list = RowCollector {
         text,
         run,
         folds: clock.folds().copied().collect(),
@@ -147,7 +152,7 @@ pub fn rows(
         let status = source.index.after(event.id.0 + 1);
         if event.at < from {
             start = status;
-        } else if let Some((record, end)) = ending(run, event) {
+        } else if let Some((record, end)) = message_drawn_at(run, event) {
             let ends = [record.message.from, record.message.to];
             if !ends.into_iter().all(|node| layout.parts.has_node(node)) {
                 is_quiet = true;
@@ -158,13 +163,13 @@ pub fn rows(
                 list.idle.push(None);
                 continue;
             }
-            let is_ack = end == End::Arrived && brokers.takes_as_ack(&events[place + 1..]);
+            let is_ack = end == ArrowEnd::Arrived && brokers.acts_as_ack(&events[place + 1..]);
             let (arrow, label) = arrow(text, record, end, event.at, is_ack);
             let carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
-            let row = Row::new(
-                Kind::Message(Arrow {
+            let row = MessageRow::new(
+                MessageRowKind::Message(Arrow {
                     idle: is_quiet,
                     carries,
                     ..arrow
@@ -183,12 +188,22 @@ pub fn rows(
         {
             let mut parts = vec![label.strong, label.rest];
             parts.retain(|part| !part.is_empty());
-            list.push(Row::new(Kind::Step, parts.join(" · "), event, status));
+            list.push(MessageRow::new(
+                MessageRowKind::Step,
+                parts.join(" · "),
+                event,
+                status,
+            ));
         } else if let Some((broker, note)) = note {
-            list.push(Row::new(Kind::Note(broker), note, event, status));
+            list.push(MessageRow::new(
+                MessageRowKind::Note(broker),
+                note,
+                event,
+                status,
+            ));
         } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_quiet) {
-            list.push(Row::new(
-                Kind::Note(*broker),
+            list.push(MessageRow::new(
+                MessageRowKind::Note(*broker),
                 say!(text, MessagesParked),
                 event,
                 status,
@@ -198,10 +213,10 @@ pub fn rows(
     // Add a final pause if the run ends with idle messages, such as minutes of retries.
     if let Some(last) = events
         .last()
-        .filter(|last| last.at.since(list.latest) > LONG && !list.idle.is_empty())
+        .filter(|last| last.at.since(list.latest) > LONG_PAUSE && !list.idle.is_empty())
     {
-        list.advance(&Row::new(
-            Kind::Pause(None),
+        list.add_pause_before(&MessageRow::new(
+            MessageRowKind::Pause(None),
             String::new(),
             last,
             source.index.after(last.id.0 + 1),
@@ -212,11 +227,11 @@ pub fn rows(
 
 /// Returns the message to draw at this event. A message is drawn when it arrives or is lost, or when it is sent if
 /// neither happens.
-fn ending<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecord, End)> {
+fn message_drawn_at<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecord, ArrowEnd)> {
     let (id, end) = match event.kind {
-        EventKind::MessageArrived { message } => (message, End::Arrived),
-        EventKind::MessageLost { message, .. } => (message, End::Lost),
-        EventKind::MessageSent { message } => (message, End::Open),
+        EventKind::MessageArrived { message } => (message, ArrowEnd::Arrived),
+        EventKind::MessageLost { message, .. } => (message, ArrowEnd::Lost),
+        EventKind::MessageSent { message } => (message, ArrowEnd::Open),
         _ => return None,
     };
     let record = run.messages.get(id.0 as usize)?;
@@ -226,7 +241,7 @@ fn ending<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecord, End)> {
 fn arrow(
     text: &Text,
     record: &MessageRecord,
-    end: End,
+    end: ArrowEnd,
     at: Millis,
     is_ack: bool,
 ) -> (Arrow, String) {
@@ -236,10 +251,10 @@ fn arrow(
         label.text = say!(text, MessagesActsAsAck, message = label.text);
         label.tone = Tone::Good;
     }
-    if end != End::Arrived {
+    if end != ArrowEnd::Arrived {
         label.text = say!(text, ClusterDropped, message = label.text);
     }
-    if at.since(record.sent_at) > NOTICEABLE {
+    if at.since(record.sent_at) > MIN_SHOWN_DELAY {
         label.text = say!(
             text,
             MessagesDelayed,
@@ -261,19 +276,19 @@ fn arrow(
 }
 
 /// Collects the diagram's rows. It merges a broker's simultaneous notes, and inserts a row for each pause.
-struct List<'a> {
+struct RowCollector<'a> {
     text: &'a Text,
     run: &'a Run,
     folds: Vec<Segment>,
-    rows: Vec<Row>,
+    rows: Vec<MessageRow>,
     /// The time of the last row.
     latest: Millis,
     /// The idle messages since the last row. Only those in an expanded period have a row.
-    idle: Vec<Option<Row>>,
+    idle: Vec<Option<MessageRow>>,
     omits_idle: bool,
 }
 
-impl List<'_> {
+impl RowCollector<'_> {
     fn fold(&self, at: Millis) -> Option<&Segment> {
         let fold = self
             .folds
@@ -284,13 +299,13 @@ impl List<'_> {
     /// Whether the user has expanded the idle period at `at`. The check has a tolerance, because an idle period is
     /// slightly shorter than the pause between two rows.
     fn is_expanded(&self, at: Millis) -> bool {
-        let near = [at.since(NOTICEABLE), at, at.plus(NOTICEABLE)];
+        let near = [at.since(MIN_SHOWN_DELAY), at, at.plus(MIN_SHOWN_DELAY)];
         let mut folds = near.into_iter().filter_map(|at| self.fold(at));
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
     /// Adds a row for the pause before `next`. If the user has expanded the pause, also adds its idle messages.
-    fn advance(&mut self, next: &Row) {
+    fn add_pause_before(&mut self, next: &MessageRow) {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));
         let fold = self.fold(middle).copied().filter(|_| n > 0);
@@ -298,13 +313,13 @@ impl List<'_> {
         let shown = Vec::from_iter(self.idle.drain(..).flatten().filter(|_| !is_folded));
         self.omits_idle |= shown.len() < n;
         if let Some(first) = shown.first() {
-            if wait > NOTICEABLE {
+            if wait > MIN_SHOWN_DELAY {
                 self.push_pause(fold, say!(self.text, FoldOpened, n), first);
             }
             shown.into_iter().for_each(|row| self.push(row));
-            return self.advance(next);
+            return self.add_pause_before(next);
         }
-        if wait > LONG || (wait > NOTICEABLE && n > 0) {
+        if wait > LONG_PAUSE || (wait > MIN_SHOWN_DELAY && n > 0) {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));
             if let Some(reason) = pause::reason(text, self.run, self.latest, next.event) {
@@ -318,10 +333,10 @@ impl List<'_> {
         self.latest = next.at;
     }
 
-    fn push(&mut self, row: Row) {
-        self.advance(&row);
+    fn push(&mut self, row: MessageRow) {
+        self.add_pause_before(&row);
         match (self.rows.last_mut(), row.kind) {
-            (Some(last), Kind::Note(_)) if (last.kind, last.at) == (row.kind, row.at) => {
+            (Some(last), MessageRowKind::Note(_)) if (last.kind, last.at) == (row.kind, row.at) => {
                 last.label = format!("{} · {}", last.label, row.label);
                 last.roles = row.roles;
             }
@@ -329,10 +344,10 @@ impl List<'_> {
         }
     }
 
-    fn push_pause(&mut self, fold: Option<Segment>, label: String, next: &Row) {
+    fn push_pause(&mut self, fold: Option<Segment>, label: String, next: &MessageRow) {
         let roles = self.rows.last().unwrap_or(next).roles.clone();
-        self.rows.push(Row {
-            kind: Kind::Pause(fold),
+        self.rows.push(MessageRow {
+            kind: MessageRowKind::Pause(fold),
             label,
             roles,
             ..*next

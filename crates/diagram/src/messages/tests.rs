@@ -67,10 +67,12 @@ fn lines(diagram: &Diagram) -> Vec<String> {
         Node::Broker(id) => id.to_string(),
         other => format!("{other:?}"),
     };
-    let line = |row: &Row| match row.kind {
-        Kind::Message(arrow) => format!("{} > {}: {}", who(arrow.from), who(arrow.to), row.label),
-        Kind::Note(broker) => format!("{broker}: {}", row.label),
-        Kind::Step | Kind::Pause(_) => row.label.clone(),
+    let line = |row: &MessageRow| match row.kind {
+        MessageRowKind::Message(arrow) => {
+            format!("{} > {}: {}", who(arrow.from), who(arrow.to), row.label)
+        }
+        MessageRowKind::Note(broker) => format!("{broker}: {}", row.label),
+        MessageRowKind::Step | MessageRowKind::Pause(_) => row.label.clone(),
     };
     diagram
         .rows
@@ -219,7 +221,7 @@ fn a_repeated_loss_is_drawn_once() {
         .find(|record| loss(&run, record) == Some(Loss::Dropped));
     let diagram = diagram(&run, WIDE);
     let row = diagram.row(dropped.unwrap().id).unwrap();
-    assert_eq!(row.arrow().unwrap().end, End::Lost);
+    assert_eq!(row.arrow().unwrap().end, ArrowEnd::Lost);
     assert_eq!(row.label, "not delivered: ✓ ack, offset 1");
 }
 
@@ -304,7 +306,7 @@ fn an_expanded_pause_shows_the_messages_that_it_counts() {
         let closed = diagram(&run, WIDE);
         let mut pauses = 0;
         for row in &closed.rows {
-            let Kind::Pause(Some(fold)) = row.kind else {
+            let MessageRowKind::Pause(Some(fold)) = row.kind else {
                 continue;
             };
             let mut expanded = Set::new();
@@ -325,7 +327,7 @@ fn a_pause_gives_the_time_of_each_fetch_whether_folded_or_expanded() {
     let (run, _) = of("set replication.factor=2\nat 1200ms produce");
     let pauses = |diagram: &Diagram| {
         let rows = diagram.rows.iter();
-        let pauses = rows.filter(|row| matches!(row.kind, Kind::Pause(_)));
+        let pauses = rows.filter(|row| matches!(row.kind, MessageRowKind::Pause(_)));
         Vec::from_iter(pauses.map(|row| row.label.replace('\u{a0}', " ")))
     };
     let closed = diagram(&run, WIDE);

@@ -6,8 +6,8 @@ use highwater_core::kafka::message::Node;
 use highwater_i18n::arg::millis;
 
 use super::changes::Roles;
-use super::layout::{BOLD, Diagram, FONT, LINE, PADDING};
-use super::rows::{Arrow, End, Kind, Row};
+use super::layout::{BOLD, Diagram, FONT, LINE_HEIGHT, PADDING};
+use super::rows::{Arrow, ArrowEnd, MessageRow, MessageRowKind};
 use crate::cluster::labels::Tone;
 use crate::figure::{Figure, Font};
 use crate::svg::escape;
@@ -42,14 +42,14 @@ impl Diagram {
                 &mut markup,
                 "seq-name",
                 x,
-                2 + (highest - line) * LINE,
+                2 + (highest - line) * LINE_HEIGHT,
                 name,
             );
         }
         Figure {
             markup,
             width: self.width,
-            height: (highest + 1) * LINE + 6,
+            height: (highest + 1) * LINE_HEIGHT + 6,
         }
     }
 
@@ -83,11 +83,12 @@ impl Diagram {
         let mut time = None;
         for row in rows {
             let y = self.write_row(&mut out, row);
-            if !matches!(row.kind, Kind::Pause(_)) && time.replace(row.at) != Some(row.at) {
+            if !matches!(row.kind, MessageRowKind::Pause(_)) && time.replace(row.at) != Some(row.at)
+            {
                 write_text(
                     &mut out,
                     "seq-time",
-                    self.gutter - PADDING,
+                    self.time_width - PADDING,
                     y,
                     &millis(row.at),
                 );
@@ -112,22 +113,22 @@ impl Diagram {
     }
 
     /// Writes a row's SVG, and returns the y of its first line of text.
-    fn write_row(&self, out: &mut String, row: &Row) -> u32 {
+    fn write_row(&self, out: &mut String, row: &MessageRow) -> u32 {
         let lines = self.lines(row);
         let (class, x, y) = match row.kind {
-            Kind::Message(arrow) => {
+            MessageRowKind::Message(arrow) => {
                 self.write_message(out, row, arrow, &lines);
                 return row.top + 4;
             }
-            Kind::Note(broker) => ("seq-note", self.x(Node::Broker(broker)), row.top + 3),
-            Kind::Step | Kind::Pause(_) => {
-                let class = if row.kind == Kind::Step {
+            MessageRowKind::Note(broker) => ("seq-note", self.x(Node::Broker(broker)), row.top + 3),
+            MessageRowKind::Step | MessageRowKind::Pause(_) => {
+                let class = if row.kind == MessageRowKind::Step {
                     "seq-step"
                 } else {
                     "seq-pause"
                 };
                 let (left, right, top, bottom) =
-                    (self.gutter, self.width, row.top + 4, row.bottom - 3);
+                    (self.time_width, self.width, row.top + 4, row.bottom - 3);
                 let _ = write!(
                     out,
                     r#"<path class="{class}" d="M{left} {top}H{right}V{bottom}H{left}z"/>"#
@@ -139,7 +140,7 @@ impl Diagram {
         y
     }
 
-    fn write_message(&self, out: &mut String, row: &Row, arrow: Arrow, lines: &[&str]) {
+    fn write_message(&self, out: &mut String, row: &MessageRow, arrow: Arrow, lines: &[&str]) {
         let (from, to, y) = (self.x(arrow.from), self.x(arrow.to), row.bottom - 5);
         let span = from.abs_diff(to);
         let along = |distance: u32| {
@@ -151,7 +152,7 @@ impl Diagram {
         };
         let tone = match arrow.tone {
             _ if arrow.idle => "seq-idle",
-            _ if arrow.end != End::Arrived => "seq-lost",
+            _ if arrow.end != ArrowEnd::Arrived => "seq-lost",
             Tone::Good => "seq-good",
             Tone::Bad | Tone::Warning => "seq-warning",
             Tone::Strong => "seq-records",
@@ -166,15 +167,19 @@ impl Diagram {
         let _ = write!(out, r#"<g class="msg {tone}{response}{carries}">"#);
         // The label stays near the sender, where the eye starts to follow the arrow.
         let offset = (widest(BOLD, lines) / 2 + 2 * PADDING)
-            .max(self.pitch / 2)
+            .max(self.lane_spacing / 2)
             .min(span / 2);
         self.write_label(out, "seq-label", BOLD, (along(offset), row.top + 4), lines);
-        let tip = along(span.saturating_sub(if arrow.end == End::Arrived { 2 } else { 12 }));
+        let tip = along(span.saturating_sub(if arrow.end == ArrowEnd::Arrived {
+            2
+        } else {
+            12
+        }));
         let shape = match (arrow.end, from < to) {
-            (End::Arrived, true) => "l-7-4v8z",
-            (End::Arrived, false) => "l7-4v8z",
-            (End::Lost, _) => "m-4-4l8 8m0-8l-8 8",
-            (End::Open, _) => "m0-4v8",
+            (ArrowEnd::Arrived, true) => "l-7-4v8z",
+            (ArrowEnd::Arrived, false) => "l7-4v8z",
+            (ArrowEnd::Lost, _) => "m-4-4l8 8m0-8l-8 8",
+            (ArrowEnd::Open, _) => "m0-4v8",
         };
         let _ = write!(
             out,
@@ -192,14 +197,19 @@ impl Diagram {
         lines: &[&str],
     ) {
         let half = widest(font, lines) / 2 + PADDING;
-        let x = x.min(self.width - half).max(self.gutter + half);
-        let (left, top, width, height) = (x - half, y - 1, 2 * half, lines.len() as u32 * LINE + 2);
+        let x = x.min(self.width - half).max(self.time_width + half);
+        let (left, top, width, height) = (
+            x - half,
+            y - 1,
+            2 * half,
+            lines.len() as u32 * LINE_HEIGHT + 2,
+        );
         let _ = write!(
             out,
             r#"<rect class="{class}" x="{left}" y="{top}" width="{width}" height="{height}" rx="4"/>"#
         );
         for (line, place) in lines.iter().zip(0..) {
-            write_text(out, class, x, y + place * LINE, line);
+            write_text(out, class, x, y + place * LINE_HEIGHT, line);
         }
     }
 }

@@ -9,18 +9,21 @@ use highwater_i18n::{Text, say};
 use highwater_summary::BrokerFault;
 
 use super::labels::Labeller;
-use super::{Cell, Fill, Heading, Line, PanelHeading, Row, Section, Side, Steps, gaps};
+use super::{
+    Fill, Line, PanelHeading, RunCells, Steps, StepsCell, StepsHeading, StepsRow, StepsSection,
+    gaps,
+};
 use crate::timeline::{Lane, Span, SpanKind};
-use crate::view::{Options, Panel, Source};
+use crate::view::{Panel, Source, TimelineOptions};
 
 impl Steps {
     /// Builds the table of changes for one run, or for two compared runs.
-    pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Steps {
+    pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Steps {
         let lanes = lanes(sources, options);
         let times = times(sources, options, &lanes);
-        let mut rows: Vec<Row> = times
+        let mut rows: Vec<StepsRow> = times
             .iter()
-            .map(|&at| Row {
+            .map(|&at| StepsRow {
                 at,
                 gap: None,
                 sides: Vec::new(),
@@ -60,7 +63,7 @@ impl Steps {
     }
 }
 
-fn lanes(sources: &[Source<'_>], options: &Options) -> Vec<Lane> {
+fn lanes(sources: &[Source<'_>], options: &TimelineOptions) -> Vec<Lane> {
     let mut lanes = vec![Lane::Producer];
     let brokers = crate::view::brokers(sources.iter().map(|source| source.timeline));
     lanes.extend(brokers.into_iter().map(Lane::Broker));
@@ -70,7 +73,7 @@ fn lanes(sources: &[Source<'_>], options: &Options) -> Vec<Lane> {
 }
 
 /// Returns the times at which a visible column changes. Each time becomes a table row.
-fn times(sources: &[Source<'_>], options: &Options, lanes: &[Lane]) -> Vec<Millis> {
+fn times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) -> Vec<Millis> {
     let (from, to) = options.range.unwrap_or((Millis(0), Millis(u64::MAX)));
     let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
     let mut times = BTreeSet::new();
@@ -113,16 +116,16 @@ fn sides(
     labeller: &Labeller<'_>,
     lanes: &[Lane],
     times: &[Millis],
-) -> Vec<Side> {
+) -> Vec<RunCells> {
     let side = |at: &Millis| {
-        let empty = |&lane| Cell {
+        let empty = |&lane| StepsCell {
             lane,
             line: None,
             fill: None,
             labels: Vec::new(),
             spills: false,
         };
-        let mut side = Side {
+        let mut side = RunCells {
             story: Vec::new(),
             cells: lanes.iter().map(empty).collect(),
         };
@@ -140,24 +143,24 @@ fn sides(
         }
         side
     };
-    let mut sides: Vec<Side> = times.iter().map(side).collect();
+    let mut sides: Vec<RunCells> = times.iter().map(side).collect();
     for (column, lane) in lanes.iter().enumerate() {
         let is_client = !matches!(lane, Lane::Broker(_));
         let spans = source.timeline.spans.iter();
         let spans = spans
             .filter(|span| span.lane == *lane || (is_client && span.kind == SpanKind::NoLeader));
-        let mut cells: Vec<&mut Cell> = sides
+        let mut cells: Vec<&mut StepsCell> = sides
             .iter_mut()
             .map(|side| &mut side.cells[column])
             .collect();
-        paint(&mut cells, times, spans, labeller);
+        apply_spans(&mut cells, times, spans, labeller);
     }
     sides
 }
 
 /// Sets the lines, backgrounds and labels of one column's cells from `spans`, the states that last over an interval.
-fn paint<'a>(
-    cells: &mut [&mut Cell],
+fn apply_spans<'a>(
+    cells: &mut [&mut StepsCell],
     times: &[Millis],
     spans: impl Iterator<Item = &'a Span>,
     labeller: &Labeller<'_>,
@@ -201,7 +204,7 @@ fn paint<'a>(
     }
 }
 
-fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
+fn section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsSection {
     for index in 1..rows.len() {
         let [row, next] = &mut rows[index - 1..=index] else {
             continue;
@@ -217,14 +220,14 @@ fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
                 !cell.labels.is_empty() && below.labels.is_empty() && below.fill == cell.fill;
         }
     }
-    Section {
+    StepsSection {
         headings,
         rows: rows.into_iter().map(Arc::new).collect(),
     }
 }
 
 /// Builds the column headings for rows that all runs in `sources` share, omitting the settings in which they differ.
-fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> Heading {
+fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> StepsHeading {
     let subtitle = |lane: &Lane| {
         let each = sources.iter().map(|source| {
             let settings = &source.run.scenario.settings;
@@ -255,7 +258,7 @@ fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> 
                 lanes: lanes.iter().map(subtitle).collect(),
             })
         });
-    Heading {
+    StepsHeading {
         run,
         panels: panels.collect(),
     }

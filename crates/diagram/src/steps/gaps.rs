@@ -4,25 +4,25 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Body;
 use highwater_i18n::{Text, say};
 
-use super::Gap;
+use super::IdleGap;
 use super::labels::duration;
 use crate::pause;
-use crate::view::{Options, Source};
+use crate::view::{Source, TimelineOptions};
 
 /// An idle period between rows that is shorter than this gets no label, unless the user has expanded it.
-const LONG: Millis = Millis(300);
+const MIN_LABELLED_GAP: Millis = Millis(300);
 /// An idle period shorter than this gets a label only if a timer (not a script step) ended it, or it is expanded.
-const VERY_LONG: Millis = Millis(2_000);
+const ALWAYS_LABELLED_GAP: Millis = Millis(2_000);
 
 pub(super) fn between(
     from: Millis,
     to: Millis,
     sources: &[Source<'_>],
-    options: &Options,
+    options: &TimelineOptions,
     text: &Text,
-) -> Option<Gap> {
+) -> Option<IdleGap> {
     let open = options.unfolded.iter().any(|at| (from..to).contains(at));
-    if to.since(from) < LONG && !open {
+    if to.since(from) < MIN_LABELLED_GAP && !open {
         return None;
     }
     let reason = sources.iter().find_map(|source| {
@@ -31,7 +31,7 @@ pub(super) fn between(
             .filter_map(|mark| mark.event)
             .find_map(|event| pause::reason(text, source.run, from, event))
     });
-    if reason.is_none() && to.since(from) < VERY_LONG && !open {
+    if reason.is_none() && to.since(from) < ALWAYS_LABELLED_GAP && !open {
         return None;
     }
     let mut label = say!(text, TimelineLater, wait = duration(to.since(from)));
@@ -57,7 +57,7 @@ pub(super) fn between(
             heartbeats = count(|body| matches!(body, Body::HeartbeatRequest(_))),
         );
     }
-    Some(Gap {
+    Some(IdleGap {
         from,
         text: label,
         open,

@@ -8,32 +8,34 @@ use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, say};
 use highwater_summary::Service;
 
-use super::frame::Frame;
+use super::context::SceneContext;
 use super::{ClientCell, stops};
 use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, why_hidden};
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
 /// The shortest wait that Story calls out. Normal replication takes less.
-const NOTICEABLY_HIDDEN: Millis = Millis(200);
+const LONG_WAIT: Millis = Millis(200);
 
 /// Builds the producer's and the consumer's cell. `was_offline` tells whether the previous scene ended without a
 /// leader.
-pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
-    let (is_offline, status) = (frame.is_offline(), frame.status);
+pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
+    let (is_offline, status) = (context.is_offline(), context.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
     let cell = |service, mut labels: Vec<Label>| {
         let mut offline = is_offline.then(|| match has_leader {
-            true => say!(frame.text, StoryLeaderSilent),
-            false => say!(frame.text, TimelineNoLeader),
+            true => say!(context.text, StoryLeaderSilent),
+            false => say!(context.text, TimelineNoLeader),
         });
         // Repeat that reads are stopped next to any other label. Otherwise a newly readable record would seem to reach
         // a consumer that is stuck.
         let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
-        let stops = stops::labels(frame, service, repeats, &mut offline);
-        let offline = offline.filter(|_| !was_offline || frame.is_last);
+        let stops = stops::labels(context, service, repeats, &mut offline);
+        let offline = offline.filter(|_| !was_offline || context.is_last);
         labels.extend(stops.into_iter().chain(offline.map(plain)));
-        let line = stops::during(frame, service).next().map(|_| Line::Stopped);
+        let line = stops::during(context, service)
+            .next()
+            .map(|_| Line::Stopped);
         ClientCell {
             labels,
             line,
@@ -41,14 +43,14 @@ pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
         }
     };
     [
-        cell(Service::Writes, producer(frame)),
-        cell(Service::Reads, consumer(frame)),
+        cell(Service::Writes, producer(context)),
+        cell(Service::Reads, consumer(context)),
     ]
 }
 
 /// The records that the producer considers written, and that are lost in a scene.
-pub fn lost(frame: &Frame<'_>) -> Vec<u64> {
-    RecordGroup::of(frame, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
+pub fn lost(context: &SceneContext<'_>) -> Vec<u64> {
+    RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
 /// The records that have one outcome in a scene, and the longest of their waits.
@@ -60,9 +62,13 @@ struct RecordGroup {
 
 impl RecordGroup {
     /// Collects the records of the scene's marks in `lane` whose kind is `wanted`.
-    fn of(frame: &Frame<'_>, lane: Lane, wanted: &dyn Fn(&MarkKind) -> bool) -> RecordGroup {
+    fn of(
+        context: &SceneContext<'_>,
+        lane: Lane,
+        wanted: &dyn Fn(&MarkKind) -> bool,
+    ) -> RecordGroup {
         let mut group = RecordGroup::default();
-        for mark in frame.marks(lane).filter(|mark| wanted(&mark.kind)) {
+        for mark in context.marks(lane).filter(|mark| wanted(&mark.kind)) {
             let Some(records) = mark.records else {
                 continue;
             };
@@ -89,13 +95,14 @@ impl RecordGroup {
 
     /// The longest wait as text, unless it is as short as normal replication.
     fn long_wait(&self) -> Option<String> {
-        (self.wait >= NOTICEABLY_HIDDEN).then(|| duration(self.wait))
+        (self.wait >= LONG_WAIT).then(|| duration(self.wait))
     }
 }
 
-fn producer(frame: &Frame<'_>) -> Vec<Label> {
-    let text = frame.text;
-    let group = |wanted: &dyn Fn(&MarkKind) -> bool| RecordGroup::of(frame, Lane::Producer, wanted);
+fn producer(context: &SceneContext<'_>) -> Vec<Label> {
+    let text = context.text;
+    let group =
+        |wanted: &dyn Fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Producer, wanted);
     let without_ack = |why| {
         group(
             &|kind| matches!(kind, MarkKind::NotAcked(outcome, _) if Missing::of(*outcome) == why),
@@ -116,8 +123,8 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
     let unconfirmed = without_ack(Missing::NotRequested);
     let lost = group(&|kind| *kind == MarkKind::Lost);
     let (no_ack, silently) = (say!(text, TimelineNoAck), say!(text, StorySilently));
-    let (waiting, _) = waiting(frame, |record, write| {
-        (write.ack.as_ref()).filter(|_| frame.has_happened(record.sent.event))
+    let (waiting, _) = waiting(context, |record, write| {
+        (write.ack.as_ref()).filter(|_| context.has_happened(record.sent.event))
     });
     let records = Arg::RecordList(&waiting);
     let labels = [
@@ -131,9 +138,9 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
     labels.into_iter().flatten().collect()
 }
 
-fn consumer(frame: &Frame<'_>) -> Vec<Label> {
-    let text = frame.text;
-    let group = |wanted: fn(&MarkKind) -> bool| RecordGroup::of(frame, Lane::Consumer, &wanted);
+fn consumer(context: &SceneContext<'_>) -> Vec<Label> {
+    let text = context.text;
+    let group = |wanted: fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Consumer, &wanted);
     let read = group(|kind| matches!(kind, MarkKind::Read(..)));
     let readable = group(|kind| matches!(kind, MarkKind::Readable(_)));
     let duplicated = group(|kind| *kind == MarkKind::Duplicated);
@@ -149,9 +156,9 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
         )),
         duplicated.label(text, Tone::Warning, Key::TimelineDuplicated, ""),
         lost.label(text, Tone::Harm, Key::StoryGone, ""),
-        not_yet_readable(frame).map(|words| strong(Tone::Wait, words)),
+        not_yet_readable(context).map(|words| strong(Tone::Wait, words)),
     ];
-    let unnamed = frame
+    let unnamed = context
         .marks(Lane::Consumer)
         .filter_map(|mark| match mark.kind {
             MarkKind::LostUnnamed(loss) => Some(unnamed_loss(text, loss)),
@@ -161,12 +168,12 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
 }
 
 /// Names the records that are appended but not readable at the end of the scene, with the reason.
-fn not_yet_readable(frame: &Frame<'_>) -> Option<String> {
-    let text = frame.text;
-    let (hidden, by) = waiting(frame, |record, write| {
+fn not_yet_readable(context: &SceneContext<'_>) -> Option<String> {
+    let text = context.text;
+    let (hidden, by) = waiting(context, |record, write| {
         let is_appended =
-            (record.appended.first()).is_some_and(|a| frame.has_happened(a.since.event));
-        let is_discarded = write.discarded_at().is_some_and(|at| at <= frame.end.at);
+            (record.appended.first()).is_some_and(|a| context.has_happened(a.since.event));
+        let is_discarded = write.discarded_at().is_some_and(|at| at <= context.end.at);
         (write.hidden.as_ref()).filter(|_| is_appended && !is_discarded)
     });
     hidden.first()?;
@@ -175,7 +182,7 @@ fn not_yet_readable(frame: &Frame<'_>) -> Option<String> {
         // The cell already has a "no leader" label for these reasons.
         None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
         Some(by) => {
-            let reason = why_hidden(text, frame.index(), by, frame.end.at);
+            let reason = why_hidden(text, context.index(), by, context.end.at);
             say!(text, TimelineDetail, a = words, b = reason)
         }
     })
@@ -183,23 +190,23 @@ fn not_yet_readable(frame: &Frame<'_>) -> Option<String> {
 
 /// Returns the records that are still waiting at the end of the scene, and the reason for the first one's wait.
 fn waiting<'a>(
-    frame: &Frame<'a>,
+    context: &SceneContext<'a>,
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {
-    let (now, mut records, mut by) = (frame.end.at, Vec::new(), None);
+    let (now, mut records, mut by) = (context.end.at, Vec::new(), None);
     // Take the reason from just before the next scene, when the requests in flight have arrived.
-    let settled = frame
+    let settled = context
         .next
         .map_or(now, |next| next.since(Millis(1)).max(now));
-    let sent = frame
-        .of
+    let sent = context
+        .input
         .verdict
         .records
         .iter()
         .take_while(|record| record.sent.at <= now);
     for record in sent {
-        let wait = frame
-            .of
+        let wait = context
+            .input
             .impact
             .record(record.record)
             .and_then(|write| wait_of(record, write));

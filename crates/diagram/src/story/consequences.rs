@@ -13,7 +13,7 @@ use highwater_i18n::{Arg, Text, say, step};
 use highwater_summary::RunIndex;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
-use super::frame::Frame;
+use super::context::SceneContext;
 use super::{clients, partition, stops};
 use crate::steps::labels::{duration, keep_durations_whole};
 
@@ -27,27 +27,28 @@ pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> 
 }
 
 /// Describes the effects shown in one row. It includes the ISR's members, unless the row has a separate line for them.
-pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
-    let with_isr = !frame.format.offsets;
-    let mut all = Vec::from_iter(script_wait(frame, scene).or_else(|| stops::cause(frame, scene)));
+pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
+    let with_isr = !context.format.offsets;
+    let mut all =
+        Vec::from_iter(script_wait(context, scene).or_else(|| stops::cause(context, scene)));
     all.extend(phrases(
-        frame.text,
-        frame.run(),
-        frame.index(),
+        context.text,
+        context.run(),
+        context.index(),
         scene,
-        frame.events(),
+        context.events(),
         with_isr,
-        &clients::lost(frame),
+        &clients::lost(context),
     ));
     if !with_isr {
         all.extend(partition::rejoined(
-            frame.text,
-            frame.run(),
+            context.text,
+            context.run(),
             scene,
-            frame.events.end,
+            context.events.end,
         ));
     }
-    keep_durations_whole(&line(frame.text, all))
+    keep_durations_whole(&line(context.text, all))
 }
 
 fn line(text: &Text, phrases: Vec<String>) -> String {
@@ -106,14 +107,14 @@ fn phrases(
         events
             .iter()
             .rev()
-            .find_map(|event| other(text, run, event)),
+            .find_map(|event| uncommon_event(text, run, event)),
     );
     phrases
 }
 
 /// Explains a `then` step that began late because the script was waiting for a send's result.
-fn script_wait(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
-    let (run, Opening::Step(step)) = (frame.run(), scene.opening) else {
+fn script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
+    let (run, Opening::Step(step)) = (context.run(), scene.opening) else {
         return None;
     };
     let step = step as usize;
@@ -121,7 +122,7 @@ fn script_wait(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
     let began = run.steps[step]
         .began
         .filter(|_| run.scenario.steps[step].when == When::Settled)?;
-    let ends = frame.of.impact.writes.iter().filter_map(|write| {
+    let ends = context.input.impact.writes.iter().filter_map(|write| {
         let wait = write.ack.as_ref().filter(|wait| wait.start <= ready)?;
         Some((wait.end.map_or(began, |end| end.min(began)), write))
     });
@@ -133,7 +134,7 @@ fn script_wait(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
     let time: Millis = end.since(ready);
     (time >= LONG_PAUSE).then(|| {
         say!(
-            frame.text,
+            context.text,
             SceneScriptWaited,
             time = duration(time),
             records
@@ -300,7 +301,7 @@ fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
 }
 
 /// Describes a less common event, such as a refused registration. Most of them reuse their playback caption.
-fn other(text: &Text, run: &Run, event: &Event) -> Option<String> {
+fn uncommon_event(text: &Text, run: &Run, event: &Event) -> Option<String> {
     match event.kind {
         EventKind::RegistrationRefused { broker, .. } => {
             Some(say!(text, SceneAwaitsSession, broker))

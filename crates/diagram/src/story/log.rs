@@ -7,29 +7,29 @@ use highwater_core::kafka::ids::{EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::Run;
 
-use super::Block;
-use super::frame::Frame;
+use super::LogBlock;
+use super::context::SceneContext;
 use crate::marks::{RecordMark, committed_end, shared_end};
 use crate::steps::labels::marker_name;
 
 /// The fewest consecutive entries in the same state that are drawn as one block, such as "m1–3".
-const MIN_FOLDED: u64 = 3;
+const MIN_ENTRIES_PER_RANGE: u64 = 3;
 /// The most blocks drawn for one log. The earliest ones are replaced by "…".
 const MAX_BLOCKS: usize = 6;
 
 /// Consecutive log entries in the same state, which can be drawn as one block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Stretch {
+struct EntryGroup {
     batch: Batch,
     mark: RecordMark,
     /// The leader epoch, if it is part of the name.
     epoch: Option<LeaderEpoch>,
 }
 
-impl Stretch {
-    fn new(batch: Batch, mark: RecordMark, with_epochs: bool) -> Stretch {
+impl EntryGroup {
+    fn new(batch: Batch, mark: RecordMark, with_epochs: bool) -> EntryGroup {
         let epoch = (with_epochs && batch.payload == Payload::Before).then_some(batch.epoch);
-        Stretch { batch, mark, epoch }
+        EntryGroup { batch, mark, epoch }
     }
 }
 
@@ -44,19 +44,19 @@ pub fn initial_logs_diverge(run: &Run) -> bool {
         .any(|a| batches.iter().any(|b| conflict(a, b)))
 }
 
-pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Block> {
-    let with_epochs = frame.names_epochs;
-    let mut stretches = stretches(cluster, broker, with_epochs);
-    for batch in dropped(frame, broker) {
+pub fn blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Vec<LogBlock> {
+    let with_epochs = context.names_epochs;
+    let mut groups = groups(cluster, broker, with_epochs);
+    for batch in dropped(context, broker) {
         push(
-            &mut stretches,
-            Stretch::new(batch, RecordMark::Dropped, with_epochs),
+            &mut groups,
+            EntryGroup::new(batch, RecordMark::Dropped, with_epochs),
             None,
         );
     }
-    let mut blocks: Vec<Block> = stretches.into_iter().flat_map(names).collect();
+    let mut blocks: Vec<LogBlock> = groups.into_iter().flat_map(to_blocks).collect();
     if blocks.len() > MAX_BLOCKS {
-        let elided = Block {
+        let elided = LogBlock {
             name: "…".to_owned(),
             mark: None,
             is_initial: false,
@@ -69,7 +69,7 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
 
 /// Splits a broker's log wherever the state of its entries changes, and where it starts to differ from another
 /// replica's.
-fn stretches(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<Stretch> {
+fn groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGroup> {
     let replicas = &cluster.controller.partition.replicas;
     let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
     let shared = others
@@ -79,7 +79,7 @@ fn stretches(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<Stret
     let committed = committed_end(cluster, broker);
     let mut borders = [shared, broker.hw(), committed, Offset(u64::MAX)];
     borders.sort();
-    let mut stretches = Vec::new();
+    let mut groups = Vec::new();
     for batch in broker.log.batches() {
         let mut from = batch.base.max(broker.log.log_start());
         for border in borders {
@@ -87,19 +87,19 @@ fn stretches(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<Stret
                 let mark =
                     RecordMark::of(broker, committed, from).with_transaction(&broker.log, &batch);
                 push(
-                    &mut stretches,
-                    Stretch::new(batch, mark, with_epochs),
+                    &mut groups,
+                    EntryGroup::new(batch, mark, with_epochs),
                     Some(shared),
                 );
                 from = batch.end();
             }
         }
     }
-    stretches
+    groups
 }
 
-fn push(stretches: &mut Vec<Stretch>, next: Stretch, border: Option<Offset>) {
-    let continues = |last: &Stretch| {
+fn push(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
+    let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
             (Payload::Records { first }, Payload::Records { first: next }) => {
                 first + last.batch.count == next
@@ -111,16 +111,16 @@ fn push(stretches: &mut Vec<Stretch>, next: Stretch, border: Option<Offset>) {
             && (last.mark, last.epoch) == (next.mark, next.epoch)
             && border != Some(next.batch.base)
     };
-    match stretches.last_mut() {
+    match groups.last_mut() {
         Some(last) if continues(last) => last.batch.count += next.batch.count,
-        _ => stretches.push(next),
+        _ => groups.push(next),
     }
 }
 
 /// The entries that the broker removed from its log in this scene, at its first truncation.
-fn dropped(frame: &Frame<'_>, broker: &Broker) -> Vec<Batch> {
-    let (run, mut before) = (frame.run(), None);
-    for event in frame.events() {
+fn dropped(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
+    let (run, mut before) = (context.run(), None);
+    for event in context.events() {
         let end = match event.kind {
             EventKind::Truncated {
                 broker: id,
@@ -136,12 +136,12 @@ fn dropped(frame: &Frame<'_>, broker: &Broker) -> Vec<Batch> {
         let state = before.get_or_insert_with(|| {
             // Take the log from the previous millisecond or scene. Within one millisecond, a replay cannot stop between
             // the events of one input.
-            let earlier = run.events[frame.events.start as usize..event.id.0 as usize].iter();
+            let earlier = run.events[context.events.start as usize..event.id.0 as usize].iter();
             let last = earlier
                 .rev()
                 .find(|other| other.at < event.at)
                 .map(|other| other.id);
-            let last = last.or(frame.events.start.checked_sub(1).map(EventId));
+            let last = last.or(context.events.start.checked_sub(1).map(EventId));
             run.at(last.map(|id| run.after(id)).unwrap_or_default())
         });
         let log = state
@@ -152,7 +152,9 @@ fn dropped(frame: &Frame<'_>, broker: &Broker) -> Vec<Batch> {
             .unwrap_or_default()
             .iter()
             .filter_map(|batch| batch.starting_at(end));
-        let lost: Vec<Batch> = batches.filter(|batch| !is_back(broker, batch)).collect();
+        let lost: Vec<Batch> = batches
+            .filter(|batch| !was_fetched_again(broker, batch))
+            .collect();
         if !lost.is_empty() {
             return lost;
         }
@@ -162,7 +164,7 @@ fn dropped(frame: &Frame<'_>, broker: &Broker) -> Vec<Batch> {
 }
 
 /// Whether the broker fetched a dropped batch again within the scene.
-fn is_back(broker: &Broker, batch: &Batch) -> bool {
+fn was_fetched_again(broker: &Broker, batch: &Batch) -> bool {
     let last = Offset(batch.end().0 - 1);
     broker
         .log
@@ -170,8 +172,8 @@ fn is_back(broker: &Broker, batch: &Batch) -> bool {
         .is_some_and(|now| now.agrees_at(batch, last))
 }
 
-fn names(Stretch { batch, mark, epoch }: Stretch) -> Vec<Block> {
-    let block = |name| Block {
+fn to_blocks(EntryGroup { batch, mark, epoch }: EntryGroup) -> Vec<LogBlock> {
+    let block = |name| LogBlock {
         name: match epoch {
             Some(epoch) => format!("{name}\u{a0}e{epoch}"),
             None => name,
@@ -186,7 +188,7 @@ fn names(Stretch { batch, mark, epoch }: Stretch) -> Vec<Block> {
         Payload::Marker { commit } => return vec![block(marker_name(commit))],
     };
     let last = first + (batch.count - 1);
-    if batch.count >= MIN_FOLDED || (epoch.is_some() && batch.count > 1) {
+    if batch.count >= MIN_ENTRIES_PER_RANGE || (epoch.is_some() && batch.count > 1) {
         return vec![block(format!("{prefix}{first}–{last}"))];
     }
     (first..=last)

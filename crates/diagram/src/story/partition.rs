@@ -9,7 +9,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::scenes::{Opening, Scene};
 
 use super::StoryTerm;
-use super::frame::Frame;
+use super::context::SceneContext;
 
 /// Whether the scene opens with a leader's removal of a follower that lags.
 pub fn is_removal(run: &Run, scene: &Scene) -> bool {
@@ -25,37 +25,41 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
 
 /// Returns a row's line for the ISR, such as "ISR {1, 2, 3} → {1, 2}", and updates `last`. The line is empty if the ISR
 /// equals `last` or the story shows no offsets.
-pub fn isr(frame: &Frame<'_>, last: &mut Option<BrokerSet>) -> String {
-    let isr = &frame.status.partition.isr;
+pub fn isr(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
+    let isr = &context.status.partition.isr;
     match last.replace(isr.clone()) {
-        before if !frame.format.offsets || before.as_ref() == Some(isr) => String::new(),
+        before if !context.format.offsets || before.as_ref() == Some(isr) => String::new(),
         before => isr_path(before.iter().chain([isr])),
     }
 }
 
 /// Returns the abbreviations that a row's heading uses. `isr` is the result of [`isr`] for that row.
-pub fn terms(frame: &Frame<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
-    let steps = &frame.run().scenario.steps;
-    let of_event = frame.events().iter().filter_map(|event| match &event.kind {
-        EventKind::PartitionChanged {
-            election: Election::FromElr,
-            ..
-        } => Some(StoryTerm::Elr),
-        EventKind::PartitionChanged {
-            reason: ChangeReason::SessionExpired(_),
-            ..
-        } => None,
-        EventKind::PartitionChanged { before, after, .. } => {
-            let is_title = scene.opening == Opening::Timer(event.id);
-            (is_title && before.leader == after.leader).then_some(StoryTerm::Isr)
-        }
-        EventKind::AlterPartitionRefused { .. } => Some(StoryTerm::Isr),
-        EventKind::Step { step } => {
-            let action = &steps[*step as usize].action;
-            matches!(action, Action::ProposeIsr(_) | Action::IsrCheck(_)).then_some(StoryTerm::Isr)
-        }
-        _ => None,
-    });
+pub fn terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
+    let steps = &context.run().scenario.steps;
+    let of_event = context
+        .events()
+        .iter()
+        .filter_map(|event| match &event.kind {
+            EventKind::PartitionChanged {
+                election: Election::FromElr,
+                ..
+            } => Some(StoryTerm::Elr),
+            EventKind::PartitionChanged {
+                reason: ChangeReason::SessionExpired(_),
+                ..
+            } => None,
+            EventKind::PartitionChanged { before, after, .. } => {
+                let is_title = scene.opening == Opening::Timer(event.id);
+                (is_title && before.leader == after.leader).then_some(StoryTerm::Isr)
+            }
+            EventKind::AlterPartitionRefused { .. } => Some(StoryTerm::Isr),
+            EventKind::Step { step } => {
+                let action = &steps[*step as usize].action;
+                matches!(action, Action::ProposeIsr(_) | Action::IsrCheck(_))
+                    .then_some(StoryTerm::Isr)
+            }
+            _ => None,
+        });
     let mut terms = Vec::from_iter(of_event.chain((!isr.is_empty()).then_some(StoryTerm::Isr)));
     terms.dedup();
     terms

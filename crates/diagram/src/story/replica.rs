@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::say;
 use highwater_summary::{BrokerFault, ReplicaRole};
 
-use super::frame::Frame;
+use super::context::SceneContext;
 use super::{Lag, ReplicaCell, log};
 use crate::steps::labels::{duration, incident};
 use crate::steps::{Fill, Line};
@@ -14,18 +14,18 @@ use crate::timeline::SpanKind;
 
 /// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones. `None` before the
 /// first row.
-pub type RoleWords = Option<Vec<String>>;
+pub type PreviousRoles = Option<Vec<String>>;
 
 pub fn cells(
-    frame: &Frame<'_>,
+    context: &SceneContext<'_>,
     cluster: &Cluster,
     brokers: &[BrokerId],
-    previous: &mut RoleWords,
+    previous: &mut PreviousRoles,
 ) -> Vec<ReplicaCell> {
     let cell = |id: &BrokerId| {
         cluster
             .broker(*id)
-            .map(|broker| cell(frame, cluster, broker))
+            .map(|broker| cell(context, cluster, broker))
     };
     let mut cells: Vec<ReplicaCell> = brokers
         .iter()
@@ -37,8 +37,8 @@ pub fn cells(
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
         let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
         // The last row always names the leader, and a story with offsets names every role except "in sync".
-        let is_needed = (frame.format.offsets && !is_plain)
-            || (frame.is_last && cell.line == Some(Line::Leader));
+        let is_needed = (context.format.offsets && !is_plain)
+            || (context.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
             cell.role.clear();
         }
@@ -46,8 +46,8 @@ pub fn cells(
     cells
 }
 
-fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
-    let (text, status) = (frame.text, frame.status);
+fn cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
+    let (text, status) = (context.text, context.status);
     let (line, role) = match status.role_of(broker.id) {
         ReplicaRole::Down => (None, say!(text, TimelineDown)),
         ReplicaRole::Leader => (Some(Line::Leader), say!(text, TimelineLeader)),
@@ -72,21 +72,21 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
         } else {
             Some(Fill::Down)
         },
-        blocks: log::blocks(frame, cluster, broker),
+        blocks: log::blocks(context, cluster, broker),
         role,
-        offsets: match frame.format.offsets && is_up {
+        offsets: match context.format.offsets && is_up {
             true => format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo())),
             false => String::new(),
         },
-        lag: (frame.format.lateness)
-            .then(|| lag(frame, broker.id))
+        lag: (context.format.lateness)
+            .then(|| lag(context, broker.id))
             .flatten(),
     }
 }
 
 /// Finds the longest period of HW lag that began in this scene for the follower `broker`.
-fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
-    let spans = frame.timeline().spans_of(broker);
+fn lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<Lag> {
+    let spans = context.timeline().spans_of(broker);
     let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));
     let mut periods: Vec<(Millis, Option<Millis>)> = Vec::new();
     for span in behind {
@@ -95,9 +95,10 @@ fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
             _ => periods.push((span.start, span.end)),
         }
     }
-    let began_here =
-        |start: Millis| frame.start <= start && start <= frame.end.at && Some(start) != frame.next;
-    let matters = frame.stale_truncations.iter().any(|(id, at)| {
+    let began_here = |start: Millis| {
+        context.start <= start && start <= context.end.at && Some(start) != context.next
+    };
+    let matters = context.stale_truncations.iter().any(|(id, at)| {
         let last = periods.iter().rfind(|(start, _)| start <= at);
         *id == broker && last.is_some_and(|(start, _)| began_here(*start))
     });
@@ -107,8 +108,8 @@ fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
         .max()?;
     Some(Lag {
         text: match longest {
-            Millis(u64::MAX) => say!(frame.text, StoryHwBehind),
-            time => say!(frame.text, StoryHwLate, time = duration(time)),
+            Millis(u64::MAX) => say!(context.text, StoryHwBehind),
+            time => say!(context.text, StoryHwLate, time = duration(time)),
         },
         // 1 ms fills an eighth of the cell, and 30 s all of it.
         percent: (12 + longest.0.max(1).ilog2() * 6).min(100),

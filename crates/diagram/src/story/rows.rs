@@ -7,7 +7,7 @@ use highwater_core::sim::Instant;
 use highwater_i18n::{Text, say};
 use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
 
-use super::frame::Frame;
+use super::context::SceneContext;
 use super::{
     ReplicaCell, SceneHeading, Story, StoryFormat, StoryRow, StorySource, causes, clients,
     consequences, log, partition, replica, title,
@@ -30,37 +30,37 @@ impl Story {
         format: StoryFormat,
         text: &Text,
     ) -> Story {
-        let brokers = crate::view::brokers(sources.iter().map(|of| of.source.timeline));
+        let brokers = crate::view::brokers(sources.iter().map(|input| input.source.timeline));
         let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
         let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
-        let places = |of: &StorySource<'_>| {
-            Vec::from_iter(of.scenes.places().take(of.scenes.index_at(limit) + 1))
+        let places = |input: &StorySource<'_>| {
+            Vec::from_iter(input.scenes.places().take(input.scenes.index_at(limit) + 1))
         };
         // Scenes of two runs share a number if they have the same place in the script.
         let mut all = Vec::from_iter(sources.iter().flat_map(places));
         all.sort();
         all.dedup();
         let number = |place| all.partition_point(|other| *other <= place);
-        let mut each = sources.iter().map(|of| {
-            let numbers = Vec::from_iter(places(of).into_iter().map(number));
-            let last = of.scenes.all().last();
+        let mut each = sources.iter().map(|input| {
+            let numbers = Vec::from_iter(places(input).into_iter().map(number));
+            let last = input.scenes.all().last();
             let hides_future = until
                 .zip(last)
                 .is_some_and(|(until, last)| until < last.end);
-            let extent = Extent {
+            let extent = ShownRange {
                 from,
                 limit,
                 hides_future,
                 numbers: &numbers,
             };
-            rows(of, &brokers, extent, format, text)
+            rows(input, &brokers, extent, format, text)
         });
         let rows = match (each.next().unwrap_or_default(), each.next()) {
-            (a, Some(b)) => line_up(a, b),
+            (a, Some(b)) => merge_runs(a, b),
             (only, None) => only,
         };
         let log_name = |&broker: &BrokerId| {
-            let mut zones = sources.iter().map(|of| of.placement.zone_of(broker));
+            let mut zones = sources.iter().map(|input| input.placement.zone_of(broker));
             // Name the zone only if the broker has the same one in both compared runs.
             match zones
                 .next()
@@ -84,7 +84,7 @@ impl Story {
 }
 
 /// The time range of one run that a story shows, and the numbers of its scenes.
-struct Extent<'a> {
+struct ShownRange<'a> {
     from: Millis,
     limit: Instant,
     /// Whether a question hides the rest of the run.
@@ -94,18 +94,18 @@ struct Extent<'a> {
 }
 
 fn rows(
-    of: &StorySource<'_>,
+    input: &StorySource<'_>,
     brokers: &[BrokerId],
-    Extent {
+    ShownRange {
         from,
         limit,
         hides_future,
         numbers,
-    }: Extent<'_>,
+    }: ShownRange<'_>,
     format: StoryFormat,
     text: &Text,
 ) -> Vec<StoryRow> {
-    let (run, scenes, count) = (of.source.run, of.scenes.all(), numbers.len());
+    let (run, scenes, count) = (input.source.run, input.scenes.all(), numbers.len());
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
     let (names_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
@@ -130,9 +130,9 @@ fn rows(
         } else {
             scene.start.at
         };
-        let frame = Frame {
+        let context = SceneContext {
             text,
-            of,
+            input,
             events: scene.events.start..known.max(scene.events.start),
             start: run
                 .events
@@ -145,15 +145,15 @@ fn rows(
             hides_future,
             stale_truncations: &stale_truncations,
             is_last: index + 1 == count,
-            status: (of.source.index).after(history::events(run, end).len() as u32),
+            status: (input.source.index).after(history::events(run, end).len() as u32),
             format,
             names_epochs,
         };
         let state = run.at(end);
-        let replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
-        let isr = partition::isr(&frame, &mut last_isr);
+        let replicas = replica::cells(&context, state.cluster(), brokers, &mut previous);
+        let isr = partition::isr(&context, &mut last_isr);
         let was_offline = rows.last().is_some_and(|row| row.producer.is_offline);
-        let [producer, consumer] = clients::cells(&frame, was_offline);
+        let [producer, consumer] = clients::cells(&context, was_offline);
         let role = if hides_future {
             Role::Context
         } else {
@@ -167,9 +167,9 @@ fn rows(
             number: numbers[index],
             run: "",
             pause: pause(text, scene, index),
-            title: title(text, run, of.source.index, scene, end),
-            consequences: consequences::of_frame(&frame, scene),
-            terms: partition::terms(&frame, scene, &isr),
+            title: title(text, run, input.source.index, scene, end),
+            consequences: consequences::of_row(&context, scene),
+            terms: partition::terms(&context, scene, &isr),
             isr,
             role,
             is_cause: format.causes && is_cause,
@@ -216,7 +216,7 @@ fn pause(text: &Text, scene: &Scene, index: usize) -> String {
 }
 
 /// Merges the rows of A and B by their numbers. A scene that looks the same in both appears once.
-fn line_up(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
+fn merge_runs(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
     let (mut a, mut b) = (a.into_iter().peekable(), b.into_iter().peekable());
     let mut rows = Vec::new();
     let number = |row: &StoryRow| row.heading.number;

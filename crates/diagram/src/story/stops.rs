@@ -8,16 +8,19 @@ use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{Service, ServiceStop};
 
-use super::frame::Frame;
+use super::context::SceneContext;
 use crate::steps::labels::{duration, plain, strong};
 use crate::steps::{Label, Tone};
 
 /// Iterates over the outages of `service` that overlap a row. While a question hides the future, it omits those that
 /// have not ended.
-pub fn during<'a>(frame: &'a Frame<'_>, service: Service) -> impl Iterator<Item = &'a ServiceStop> {
-    frame.index().stops.long(service).filter(move |stop| {
-        let (period, times) = (&stop.period, &frame.times);
-        let is_known = !frame.hides_future || period.end.is_some_and(|end| end <= frame.limit);
+pub fn during<'a>(
+    context: &'a SceneContext<'_>,
+    service: Service,
+) -> impl Iterator<Item = &'a ServiceStop> {
+    context.index().stops.long(service).filter(move |stop| {
+        let (period, times) = (&stop.period, &context.times);
+        let is_known = !context.hides_future || period.end.is_some_and(|end| end <= context.limit);
         is_known
             && !times.is_empty()
             && period.start < times.end
@@ -28,12 +31,12 @@ pub fn during<'a>(frame: &'a Frame<'_>, service: Service) -> impl Iterator<Item 
 /// Labels each outage of `service` that begins or ends in a row. An ongoing outage is labelled again in the last row,
 /// or if `repeats` is set. If a label gives `offline` as its reason, `offline` is cleared.
 pub fn labels(
-    frame: &Frame<'_>,
+    context: &SceneContext<'_>,
     service: Service,
     repeats: bool,
     offline: &mut Option<String>,
 ) -> Vec<Label> {
-    let (text, times) = (frame.text, &frame.times);
+    let (text, times) = (context.text, &context.times);
     let name = match service {
         Service::Writes => say!(text, StoryWrites),
         Service::Reads => say!(text, StoryReadsName),
@@ -48,12 +51,12 @@ pub fn labels(
             (true, Some(wait)) => say!(text, StoryWouldStopFor, name, wait),
             (false, Some(wait)) if is_real => say!(text, StoryResumes, name, wait),
             (false, Some(wait)) => say!(text, StoryCouldResume, name, wait),
-            (_, None) if frame.is_last && stop.endless => {
+            (_, None) if context.is_last && stop.endless => {
                 say!(text, StoryStaysStopped, name)
             }
             (true, None) if is_real => say!(text, StoryStops, name),
             (true, None) => say!(text, StoryWouldStop, name),
-            (false, None) if frame.is_last || repeats => say!(text, StoryStillStopped, name),
+            (false, None) if context.is_last || repeats => say!(text, StoryStillStopped, name),
             (false, None) => return None,
         };
         // Give the reason if the consumer fetches from the wrong broker, because no other cell shows that.
@@ -68,21 +71,21 @@ pub fn labels(
         };
         Some(match (begins, ends) {
             (false, true) => plain(words),
-            (_, false) if frame.is_last && stop.endless => strong(Tone::Harm, words),
+            (_, false) if context.is_last && stop.endless => strong(Tone::Harm, words),
             _ => strong(Tone::Wait, words),
         })
     };
-    during(frame, service).filter_map(label).collect()
+    during(context, service).filter_map(label).collect()
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.
-pub fn cause(frame: &Frame<'_>, scene: &Scene) -> Option<String> {
+pub fn cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };
-    let mut stops = frame.index().stops.long(service);
+    let mut stops = context.index().stops.long(service);
     stop_cause(
-        frame.text,
+        context.text,
         stops.find(|stop| stop.period.end == Some(scene.start.at))?,
     )
 }

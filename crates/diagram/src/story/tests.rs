@@ -421,7 +421,7 @@ fn runs_with_different_futures_look_the_same_at_a_question() {
 }
 
 /// The names of the entries in a block, such as m1, m2 and m3 for "m1–3".
-fn expand(block: &Block) -> Vec<String> {
+fn expand(block: &LogBlock) -> Vec<String> {
     let name = block.name.split('\u{a0}').next().unwrap();
     let Some((first, last)) = name.split_once('–') else {
         return vec![name.to_owned()];

@@ -30,7 +30,7 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
     match scene.opening {
         Opening::Start if run.scenario.start.is_some() => say!(text, SceneStart),
         Opening::Start => say!(text, SceneEmpty),
-        Opening::Timer(event) => of_timer(text, run, &run.events[event.0 as usize]),
+        Opening::Timer(event) => title_of_timer(text, run, &run.events[event.0 as usize]),
         Opening::Recovery(Service::Writes) => say!(text, SceneWritesResume),
         Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
@@ -56,9 +56,9 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
                 let is_alike = is_send(step) == is_send(first) && is_written(&step);
                 step == first || (has_begun(step) && is_alike)
             });
-            of_sends(text, run, scene, &steps, until)
-                .or_else(|| of_cuts(text, run, &steps))
-                .or_else(|| of_brokers(text, run, index, &steps))
+            title_of_sends(text, run, scene, &steps, until)
+                .or_else(|| title_of_cuts(text, run, &steps))
+                .or_else(|| title_of_broker_steps(text, run, index, &steps))
                 .unwrap_or_else(|| as_written(text, run, &steps))
         }
     }
@@ -66,7 +66,7 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
 
 /// Returns a title such as "Send m4–m40" if the steps are sends. One or two sends with their own `acks` or target get
 /// none.
-fn of_sends(
+fn title_of_sends(
     text: &Text,
     run: &Run,
     scene: &Scene,
@@ -101,7 +101,7 @@ fn of_sends(
 }
 
 /// Returns a title such as "Broker 3 is cut off from brokers 1 and 2" if every step cuts a link of the same broker.
-fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
+fn title_of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let link = |step: &u32| match run.scenario.steps[*step as usize].action {
         Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),
         _ => None,
@@ -119,7 +119,12 @@ fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
 
 /// Returns a title such as "Brokers 2 and 3 restart" if every step is a common action on a broker and none was
 /// impossible.
-fn of_brokers(text: &Text, run: &Run, index: &RunIndex, steps: &[u32]) -> Option<String> {
+fn title_of_broker_steps(
+    text: &Text,
+    run: &Run,
+    index: &RunIndex,
+    steps: &[u32],
+) -> Option<String> {
     let (mut brokers, mut phrase) = (BrokerSet::new(), None);
     for step in steps {
         let action = &run.scenario.steps[*step as usize].action;
@@ -190,7 +195,7 @@ fn as_written(text: &Text, run: &Run, steps: &[u32]) -> String {
     say!(text, TimelineStep, step = words)
 }
 
-fn of_timer(text: &Text, run: &Run, event: &Event) -> String {
+fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
     match &event.kind {
         EventKind::BrokerFenced { .. }
         | EventKind::PartitionChanged {

@@ -6,10 +6,12 @@ use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_summary::losses::loss_event;
 
-use super::producer::Call;
-use super::{Known, Lane, Mark, MarkKind, Missing, Records, SendLatency, Span, SpanKind, Timeline};
+use super::producer::ProduceCall;
+use super::{
+    Lane, Mark, MarkKind, Missing, RecordRange, SendLatency, Span, SpanKind, Timeline, VisibleRun,
+};
 
-pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
+pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[ProduceCall]) {
     // Group the records by batch and also by loss, because only part of a batch may be lost.
     let write_of = |record: &RecordVerdict| known.impact.record(record.record);
     let key = |record: &RecordVerdict| {
@@ -24,7 +26,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
         else {
             continue;
         };
-        let records = Records {
+        let records = RecordRange {
             first: record.record,
             count: group.len() as u64,
         };
@@ -32,12 +34,12 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
             add_visibility(timeline, known, write, record, records).unwrap_or(match call.ack {
                 Err(Missing::Pending) => Err(Missing::Pending),
                 Err(Missing::Rejected) => Err(Missing::NeverReadable),
-                _ if known.horizon.is_some() => Err(Missing::Pending),
+                _ if known.hidden_from.is_some() => Err(Missing::Pending),
                 _ => Err(Missing::NeverReadable),
             });
         // While a question hides the future, a record that no broker has stored is not yet lost, because it may still
         // arrive.
-        let is_certain = known.horizon.is_none() || !record.appended.is_empty();
+        let is_certain = known.hidden_from.is_none() || !record.appended.is_empty();
         let loss = loss_event(known.run, known.impact, record).filter(|_| is_certain);
         let loss = loss.and_then(|event| known.event(event));
         if let Some(event) = loss {
@@ -61,7 +63,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
         let copy = record
             .appended
             .last()
-            .filter(|_| record.duplicated && known.horizon.is_none());
+            .filter(|_| record.duplicated && known.hidden_from.is_none());
         if let Some(event) = copy.and_then(|copy| known.event(copy.since.event)) {
             timeline.marks.push(Mark::of(
                 Lane::Consumer,
@@ -89,10 +91,10 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
 /// become readable, or why there is no such time. Returns `None` if they have not been appended.
 fn add_visibility(
     timeline: &mut Timeline,
-    known: &Known<'_>,
+    known: &VisibleRun<'_>,
     write: &Write,
     record: &RecordVerdict,
-    records: Records,
+    records: RecordRange,
 ) -> Option<Result<Millis, Missing>> {
     let hidden = write.hidden.as_ref()?;
     known.event(record.appended.first()?.since.event)?;
@@ -105,7 +107,7 @@ fn add_visibility(
         .filter(|end| exposure.is_some() || known.covers(*end));
     // A dropped record may reappear later. Show it as discarded only if no later events are hidden, or if its
     // transaction was aborted.
-    let is_final = known.horizon.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
+    let is_final = known.hidden_from.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
     let discarded = write
         .discarded_at()
         .filter(|at| is_final && known.covers(*at));

@@ -5,9 +5,9 @@ use highwater_core::kafka::settings::Isolation;
 use highwater_core::scenario::Action;
 use highwater_core::scenario::value::StepOutcome;
 
-use super::{Known, Lane, Mark, MarkKind, Timeline};
+use super::{Lane, Mark, MarkKind, Timeline, VisibleRun};
 
-pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
+pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) {
     // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into its first entry.
     // Adding any other kind of event clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
@@ -33,7 +33,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
     }
 }
 
-fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
+fn lane_of(event: &Event, known: &VisibleRun<'_>) -> Option<Lane> {
     let scenario = &known.run.scenario;
     match &event.kind {
         EventKind::Step { step } => {

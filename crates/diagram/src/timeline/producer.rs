@@ -4,20 +4,20 @@ use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold};
 
-use super::{Known, Lane, Mark, MarkKind, Missing, Records, Span, SpanKind, Timeline};
+use super::{Lane, Mark, MarkKind, Missing, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
 /// A produce call and its result so far.
-pub(super) struct Call {
+pub(super) struct ProduceCall {
     pub at: Millis,
     pub ack: Result<Millis, Missing>,
-    records: Records,
+    records: RecordRange,
     span: usize,
     /// The errors that were retried, each with its index in `Timeline::marks`.
     retried: Vec<(Outcome, usize)>,
 }
 
 /// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed by `SendId`.
-pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
+pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) -> Vec<ProduceCall> {
     let mut calls = Vec::new();
     for event in known.events {
         let (send, outcome, retry) = match event.kind {
@@ -26,7 +26,11 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
                 count,
                 ..
             } => {
-                calls.push(Call::begin(timeline, event, Records { first, count }));
+                calls.push(ProduceCall::begin(
+                    timeline,
+                    event,
+                    RecordRange { first, count },
+                ));
                 continue;
             }
             EventKind::ProduceAnswered {
@@ -48,12 +52,12 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
             (None, _) => {}
         }
     }
-    add_holds(timeline, known);
+    add_wait_reasons(timeline, known);
     calls
 }
 
-impl Call {
-    fn begin(timeline: &mut Timeline, event: &Event, records: Records) -> Call {
+impl ProduceCall {
+    fn begin(timeline: &mut Timeline, event: &Event, records: RecordRange) -> ProduceCall {
         let (lane, at, span) = (Lane::Producer, event.at, timeline.spans.len());
         timeline
             .marks
@@ -64,7 +68,7 @@ impl Call {
             end: None,
             kind: SpanKind::Wait,
         });
-        Call {
+        ProduceCall {
             at,
             ack: Err(Missing::Pending),
             records,
@@ -105,7 +109,7 @@ impl Call {
 }
 
 /// Adds a timeline entry whenever the reason that writes are waiting changes.
-fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
+fn add_wait_reasons(timeline: &mut Timeline, known: &VisibleRun<'_>) {
     // The last wait that was added to the timeline. Another write that starts waiting for the same reason before this
     // wait ends is not added again.
     let mut named: Option<&Hold> = None;

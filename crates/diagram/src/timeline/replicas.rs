@@ -7,33 +7,33 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::Instant;
 use highwater_summary::{ClusterStatus, ReplicaRole};
 
-use super::{Known, Lane, Mark, MarkKind, Records, Span, SpanKind, Timeline};
+use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
 /// The number of states that a replica can be in at once. See [`states`].
-const STATES: usize = 5;
+const STATE_COUNT: usize = 5;
 
 /// A replica's log after the events so far.
 #[derive(Default)]
-struct Replica {
+struct ReplicaLog {
     id: BrokerId,
     leo: Offset,
     hw: Offset,
     /// The batches that were appended during the run and are still in the log.
     log: Vec<Batch>,
     /// The batches in the last response to the consumer, saved because the log may be truncated before it is delivered.
-    served: Vec<Records>,
+    served: Vec<RecordRange>,
 }
 
-pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
+pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) {
     let mut replicas = initial(timeline, known);
-    let mut open = vec![[None; STATES]; replicas.len()];
+    let mut open = vec![[None; STATE_COUNT]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
     if (known.events.first()).is_none_or(|event| event.at > Millis(0)) {
         update_spans(&replicas, known.index.after(0), spans, &mut open, Millis(0));
     }
     for events in known.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
-            let broker = subject(&event.kind);
+            let broker = broker_of(&event.kind);
             if let Some(replica) = replicas.iter_mut().find(|r| Some(r.id) == broker) {
                 replica.apply(event, known, marks);
                 replica.serve(event, known, marks);
@@ -47,17 +47,17 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
 
 /// Returns each replica's state before the first event. If the script has a `start` section, also adds marks for their
 /// initial LEO and HW.
-fn initial(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Replica> {
+fn initial(timeline: &mut Timeline, known: &VisibleRun<'_>) -> Vec<ReplicaLog> {
     let state = known.run.at(Instant::default());
     let brokers = timeline.brokers.iter();
     let mut replicas = Vec::new();
     for broker in brokers.filter_map(|id| state.cluster().broker(*id)) {
         let (id, leo, hw) = (broker.id, broker.leo(), broker.hw());
-        let replica = Replica {
+        let replica = ReplicaLog {
             id,
             leo,
             hw,
-            ..Replica::default()
+            ..ReplicaLog::default()
         };
         if known.run.scenario.start.is_some() {
             let leads = known.index.after(0).leaders.contains(id);
@@ -72,7 +72,7 @@ fn initial(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Replica> {
 }
 
 /// Returns the broker whose log or role an event changes, or from which the consumer reads.
-fn subject(kind: &EventKind) -> Option<BrokerId> {
+fn broker_of(kind: &EventKind) -> Option<BrokerId> {
     match *kind {
         EventKind::Appended { broker, .. }
         | EventKind::Truncated { broker, .. }
@@ -95,10 +95,10 @@ fn subject(kind: &EventKind) -> Option<BrokerId> {
 /// For each state of a replica that has changed, ends its interval at `at` and starts a new one. `open` holds the
 /// indexes in `spans` of each replica's unfinished intervals.
 fn update_spans(
-    replicas: &[Replica],
+    replicas: &[ReplicaLog],
     status: &ClusterStatus,
     spans: &mut Vec<Span>,
-    open: &mut [[Option<usize>; STATES]],
+    open: &mut [[Option<usize>; STATE_COUNT]],
     at: Millis,
 ) {
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
@@ -125,10 +125,10 @@ fn update_spans(
 
 /// A replica's role, shutdown, fault, HW lag and LEO lag.
 fn states(
-    replica: &Replica,
-    leader: Option<&Replica>,
+    replica: &ReplicaLog,
+    leader: Option<&ReplicaLog>,
     status: &ClusterStatus,
-) -> [Option<SpanKind>; STATES] {
+) -> [Option<SpanKind>; STATE_COUNT] {
     let role = match status.role_of(replica.id) {
         ReplicaRole::Leader | ReplicaRole::Deposed => Some(SpanKind::Leader),
         ReplicaRole::InSync => Some(SpanKind::Follower(true)),
@@ -145,8 +145,8 @@ fn states(
     ]
 }
 
-impl Replica {
-    fn apply(&mut self, event: &Event, known: &Known<'_>, marks: &mut Vec<Mark>) {
+impl ReplicaLog {
+    fn apply(&mut self, event: &Event, known: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
         let (lane, hw_before) = (Lane::Broker(self.id), self.hw);
         let [led, leads] = [event.id.0, event.id.0 + 1]
             .map(|events| known.index.after(events).leaders.contains(self.id));
@@ -175,7 +175,7 @@ impl Replica {
             EventKind::BrokerStarted { leo, hw, .. } => {
                 self.truncate(leo, &mut mark);
                 self.hw = hw;
-                let whole_log = joined(self.records(Offset(0), leo))
+                let whole_log = merge_adjacent(self.records(Offset(0), leo))
                     .pop()
                     .filter(|records| records.count == leo.0);
                 mark(MarkKind::Loaded(leo), whole_log);
@@ -197,7 +197,7 @@ impl Replica {
     }
 
     /// Adds the consumer's reads from this replica to `marks`.
-    fn serve(&mut self, event: &Event, known: &Known<'_>, marks: &mut Vec<Mark>) {
+    fn serve(&mut self, event: &Event, known: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
         match event.kind {
             EventKind::FetchServed { offset, end, .. } if end > offset => {
                 self.served = self.records(offset, end)
@@ -216,7 +216,7 @@ impl Replica {
                 if batches.is_empty() {
                     marks.push(read(None));
                 }
-                marks.extend(joined(batches).into_iter().map(Some).map(read));
+                marks.extend(merge_adjacent(batches).into_iter().map(Some).map(read));
             }
             _ => {}
         }
@@ -230,13 +230,13 @@ impl Replica {
         }
     }
 
-    fn truncate(&mut self, to: Offset, mark: &mut impl FnMut(MarkKind, Option<Records>)) {
+    fn truncate(&mut self, to: Offset, mark: &mut impl FnMut(MarkKind, Option<RecordRange>)) {
         if to > self.leo {
             // A follower that fell behind the leader's log start offset discards its log and resumes at that offset.
             self.log.clear();
             mark(MarkKind::Loaded(to), None);
         } else if to < self.leo {
-            let dropped = joined(self.records(to, self.leo));
+            let dropped = merge_adjacent(self.records(to, self.leo));
             if dropped.is_empty() {
                 mark(MarkKind::Dropped(to), None);
             }
@@ -253,7 +253,7 @@ impl Replica {
     }
 
     /// Returns the record numbers of each batch between two offsets. Only records sent during the run are included.
-    fn records(&self, from: Offset, to: Offset) -> Vec<Records> {
+    fn records(&self, from: Offset, to: Offset) -> Vec<RecordRange> {
         let later = &self.log[self.log.partition_point(|batch| batch.end() <= from)..];
         let inside = later
             .iter()
@@ -262,9 +262,9 @@ impl Replica {
     }
 }
 
-fn records_of(batch: Batch) -> Option<Records> {
+fn records_of(batch: Batch) -> Option<RecordRange> {
     match batch.payload {
-        Payload::Records { first } => Some(Records {
+        Payload::Records { first } => Some(RecordRange {
             first,
             count: batch.count,
         }),
@@ -272,7 +272,7 @@ fn records_of(batch: Batch) -> Option<Records> {
     }
 }
 
-fn joined(mut ranges: Vec<Records>) -> Vec<Records> {
+fn merge_adjacent(mut ranges: Vec<RecordRange>) -> Vec<RecordRange> {
     ranges.dedup_by(|next, kept| kept.join(*next).map(|both| *kept = both).is_some());
     ranges
 }

@@ -3,12 +3,12 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold};
 
-use super::{Known, Lane, Span, SpanKind, Timeline};
+use super::{Lane, Span, SpanKind, Timeline, VisibleRun};
 
 /// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits are normal.
 const MIN_HW_HOLD: Millis = Millis(1_000);
 
-pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
+pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) {
     for &broker in &timeline.brokers {
         let blocks = |hold: &Hold| matches!(&hold.by, Blocker::Followers(brokers) if brokers.contains(broker));
         let waits = known.impact.writes.iter().flat_map(|write| &write.hidden);

@@ -8,7 +8,7 @@ use highwater_i18n::Text;
 use super::*;
 use crate::charts::Charts;
 use crate::steps::Steps;
-use crate::view::{Options, Source};
+use crate::view::{Source, TimelineOptions};
 
 const FOUR_TOGGLES: &str = include_str!("../../../../scenarios/four-toggles.hw");
 
@@ -42,7 +42,7 @@ fn views(runs: &[&Run], until: Option<Instant>) -> (Steps, Charts) {
             name: String::new(),
         })
         .collect();
-    let (options, text) = (Options::default(), Text::english());
+    let (options, text) = (TimelineOptions::default(), Text::english());
     (
         Steps::new(&sources, &options, &text),
         Charts::new(&sources, &options, &text),

@@ -1,6 +1,6 @@
 //! Draws the main content of an exported picture: the verdict or question, the cluster view and the diagram.
 
-use highwater_diagram::charts::Drawing;
+use highwater_diagram::charts::ChartDrawing;
 use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::part::{FigurePart, Parts};
@@ -97,7 +97,7 @@ pub fn draw(
             let charts = query::charts(text, session, panels);
             blocks.push(each_run(&mut |side| {
                 descriptions[side].push(charts.describe(side));
-                let Drawing { markup, height, .. } = charts.svg(side, run_width);
+                let ChartDrawing { markup, height, .. } = charts.svg(side, run_width);
                 Figure {
                     markup,
                     width: run_width,

@@ -6,12 +6,12 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::leader::{FollowerState, Leader};
 use highwater_i18n::{Key, Text, say};
 
-use super::table::Table;
+use super::table::InspectorTable;
 use crate::message_fields::{batch_content, batch_offsets, node, or_minus_one};
 
 const MAX_BATCHES: usize = 24;
 
-pub fn overview(brokers: &[&Broker], context: &Context<'_>) -> Table {
+pub fn overview(brokers: &[&Broker], context: &Context<'_>) -> InspectorTable {
     let columns = [
         ("broker", Key::FieldBrokerId),
         ("process", Key::MeansProcess),
@@ -50,11 +50,11 @@ pub fn overview(brokers: &[&Broker], context: &Context<'_>) -> Table {
             broker.metadata.offset.to_string(),
         ]
     });
-    Table::new("kafka.cluster.Partition", Key::AboutBrokers, columns, rows)
+    InspectorTable::new("kafka.cluster.Partition", Key::AboutBrokers, columns, rows)
 }
 
 /// Builds a table of the last batches in a broker's log, followed by its leader epoch cache.
-pub fn log(broker: &Broker) -> Table {
+pub fn log(broker: &Broker) -> InspectorTable {
     let columns = [
         ("offset", Key::MeansOffsets),
         ("records", Key::MeansRecords),
@@ -85,7 +85,7 @@ pub fn log(broker: &Broker) -> Table {
         String::new(),
     ];
     let name = format!("broker {}: UnifiedLog", broker.id);
-    Table::new(
+    InspectorTable::new(
         name,
         Key::AboutLog,
         columns,
@@ -94,7 +94,12 @@ pub fn log(broker: &Broker) -> Table {
 }
 
 /// The leader's view of its followers.
-pub fn followers(text: &Text, broker: &Broker, leader: &Leader, context: &Context<'_>) -> Table {
+pub fn followers(
+    text: &Text,
+    broker: &Broker,
+    leader: &Leader,
+    context: &Context<'_>,
+) -> InspectorTable {
     let columns = [
         ("broker", Key::FieldBrokerId),
         ("logEndOffset", Key::MeansFollowerLeo),
@@ -117,10 +122,10 @@ pub fn followers(text: &Text, broker: &Broker, leader: &Leader, context: &Contex
         ]
     });
     let name = format!("broker {}: Replica (remote)", broker.id);
-    Table::new(name, Key::AboutFollowers, columns, rows)
+    InspectorTable::new(name, Key::AboutFollowers, columns, rows)
 }
 
-pub fn delayed_produce(broker: &Broker, leader: &Leader) -> Table {
+pub fn delayed_produce(broker: &Broker, leader: &Leader) -> InspectorTable {
     let columns = [
         ("produce call", Key::MeansCall),
         ("requiredOffset", Key::MeansRequired),
@@ -136,10 +141,10 @@ pub fn delayed_produce(broker: &Broker, leader: &Leader) -> Table {
         ]
     });
     let name = format!("broker {}: DelayedProduce", broker.id);
-    Table::new(name, Key::AboutParkedProduce, columns, rows)
+    InspectorTable::new(name, Key::AboutParkedProduce, columns, rows)
 }
 
-pub fn delayed_fetch(broker: &Broker) -> Table {
+pub fn delayed_fetch(broker: &Broker) -> InspectorTable {
     let columns = [
         ("from", Key::MeansSender),
         ("fetchOffset", Key::FieldFetchOffset),
@@ -157,7 +162,7 @@ pub fn delayed_fetch(broker: &Broker) -> Table {
         ]
     });
     let name = format!("broker {}: DelayedFetch", broker.id);
-    Table::new(name, Key::AboutParkedFetch, columns, rows)
+    InspectorTable::new(name, Key::AboutParkedFetch, columns, rows)
 }
 
 /// Whether a follower may join the ISR, and why not (`Partition.isReplicaIsrEligible`, KIP-841).

@@ -4,10 +4,10 @@ use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::Key;
 
-use super::table::Table;
+use super::table::InspectorTable;
 use crate::message_fields::or_minus_one;
 
-pub fn partition(cluster: &Cluster) -> Table {
+pub fn partition(cluster: &Cluster) -> InspectorTable {
     let controller = &cluster.controller;
     let (partition, config) = (&controller.partition, &controller.config);
     let ids = |ids: &[BrokerId]| {
@@ -68,14 +68,14 @@ pub fn partition(cluster: &Cluster) -> Table {
             Key::MeansUnclean,
         ),
     ];
-    Table::from_fields(
+    InspectorTable::from_fields(
         "controller: PartitionRegistration",
         Key::AboutPartition,
         &fields,
     )
 }
 
-pub fn sessions(cluster: &Cluster) -> Table {
+pub fn sessions(cluster: &Cluster) -> InspectorTable {
     let columns = [
         ("broker", Key::FieldBrokerId),
         ("state", Key::MeansState),
@@ -105,5 +105,5 @@ pub fn sessions(cluster: &Cluster) -> Table {
         ]
     });
     let name = "controller: BrokerRegistration, BrokerHeartbeatManager";
-    Table::new(name, Key::AboutSessions, columns, rows)
+    InspectorTable::new(name, Key::AboutSessions, columns, rows)
 }

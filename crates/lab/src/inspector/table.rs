@@ -4,7 +4,7 @@ use highwater_i18n::Key;
 
 /// A table that shows the simulated state of one class in Kafka's source, using Kafka's field names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Table {
+pub struct InspectorTable {
     /// The table's heading: the process and the Kafka class. Unique among the tables shown together.
     pub name: String,
     /// The translation key of the sentence below the heading.
@@ -17,15 +17,15 @@ pub struct Table {
     pub legend: Vec<(&'static str, Key)>,
 }
 
-impl Table {
+impl InspectorTable {
     /// A table whose columns each have a name and an explanation.
     pub(super) fn new<const N: usize>(
         name: impl Into<String>,
         description: Key,
         columns: [(&'static str, Key); N],
         rows: impl Iterator<Item = [String; N]>,
-    ) -> Table {
-        Table {
+    ) -> InspectorTable {
+        InspectorTable {
             name: name.into(),
             description,
             columns: columns.map(|(name, _)| name).into(),
@@ -39,8 +39,8 @@ impl Table {
         name: &str,
         description: Key,
         fields: &[(&'static str, String, Key)],
-    ) -> Table {
-        Table {
+    ) -> InspectorTable {
+        InspectorTable {
             name: name.to_owned(),
             description,
             columns: vec!["field", "value"],

@@ -13,7 +13,7 @@ const MAX_PARTS: usize = 12;
 
 /// One `name=value` parameter of a message from the host page.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
+pub enum HostRequest {
     /// `theme`: one of `auto`, `light` and `dark`.
     Theme(&'static str),
     /// `lang`: a language tag for English, Korean or Chinese.
@@ -27,7 +27,7 @@ pub enum Request {
 }
 
 /// Parses a message from the host page into its requests, in order. Returns `None` if any part is invalid.
-pub fn read(text: &str) -> Option<Vec<Request>> {
+pub fn read(text: &str) -> Option<Vec<HostRequest>> {
     let parts = text
         .strip_prefix(PREFIX)
         .filter(|_| text.len() <= MAX_LENGTH)?;
@@ -52,14 +52,14 @@ pub fn read_height(text: &str) -> Option<u32> {
         .ok()
 }
 
-fn request(name: &str, value: &str) -> Option<Request> {
+fn request(name: &str, value: &str) -> Option<HostRequest> {
     Some(match name {
-        "theme" => Request::Theme(THEMES.iter().find(|theme| **theme == value)?),
-        "lang" => Request::Language(v1::language(value)?.to_owned()),
-        "at" => Request::At(v1::playhead(value)?),
+        "theme" => HostRequest::Theme(THEMES.iter().find(|theme| **theme == value)?),
+        "lang" => HostRequest::Language(v1::language(value)?.to_owned()),
+        "at" => HostRequest::At(v1::playhead(value)?),
         "play" if !["on", "off"].contains(&value) => return None,
-        "play" => Request::Play(value == "on"),
-        _ => Request::Set(names::find(name)?.name, value.to_owned()),
+        "play" => HostRequest::Play(value == "on"),
+        _ => HostRequest::Set(names::find(name)?.name, value.to_owned()),
     })
 }
 

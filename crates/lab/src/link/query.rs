@@ -85,13 +85,13 @@ pub fn plain(address: &str, name: &str) -> String {
 }
 
 /// The most layers of percent-encoding that are removed.
-const LAYERS: usize = 3;
+const MAX_ENCODING_LAYERS: usize = 3;
 
 /// Percent-decodes repeatedly, which is safe because our values contain no literal `%` or `+`.
 /// Returns the longest valid UTF-8 prefix, and whether that is the whole text.
 fn decode(text: &str) -> (String, bool) {
     let mut bytes = text.as_bytes().to_vec();
-    for _ in 0..LAYERS {
+    for _ in 0..MAX_ENCODING_LAYERS {
         let before = bytes.len();
         bytes = percent_decode(&bytes).collect();
         if bytes.len() == before {

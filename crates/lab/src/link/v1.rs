@@ -26,7 +26,7 @@ const NAMES: &[&str] = &[
     "step",
 ];
 /// The parameters that choose the scenario.
-const CONTENT: &[&str] = &["scenario", "recording", "script"];
+const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
 /// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
 /// The item of the `open` parameter that draws all idle polling.
@@ -82,7 +82,7 @@ pub fn read(link: &str) -> Link {
 /// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one key, because a link
 /// may have only one of them.
 pub fn place_name(name: &str) -> &str {
-    match CONTENT.contains(&name) {
+    match CONTENT_PARAMETERS.contains(&name) {
         true => "scenario",
         false => name,
     }

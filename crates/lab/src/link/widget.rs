@@ -45,7 +45,7 @@ const SECOND_DIAGRAM_HEIGHT: u32 = 300;
 
 /// The outcome that a question asks the reader to predict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asks {
+pub enum PredictionKind {
     /// Which records are lost at the end.
     Lost,
     /// Which records were acknowledged.
@@ -56,9 +56,14 @@ pub enum Asks {
     Leader,
 }
 
-impl Asks {
+impl PredictionKind {
     /// All kinds, in the order of [`QUESTIONS`].
-    pub const ALL: [Asks; 4] = [Asks::Lost, Asks::Acknowledged, Asks::Visible, Asks::Leader];
+    pub const ALL: [PredictionKind; 4] = [
+        PredictionKind::Lost,
+        PredictionKind::Acknowledged,
+        PredictionKind::Visible,
+        PredictionKind::Leader,
+    ];
 }
 
 /// The value of the `height` attribute of `<highwater-lab>`.
@@ -80,7 +85,7 @@ pub enum Height {
 
 /// The options of an embedded widget, parsed from the attributes of `<highwater-lab>`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Options {
+pub struct WidgetOptions {
     /// The widget's heading, diagrams, controls and question.
     pub figure: FigureSpec,
     /// The simulated time at which the widget's diagrams and playback start.
@@ -97,7 +102,7 @@ pub struct Options {
     pub mistakes: Vec<LinkError>,
 }
 
-impl Options {
+impl WidgetOptions {
     /// The widget's height in px in a wide and in a narrow column, until the reader presses "Show all". It does not
     /// depend on the run, so the host page can reserve the space before the widget loads.
     pub fn collapsed_heights(&self) -> [u32; 2] {
@@ -130,9 +135,9 @@ fn full_name(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
 }
 
-/// Parses a widget's URL query. Invalid options are reported in [`Options::mistakes`] and keep their defaults.
-pub fn read(address: &str) -> Options {
-    let mut options = Options::default();
+/// Parses a widget's URL query. Invalid options are reported in [`WidgetOptions::mistakes`] and keep their defaults.
+pub fn read(address: &str) -> WidgetOptions {
+    let mut options = WidgetOptions::default();
     let mut link: Vec<(String, String)> = Vec::new();
     let mut seen: Vec<&str> = Vec::new();
     for parameter in query::parameters(address) {
@@ -186,7 +191,7 @@ pub fn read(address: &str) -> Options {
 }
 
 /// Records an error for an invalid widget attribute, with a suggested value.
-fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
+fn reject(options: &mut WidgetOptions, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
         Expected::Words(words) => nearest(found, words.iter().copied()),
@@ -204,17 +209,17 @@ fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
     options.mistakes.push(LinkError { instead, ..mistake });
 }
 
-fn set_question(options: &mut Options, value: &str) {
+fn set_question(options: &mut WidgetOptions, value: &str) {
     let (kind, words) = value.split_once(':').unwrap_or((value, ""));
     let kind = kind.trim();
-    let is_named = |asks: &Asks| kind.eq_ignore_ascii_case(QUESTIONS[*asks as usize]);
-    match Asks::ALL.into_iter().find(is_named) {
+    let is_named = |asks: &PredictionKind| kind.eq_ignore_ascii_case(QUESTIONS[*asks as usize]);
+    match PredictionKind::ALL.into_iter().find(is_named) {
         Some(asks) => options.figure.question = Some((asks, truncate(options, "question", words))),
         None => reject(options, "question", kind, Expected::OneOf(QUESTIONS)),
     }
 }
 
-fn set_attribute(options: &mut Options, name: &str, word: &str) {
+fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     match name {
         "show" => {
             let shown = parts(options, name, word, PartView::IN_SHOW);
@@ -275,7 +280,12 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
 }
 
 /// Reads a list of parts, and records an error for each name that none of `views` has.
-fn parts(options: &mut Options, name: &str, list: &str, views: &[PartView]) -> Vec<FigurePart> {
+fn parts(
+    options: &mut WidgetOptions,
+    name: &str,
+    list: &str,
+    views: &[PartView],
+) -> Vec<FigurePart> {
     let find = |word| {
         let part = FigurePart::find(word, views);
         part.map_err(|names| reject(options, name, word, Expected::Words(names)))
@@ -303,7 +313,7 @@ fn words(list: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Truncates `words` to [`LONGEST`] characters, and records an error in `options` if it was longer.
-fn truncate(options: &mut Options, name: &str, words: &str) -> String {
+fn truncate(options: &mut WidgetOptions, name: &str, words: &str) -> String {
     let words = words.trim();
     if words.chars().nth(LONGEST).is_none() {
         return words.to_owned();

@@ -6,14 +6,14 @@ use highwater_core::scenario::print;
 use highwater_core::scenario::trace::Trace;
 use highwater_core::sim::replay::{self, Report};
 
-use super::format::{IndexEntry, Recording, Row, Totals};
-use super::playback::Playback;
+use super::format::{IndexEntry, RecordedValue, Recording, Totals};
+use super::playback::TraceScript;
 
 /// Converts a trace to a recording. Uses `replay::report` to compare the trace with the simulator, so that the lab
 /// reports the same differences as the command line and the site's evidence page.
 pub fn from_trace(trace: &Trace) -> Recording {
     let report = replay::report(trace);
-    let playback = Playback::of(trace);
+    let playback = TraceScript::of(trace);
     Recording {
         id: trace.id.clone(),
         kafka: trace.kafka.clone(),
@@ -56,7 +56,7 @@ pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
 
 /// Builds the table rows that compare recorded values with simulated ones. A value gets a row when it first appears,
 /// when its recorded or simulated value changes, and whenever the two differ. A step's `result` always gets a row.
-fn rows(report: &Report, last_steps: &[usize]) -> Vec<Row> {
+fn rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> {
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
     let mut latest = BTreeMap::new();
     let mut rows = Vec::new();
@@ -72,7 +72,7 @@ fn rows(report: &Report, last_steps: &[usize]) -> Vec<Row> {
             .map(|(name, _)| (name, None));
         for (name, values) in compared.chain(omitted) {
             let changed = latest.insert(name, values) != Some(values);
-            let row = Row {
+            let row = RecordedValue {
                 step,
                 name: name.clone(),
                 values: values.map(|(recorded, model)| (recorded.clone(), model.clone())),
@@ -82,7 +82,7 @@ fn rows(report: &Report, last_steps: &[usize]) -> Vec<Row> {
             }
         }
         if !report.observed {
-            rows.push(Row {
+            rows.push(RecordedValue {
                 step,
                 name: String::new(),
                 values: None,

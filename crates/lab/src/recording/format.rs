@@ -27,7 +27,7 @@ pub struct IndexEntry {
 
 /// A value recorded on a real cluster and the model's value for the same step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
+pub struct RecordedValue {
     /// The index of the step in the script, or `None` for the initial state.
     pub step: Option<usize>,
     /// The name of the value, such as `isr` or `leo/2`. Empty if the real cluster's state was not recorded for the
@@ -37,7 +37,7 @@ pub struct Row {
     pub values: Option<(String, String)>,
 }
 
-impl Row {
+impl RecordedValue {
     /// Whether the values were compared and are not equal.
     pub fn differs(&self) -> bool {
         self.values
@@ -76,7 +76,7 @@ pub struct Recording {
     pub totals: Totals,
     /// The rows of the table that compares recorded and simulated values, in step order.
     #[serde(default)]
-    pub rows: Vec<Row>,
+    pub rows: Vec<RecordedValue>,
 }
 
 impl Recording {

@@ -7,19 +7,19 @@ use highwater_core::scenario::trace::{Ack, Known, Trace};
 use highwater_core::scenario::{Action, Scenario, Step, When};
 use highwater_core::sim::{self, Instant, replay};
 
-pub(super) struct Playback {
+pub(super) struct TraceScript {
     pub scenario: Scenario,
     /// For each trace step, the index of the last script step generated from it.
     pub last_steps: Vec<usize>,
 }
 
-impl Playback {
+impl TraceScript {
     /// Converts a trace to a script. Tries several timings and keeps the first with the fewest differences from the
     /// trace.
     ///
     /// A script cannot reproduce the exact waits of `replay`, so it may need a different phase of the ISR timer. The
     /// choice affects only the run that the lab shows, not the reported comparison with the model.
-    pub fn of(trace: &Trace) -> Playback {
+    pub fn of(trace: &Trace) -> TraceScript {
         let period = trace.settings.lag_check_period().0;
         let mut best = script(trace, Millis(0), false);
         let mut fewest = best.differences(trace);
@@ -43,13 +43,13 @@ impl Playback {
         if fewest > 0
             && let Some(order) = replay::report(trace).expiry_order()
         {
-            best.expire_in(order);
+            best.order_session_expiries(order);
         }
         best
     }
 
     /// Makes simultaneous sessions expire in this order, by delaying the heartbeats of the later brokers by a few ms.
-    fn expire_in(&mut self, order: &[BrokerId]) {
+    fn order_session_expiries(&mut self, order: &[BrokerId]) {
         let latency = self.scenario.settings.link_latency;
         let delays = order.iter().zip(0..).skip(1).map(|(broker, place)| Step {
             when: When::At(Millis(0)),
@@ -97,11 +97,11 @@ impl Playback {
     }
 }
 
-fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Playback {
+fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> TraceScript {
     let mut scenario = trace.scenario();
     scenario.settings.isr_tick_phase = isr_tick_phase;
     if !trace.schedule.is_empty() {
-        return Playback {
+        return TraceScript {
             scenario,
             last_steps: (0..trace.steps.len()).collect(),
         };
@@ -132,7 +132,7 @@ fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Playback
         when: When::Settled,
         action: Action::Check,
     });
-    Playback {
+    TraceScript {
         scenario,
         last_steps,
     }
@@ -156,7 +156,7 @@ mod tests {
                 .is_some_and(|extension| extension == "json")
             {
                 let trace = trace::read(&fs::read_to_string(path).unwrap()).unwrap();
-                let playback = Playback::of(&trace);
+                let playback = TraceScript::of(&trace);
                 if playback.differences(&trace) > 0 {
                     differing.push(trace.id);
                 }

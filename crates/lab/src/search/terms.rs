@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use highwater_core::scenario::nearest;
 
-use super::words::{Script, join, normalize, split, split_camel_case};
+use super::words::{WritingSystem, join, normalize, split, split_camel_case};
 
 /// The number of characters of a query that are read. The rest is ignored.
 const MAX_QUERY_CHARS: usize = 200;
@@ -17,10 +17,10 @@ pub struct Term {
 }
 
 #[derive(Debug)]
-pub struct Query {
+pub struct ParsedQuery {
     pub terms: Vec<Term>,
     /// Whether no word had to be corrected or dropped.
-    pub understood: bool,
+    pub is_exact: bool,
 }
 
 /// The normalized words of the index, against which a query is split, completed and corrected.
@@ -45,7 +45,7 @@ impl Vocabulary {
         }
     }
 
-    pub fn read(&self, query: &str) -> Query {
+    pub fn read(&self, query: &str) -> ParsedQuery {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
         // For each word, the range of words that came from the same piece of the query between spaces.
@@ -56,7 +56,7 @@ impl Vocabulary {
             chunks.resize(words.len(), start..words.len());
         }
 
-        let (mut phrases, mut understood, mut at) = (Vec::new(), true, 0);
+        let (mut phrases, mut is_exact, mut at) = (Vec::new(), true, 0);
         while let Some((script, word)) = words.get(at) {
             let chunk = &chunks[at];
             let is_first = at == chunk.start;
@@ -64,14 +64,16 @@ impl Vocabulary {
             let listed = longest_prefix(&rest, self.synonyms.iter().flatten());
             let ignored = longest_prefix(&rest, self.ignored.iter());
             let length = match script {
-                Script::Letters | Script::Digits => self.compound(&words[at..chunk.end]),
+                WritingSystem::Letters | WritingSystem::Digits => {
+                    self.known_phrase_length(&words[at..chunk.end])
+                }
                 // Syllables after the first word in a Korean chunk are particles or endings, unless they are a known
                 // synonym.
-                Script::Hangul if !is_first => 0,
+                WritingSystem::Hangul if !is_first => 0,
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
                 // Most Chinese words have two characters. Do not pair these two if the second starts a synonym or an
                 // ignored word.
-                Script::Han if self.is_listed(&join(&words[at + 1..])) => 0,
+                WritingSystem::Han if self.starts_with_listed_phrase(&join(&words[at + 1..])) => 0,
                 _ if self.text.contains(&join(&words[at..at + 2])) => 2,
                 _ => 0,
             }
@@ -82,46 +84,47 @@ impl Vocabulary {
                 phrases.push(join(&words[at..at + length]));
                 at += length;
             } else {
-                if *script == Script::Letters {
+                if *script == WritingSystem::Letters {
                     let completed = self.complete(word);
-                    understood &= completed.is_some();
+                    is_exact &= completed.is_some();
                     let guess = completed.or_else(|| self.correct(word));
                     phrases.extend(guess.map(|word| format!(" {word} ")));
-                } else if *script != Script::Han {
-                    understood &= *script == Script::Hangul && (!is_first || chunk.len() == 1);
+                } else if *script != WritingSystem::Han {
+                    is_exact &= *script == WritingSystem::Hangul && (!is_first || chunk.len() == 1);
                 }
                 at += 1;
             }
         }
-        Query {
+        ParsedQuery {
             terms: phrases
                 .into_iter()
                 .map(|phrase| self.term(phrase))
                 .collect(),
-            understood,
+            is_exact,
         }
     }
 
     /// Splits text that was typed without a space. An unknown Java name such as `NotEnoughReplicasAfterAppend` is
     /// read word by word, and a known one such as `ZooKeeper` stays whole.
-    fn words_of(&self, chunk: &str) -> Vec<(Script, String)> {
+    fn words_of(&self, chunk: &str) -> Vec<(WritingSystem, String)> {
         let words = split(chunk);
         let joined = join(&words);
-        if self.text.contains(&joined) || self.is_listed(&joined) {
+        if self.text.contains(&joined) || self.starts_with_listed_phrase(&joined) {
             words
         } else {
             split_camel_case(chunk)
         }
     }
 
-    fn is_listed(&self, text: &str) -> bool {
+    fn starts_with_listed_phrase(&self, text: &str) -> bool {
         longest_prefix(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
     /// Counts the leading words that also occur as a phrase in some document, as in "KIP-101" or "min.insync.replicas".
-    fn compound(&self, words: &[(Script, String)]) -> usize {
-        let is_latin =
-            |(script, _): &&(Script, String)| matches!(script, Script::Letters | Script::Digits);
+    fn known_phrase_length(&self, words: &[(WritingSystem, String)]) -> usize {
+        let is_latin = |(script, _): &&(WritingSystem, String)| {
+            matches!(script, WritingSystem::Letters | WritingSystem::Digits)
+        };
         let lengths = 1..=words.iter().take_while(is_latin).count();
         let found = lengths.take_while(|length| self.text.contains(&join(&words[..*length])));
         found.count()

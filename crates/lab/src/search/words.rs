@@ -2,33 +2,33 @@
 
 /// The writing system of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Script {
+pub enum WritingSystem {
     Letters,
     Digits,
     Hangul,
     Han,
 }
 
-impl Script {
-    pub fn of(c: char) -> Option<Script> {
+impl WritingSystem {
+    pub fn of(c: char) -> Option<WritingSystem> {
         match c {
-            '0'..='9' => Some(Script::Digits),
-            '\u{ac00}'..='\u{d7a3}' => Some(Script::Hangul),
-            '\u{3400}'..='\u{9fff}' => Some(Script::Han),
-            _ => c.is_alphabetic().then_some(Script::Letters),
+            '0'..='9' => Some(WritingSystem::Digits),
+            '\u{ac00}'..='\u{d7a3}' => Some(WritingSystem::Hangul),
+            '\u{3400}'..='\u{9fff}' => Some(WritingSystem::Han),
+            _ => c.is_alphabetic().then_some(WritingSystem::Letters),
         }
     }
 }
 
 /// Splits text into lower-case stems and numbers. Each Korean syllable and Chinese character counts as a word, which
 /// makes a match independent of spacing and particles.
-pub fn split(text: &str) -> Vec<(Script, String)> {
-    let mut words: Vec<(Script, String)> = Vec::new();
+pub fn split(text: &str) -> Vec<(WritingSystem, String)> {
+    let mut words: Vec<(WritingSystem, String)> = Vec::new();
     let mut previous = None;
-    for c in text.chars().map(narrow) {
-        let script = Script::of(c);
-        let continues =
-            script == previous && matches!(script, Some(Script::Letters | Script::Digits));
+    for c in text.chars().map(to_half_width) {
+        let script = WritingSystem::of(c);
+        let continues = script == previous
+            && matches!(script, Some(WritingSystem::Letters | WritingSystem::Digits));
         match (script, words.last_mut()) {
             (None, _) => {}
             (_, Some((_, word))) if continues => word.push(c.to_ascii_lowercase()),
@@ -41,7 +41,7 @@ pub fn split(text: &str) -> Vec<(Script, String)> {
 }
 
 /// Like [`split`], but a capital after a lower-case letter also starts a word.
-pub fn split_camel_case(text: &str) -> Vec<(Script, String)> {
+pub fn split_camel_case(text: &str) -> Vec<(WritingSystem, String)> {
     let chars = Vec::from_iter(text.chars());
     let parts = chars.chunk_by(|a, b| !(a.is_lowercase() && b.is_uppercase()));
     parts
@@ -50,7 +50,7 @@ pub fn split_camel_case(text: &str) -> Vec<(Script, String)> {
 }
 
 /// Joins words with a space before and after each, so that a substring search matches whole words only.
-pub fn join(words: &[(Script, String)]) -> String {
+pub fn join(words: &[(WritingSystem, String)]) -> String {
     let spaced = words.iter().flat_map(|(_, word)| [word.as_str(), " "]);
     [" "].into_iter().chain(spaced).collect()
 }
@@ -61,7 +61,7 @@ pub fn normalize(text: &str) -> String {
 }
 
 /// Converts the full-width letters and digits of Chinese and Korean input methods to ASCII.
-fn narrow(c: char) -> char {
+fn to_half_width(c: char) -> char {
     match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
         _ => c,

@@ -98,7 +98,7 @@ impl Session {
                 if !self.unfolded.remove(&at) {
                     self.unfolded.insert(at);
                 }
-                self.remake_clock();
+                self.rebuild_clock();
             }
             Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
             Command::SetStyle(style) => {
@@ -152,7 +152,7 @@ impl Session {
         let mut unfolded = Set::new();
         unfolded.extend(others.chain(expanded.then_some(start)));
         self.unfolded = unfolded;
-        self.remake_clock();
+        self.rebuild_clock();
     }
 
     pub(super) fn has_record(&self, record: u64) -> bool {
@@ -191,8 +191,8 @@ impl Session {
         self.compared = None;
         self.unfolded = Set::default();
         self.style = None;
-        self.take_text(text);
-        self.remake_clock();
+        self.load_text(text);
+        self.rebuild_clock();
         self.player.reset(false);
         self.focus_on_outcome();
     }
@@ -204,10 +204,10 @@ impl Session {
         self.error = None;
     }
 
-    pub(super) fn take_text(&mut self, text: Arc<str>) {
+    pub(super) fn load_text(&mut self, text: Arc<str>) {
         let text: Arc<str> = normalize::line_ends(&text).into();
         match Script::parse(&text) {
-            Ok(script) => self.take_script(script, text),
+            Ok(script) => self.load_script(script, text),
             Err(errors) => {
                 self.errors = Arc::new(errors);
                 self.text = text;
@@ -215,7 +215,7 @@ impl Session {
         }
     }
 
-    pub(super) fn take_script(&mut self, script: Script, text: Arc<str>) {
+    pub(super) fn load_script(&mut self, script: Script, text: Arc<str>) {
         self.text = text;
         self.errors = Arc::new(Vec::new());
         if !self.result.is_of(&script) {

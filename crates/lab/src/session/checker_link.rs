@@ -6,7 +6,7 @@ use crate::link::query::encode;
 
 /// Name prefixes of the settings that only affect how a script is simulated. They are omitted, because What if runs its
 /// own scripts.
-const OMITTED: [&str; 6] = [
+const OMITTED_PREFIXES: [&str; 6] = [
     "isr",
     "settle",
     "producer.metadata",
@@ -21,7 +21,10 @@ pub fn query(script: &Script) -> String {
     let text = script.to_string();
     for pair in text.lines().filter_map(|line| line.strip_prefix("set ")) {
         let name = pair.split('=').next().unwrap_or_default();
-        let is_omitted = name == "fetch" || OMITTED.iter().any(|prefix| name.starts_with(prefix));
+        let is_omitted = name == "fetch"
+            || OMITTED_PREFIXES
+                .iter()
+                .any(|prefix| name.starts_with(prefix));
         if !is_omitted {
             encode(&mut query, pair);
             query.push('&');

@@ -91,7 +91,7 @@ impl Session {
 
             result: b,
         }));
-        self.remake_clock();
+        self.rebuild_clock();
     }
 
     /// Returns run B of the A/B comparison, or `None` if no comparison is open.
@@ -127,7 +127,7 @@ impl Session {
     }
 
     /// Rebuilds the playback slider's time scale, after a run has changed or an idle period was expanded.
-    pub(super) fn remake_clock(&mut self) {
+    pub(super) fn rebuild_clock(&mut self) {
         let runs = Vec::from_iter(self.runs().map(|result| &result.run));
         self.clock = Arc::new(Clock::new(&runs, &self.unfolded));
     }
@@ -136,7 +136,7 @@ impl Session {
     pub(super) fn set_compared(&mut self, overrides: Option<Arc<Overrides>>) {
         let compared = |overrides| ComparedRun::of(&self.result, overrides, &mut self.cache);
         self.compared = overrides.map(compared).map(Arc::new);
-        self.remake_clock();
+        self.rebuild_clock();
         if self.shows_story() {
             self.follow_default_focus();
         }
@@ -196,7 +196,7 @@ impl Session {
         if let Some((name, voters)) = overrides.iter().find(|(name, _)| name == names::VOTERS) {
             text = lines::with_setting(&text, name, voters);
         }
-        self.take_script(script, text.into());
+        self.load_script(script, text.into());
         self.set_compared(Some(Arc::new(before)));
     }
 

@@ -54,7 +54,7 @@ pub fn explain_row(
 }
 
 /// The maximum number of records that `in_words` describes individually. It only counts the rest.
-const NAMED: usize = 12;
+const MAX_DESCRIBED_RECORDS: usize = 12;
 
 /// Describes the run for screen readers. The text starts with `how`, then gives each record's outcome and the final
 /// partition state.
@@ -62,14 +62,14 @@ pub fn in_words(text: &Text, session: &Session, how: String) -> String {
     let result = session.result();
     let mut out = vec![how];
     let records = &result.verdict.records;
-    out.extend(records.iter().take(NAMED).map(|record| {
+    out.extend(records.iter().take(MAX_DESCRIBED_RECORDS).map(|record| {
         say!(
             text,
             FullStop,
             sentence = record_line(text, record, &result.impact)
         )
     }));
-    let more = records.len().saturating_sub(NAMED);
+    let more = records.len().saturating_sub(MAX_DESCRIBED_RECORDS);
     if more > 0 {
         out.push(say!(text, RecordsMore, n = more));
     }

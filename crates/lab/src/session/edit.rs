@@ -39,15 +39,15 @@ impl Session {
             });
             // The new setting can make steps invalid, for example by removing a broker that they mention.
             let Ok(script) = Script::parse(&text) else {
-                self.take_text(text);
+                self.load_text(text);
                 return self.run_valid_lines();
             };
-            return self.take_changed(script, text, Toggle::from_name(&name));
+            return self.load_changed_settings(script, text, Toggle::from_name(&name));
         }
         // The script is invalid, so apply the setting both to its text and to the last valid scenario.
         let text: Arc<str> = lines::with_setting(&self.text, &name, &value).into();
         match Script::parse(&text) {
-            Ok(script) => self.take_script(script, text),
+            Ok(script) => self.load_script(script, text),
             Err(errors) => {
                 self.errors = Arc::new(errors);
                 self.text = text;
@@ -64,14 +64,14 @@ impl Session {
         };
         self.begin_edit();
         let text = rewrite::with_settings(&self.text, script.settings());
-        self.take_changed(script, text.into(), None);
+        self.load_changed_settings(script, text.into(), None);
     }
 
     /// Runs a script whose settings have changed, and sets the remark that explains the effect.
-    fn take_changed(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
+    fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let (before, playhead) = (self.result.clone(), self.playhead);
-        self.take_script(script, text);
-        self.keep_scene(&before, playhead);
+        self.load_script(script, text);
+        self.move_to_matching_scene(&before, playhead);
         // Skip the "prevented" remark during a comparison, where the reader compares A with B instead of with the
         // previous run.
         let prevented = prevented(&before, &self.result).filter(|_| self.compared.is_none());
@@ -79,7 +79,7 @@ impl Session {
     }
 
     /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`.
-    fn keep_scene(&mut self, before: &RunResult, playhead: Instant) {
+    fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
         if self.player.playing || !self.player.positioned || !self.plays_scenes() {
             return;
         }
@@ -113,7 +113,7 @@ impl Session {
         // the chosen client library.
         let text = rewrite::with_settings(text, &settings);
         self.begin_edit();
-        self.take_text(text.into());
+        self.load_text(text.into());
     }
 
     pub(super) fn edit_text(&mut self, text: &str) {
@@ -127,6 +127,6 @@ impl Session {
             self.begin_edit();
         }
         self.history.is_typing = true;
-        self.take_text(Arc::from(text));
+        self.load_text(Arc::from(text));
     }
 }

@@ -47,7 +47,7 @@ impl Session {
     /// Runs the script `text` and plays it from the added step, whose index `new_step` returns. An invalid script only
     /// sets the error.
     fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
-        if naming::title_source(self).is_some() {
+        if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);
         }
         let script = match Script::parse(&text) {
@@ -59,7 +59,7 @@ impl Session {
         };
         let index = new_step(&script);
         self.begin_edit();
-        self.take_script(script, text.into());
+        self.load_script(script, text.into());
         let run = &self.result.run;
         if let Some(step) = run.steps.get(index).and_then(|step| step.event) {
             let instant = run.after(step);

@@ -19,7 +19,7 @@ const FORMER_TITLES: [(&str, &str); 8] = [
 
 /// A built-in scenario.
 #[derive(Clone, Copy, Debug)]
-pub struct Entry {
+pub struct LibraryEntry {
     /// The scenario's id, as used in links. It must not change once published.
     pub id: &'static str,
     /// The text of the scenario's file in `scenarios/`.
@@ -30,7 +30,7 @@ pub struct Entry {
     pub about: Key,
 }
 
-impl Entry {
+impl LibraryEntry {
     /// Returns the text of the script's `title` line.
     pub fn title(&self) -> &'static str {
         let mut lines = self.text.lines();
@@ -80,7 +80,7 @@ pub const FEATURED: [&str; 16] = [
 
 macro_rules! entry {
     ($id:literal, $name:ident, $about:ident) => {
-        Entry {
+        LibraryEntry {
             id: $id,
             text: include_str!(concat!("../../../../scenarios/", $id, ".hw")),
             name: Key::$name,
@@ -89,7 +89,7 @@ macro_rules! entry {
     };
 }
 
-static ENTRIES: &[Entry] = &[
+static ENTRIES: &[LibraryEntry] = &[
     entry!("acknowledged-by-one", ScenarioOne, ScenarioOneAbout),
     entry!("four-toggles", ScenarioToggles, ScenarioTogglesAbout),
     entry!("stalled-follower", ScenarioStalled, ScenarioStalledAbout),
@@ -144,22 +144,22 @@ static ENTRIES: &[Entry] = &[
 ];
 
 /// All entries, in the order of the menu.
-pub fn entries() -> impl Iterator<Item = &'static Entry> {
+pub fn entries() -> impl Iterator<Item = &'static LibraryEntry> {
     ENTRIES.iter()
 }
 
 /// Finds an entry by its id.
-pub fn find(id: &str) -> Option<&'static Entry> {
+pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     entries().find(|entry| entry.id == id)
 }
 
 /// The default built-in scenario, whose id is [`FIRST`].
-pub fn first() -> &'static Entry {
+pub fn first() -> &'static LibraryEntry {
     &ENTRIES[0]
 }
 
 /// Iterates over all built-in scenarios, starting with those in [`FEATURED`].
-pub fn by_prominence() -> impl Iterator<Item = &'static Entry> {
+pub fn by_prominence() -> impl Iterator<Item = &'static LibraryEntry> {
     let others = entries().filter(|entry| !FEATURED.contains(&entry.id));
     FEATURED.into_iter().filter_map(find).chain(others)
 }

@@ -173,10 +173,10 @@ impl Session {
     /// Applies the link's settings to the recording that the link opened.
     fn apply_link_settings(&mut self, read: &mut Link) {
         let mut scenario = Scenario::clone(&self.scenario);
-        set_all(read, &mut scenario.settings, |_| {});
+        apply_settings(read, &mut scenario.settings, |_| {});
         if scenario != *self.scenario {
             let text = rewrite::with_settings(&self.text, &scenario.settings).into();
-            self.take_script(scenario.into(), text);
+            self.load_script(scenario.into(), text);
             self.focus_on_outcome();
         }
     }
@@ -260,7 +260,7 @@ impl Session {
             }
             Some(record) => self.selected = record,
         }
-        self.open_pauses(read);
+        self.expand_idle_periods(read);
     }
 
     /// Switches from the default Story view to Steps, which can show an instant inside a scene. An explicitly chosen
@@ -273,7 +273,7 @@ impl Session {
 
     /// Unfolds the idle periods that the URL's `open` parameter names. Any time within a period selects it, so that a
     /// shared URL survives small shifts in the model's timing.
-    fn open_pauses(&mut self, read: &mut Link) {
+    fn expand_idle_periods(&mut self, read: &mut Link) {
         let mut open = Set::new();
         for at in core::mem::take(&mut read.view.open) {
             let contains = |pause: &&Segment| pause.from.0 <= at && at < pause.to.0;
@@ -287,13 +287,13 @@ impl Session {
         }
         if self.unfolded != open {
             self.unfolded = open;
-            self.remake_clock();
+            self.rebuild_clock();
         }
     }
 }
 
 /// The built-in scenario that a link names, if any.
-fn entry_of(content: &Content) -> Option<&'static library::Entry> {
+fn entry_of(content: &Content) -> Option<&'static library::LibraryEntry> {
     match content {
         Content::Library(id) => library::find(id),
         Content::Recording(_) | Content::Script(_) => None,
@@ -301,7 +301,7 @@ fn entry_of(content: &Content) -> Option<&'static library::Entry> {
 }
 
 /// Applies a link's settings in dependency order, and calls `done` for each valid one.
-fn set_all(read: &mut Link, settings: &mut Settings, mut done: impl FnMut(&Setting)) {
+fn apply_settings(read: &mut Link, settings: &mut Settings, mut done: impl FnMut(&Setting)) {
     let wanted = core::mem::take(&mut read.view.settings);
     for known in names::ALL {
         let Some(one) = wanted.iter().find(|one| one.name == known.name) else {
@@ -356,7 +356,7 @@ fn resolve(read: &mut Link) -> String {
             text = lines::with_setting(&text, name, frozen_value);
         }
     }
-    set_all(read, &mut scenario.settings, |set| {
+    apply_settings(read, &mut scenario.settings, |set| {
         text = lines::with_setting(&text, &set.name, &set.value);
     });
     if let Some(voters) = voters(read, &scenario.settings) {

@@ -8,7 +8,7 @@ use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_summary::trial::SettingsChange;
 
 use super::comparison::{TOGGLES, toggle_values};
-use crate::record_table::Tone;
+use crate::record_table::CellTone;
 
 /// The outcome matrix of a script, which may be incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -71,30 +71,30 @@ impl Matrix {
 
 /// The text of a matrix cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CellLabel {
+pub struct MatrixCell {
     /// The main text, which says whether data was lost.
     pub data: String,
     /// A line for each warning about copies, writes or reads.
     pub warnings: Vec<String>,
     /// The colour of `data`, which is the same as in the answer's Data tile.
-    pub tone: Tone,
+    pub tone: CellTone,
 }
 
 /// Shortens an answer to fit a cell of the matrix.
-pub fn describe(text: &Text, answer: &Answer) -> CellLabel {
+pub fn describe(text: &Text, answer: &Answer) -> MatrixCell {
     let others = [Part::Copies, Part::Writes, Part::Reads].into_iter();
     let warnings: Vec<String> = others
         .filter(|part| answer.severity(*part) >= Severity::Warning)
         .map(|part| answer::short_line(text, answer, part))
         .collect();
     let tone = match answer.severity(Part::Data) {
-        Severity::Loss => Tone::Bad,
-        Severity::Warning => Tone::Warning,
+        Severity::Loss => CellTone::Bad,
+        Severity::Warning => CellTone::Warning,
 
-        Severity::Good => Tone::Good,
-        Severity::Neutral => Tone::Muted,
+        Severity::Good => CellTone::Good,
+        Severity::Neutral => CellTone::Muted,
     };
-    CellLabel {
+    MatrixCell {
         data: answer::part(text, answer, Part::Data).value,
         warnings,
         tone,

@@ -10,17 +10,17 @@ use super::library;
 use super::state::{Origin, Session};
 
 /// Finds the built-in scenario with the same title, initial state and steps as the open one. Its settings may differ.
-pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
+pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry> {
     let scenario = session.scenario();
     let entry = library::entries().find(|entry| entry.has_title(&scenario.title))?;
-    let is_same =
-        has_own_steps(entry, scenario) || same_steps(&entry.script(&scenario.settings), scenario);
+    let is_same = has_original_steps(entry, scenario)
+        || same_steps(&entry.script(&scenario.settings), scenario);
     is_same.then_some(entry)
 }
 
 /// Whether a scenario has the initial state and the steps of the built-in `entry`. Every change of a setting calls
 /// this, so the last parsed entry is cached.
-fn has_own_steps(entry: &'static library::Entry, scenario: &Scenario) -> bool {
+fn has_original_steps(entry: &'static library::LibraryEntry, scenario: &Scenario) -> bool {
     thread_local! {
         static PARSED: RefCell<(&'static str, Scenario)> = RefCell::default();
     }
@@ -34,7 +34,7 @@ fn has_own_steps(entry: &'static library::Entry, scenario: &Scenario) -> bool {
 
 /// Whether lines were removed from the open built-in scenario because they mention brokers that the cluster lacks.
 pub fn is_shortened(session: &Session) -> bool {
-    library_entry(session).is_some_and(|entry| !has_own_steps(entry, session.scenario()))
+    library_entry(session).is_some_and(|entry| !has_original_steps(entry, session.scenario()))
 }
 
 fn same_steps(script: &str, scenario: &Scenario) -> bool {
@@ -42,7 +42,7 @@ fn same_steps(script: &str, scenario: &Scenario) -> bool {
 }
 
 /// Returns the original script of the recording or built-in scenario that has the same title as the open scenario.
-pub(super) fn title_source(session: &Session) -> Option<&str> {
+pub(super) fn script_with_same_title(session: &Session) -> Option<&str> {
     let title = &session.scenario().title;
     match session.origin() {
         Origin::Recording(recording)
@@ -63,7 +63,7 @@ pub fn name(text: &Text, session: &Session) -> String {
     if let Some(entry) = library_entry(session) {
         text.fill(entry.name, &[])
     } else if scenario.title.is_empty()
-        || title_source(session).is_some_and(|script| !same_steps(script, scenario))
+        || script_with_same_title(session).is_some_and(|script| !same_steps(script, scenario))
     {
         say!(text, Untitled)
     } else {

@@ -10,7 +10,7 @@ use highwater_i18n::Text;
 use super::state::{CommandError, Session};
 use super::{Command, naming};
 use crate::figure::TableEntry;
-use crate::link::widget::Options;
+use crate::link::widget::WidgetOptions;
 use crate::link::{self, Content, LinkError, Setting};
 use crate::toggle::Toggle;
 
@@ -24,14 +24,14 @@ const MAX_COLUMNS: usize = 3;
 pub struct Outcomes {
     /// A session for each run, row by row. Each is ready to show its whole story.
     pub runs: Vec<Session>,
-    rows: Vec<Variant>,
+    rows: Vec<TableVariant>,
     /// The columns of a grid, in which every row is run once for each column. Empty if each row is a single run.
-    columns: Vec<Variant>,
+    columns: Vec<TableVariant>,
 }
 
 /// A row or a column of the table, which changes the widget's scenario or settings.
 #[derive(Clone, Debug)]
-struct Variant {
+struct TableVariant {
     /// The name that error messages use for it, such as `rows[2]`.
     place: String,
     entry: TableEntry,
@@ -45,7 +45,7 @@ struct Variant {
 impl Outcomes {
     /// Runs a widget's table, unless it has no valid row. Invalid rows and columns are left out and added to the
     /// options' mistakes.
-    pub fn new(base: &Session, options: &mut Options) -> Option<Outcomes> {
+    pub fn new(base: &Session, options: &mut WidgetOptions) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
         let columns = variants(
             base,
@@ -62,7 +62,7 @@ impl Outcomes {
                 true => Ok(vec![row.session.clone()]),
                 false => columns.iter().map(|column| combine(row, column)).collect(),
             };
-            let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(rewound)));
+            let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(reset_view)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
         });
         // Report a setting that both a row and a column assign only once, because the conflict usually repeats in every
@@ -103,8 +103,8 @@ pub fn check_row(
     place: &str,
     written: &str,
 ) -> Result<(TableEntry, String), LinkError> {
-    let row = Variant::run(base, place, TableEntry::parse(written));
-    let row = row.map_err(|error| located(place, error))?;
+    let row = TableVariant::run(base, place, TableEntry::parse(written));
+    let row = row.map_err(|error| prefix_error(place, error))?;
     let label = row.label(text);
     Ok((row.entry, label))
 }
@@ -116,7 +116,7 @@ fn variants(
     written: &str,
     max: usize,
     mistakes: &mut Vec<LinkError>,
-) -> Vec<Variant> {
+) -> Vec<TableVariant> {
     let written = TableEntry::parse_all(written);
     if written.len() > max {
         let (found, max) = (written.len().to_string(), max as u64);
@@ -126,15 +126,15 @@ fn variants(
     let mut variants = Vec::new();
     for (number, one) in (1..=max).zip(written) {
         let place = format!("{attribute}[{number}]");
-        match Variant::run(base, &place, one) {
+        match TableVariant::run(base, &place, one) {
             Ok(variant) => variants.push(variant),
-            Err(error) => mistakes.push(located(&place, error)),
+            Err(error) => mistakes.push(prefix_error(&place, error)),
         }
     }
     variants
 }
 
-fn located(place: &str, error: LinkError) -> LinkError {
+fn prefix_error(place: &str, error: LinkError) -> LinkError {
     LinkError {
         part: format!("{place} {}", error.part).trim_end().into(),
         place: 0,
@@ -144,7 +144,7 @@ fn located(place: &str, error: LinkError) -> LinkError {
 
 /// Runs a grid cell, with the changes of its row and its column. They may not assign the same setting, because one
 /// heading would then be wrong.
-fn combine(row: &Variant, column: &Variant) -> Result<Session, LinkError> {
+fn combine(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkError> {
     let (first, second) = match column.has_content {
         true => (column, row),
         false => (row, column),
@@ -156,11 +156,11 @@ fn combine(row: &Variant, column: &Variant) -> Result<Session, LinkError> {
         Some(Setting { name, value }) => Err(LinkError::new(name, 0, value, Expected::Once)),
         None => with_settings(&first.session, &second.settings),
     };
-    result.map_err(|error| located(&format!("{} {}", row.place, column.place), error))
+    result.map_err(|error| prefix_error(&format!("{} {}", row.place, column.place), error))
 }
 
 /// Resets a session's view and ends its comparison, so that it shows the run's whole story.
-fn rewound(mut session: Session) -> Session {
+fn reset_view(mut session: Session) -> Session {
     session.apply(Command::CloseB);
     (session.messages, session.style) = (false, None);
     session.player.reset(false);
@@ -169,9 +169,9 @@ fn rewound(mut session: Session) -> Session {
     session
 }
 
-impl Variant {
+impl TableVariant {
     /// Runs an entry as a change to `base`.
-    fn run(base: &Session, place: &str, entry: TableEntry) -> Result<Variant, LinkError> {
+    fn run(base: &Session, place: &str, entry: TableEntry) -> Result<TableVariant, LinkError> {
         let entry = entry.resolved()?;
         let (query, has_content) = (entry.query(), entry.has_content());
         let read = link::read(&query);
@@ -186,7 +186,7 @@ impl Variant {
             _ if has_content => open(&query)?,
             _ => with_settings(base, &read.view.settings)?,
         };
-        Ok(Variant {
+        Ok(TableVariant {
             place: place.to_owned(),
             entry,
             has_content,

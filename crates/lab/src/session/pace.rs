@@ -8,9 +8,9 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
 
 /// The real time in ms for which playback pauses at a [turning point](is_turning_point).
-const PAUSE: f64 = 900.0;
+const TURNING_POINT_PAUSE_MS: f64 = 900.0;
 /// The real time in ms that playback spends on a timeout, whatever its simulated length.
-const WAIT: f64 = 2_400.0;
+const TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
 /// The turning points and timeouts of a run, which playback shows slowly even when it speeds up the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,9 +34,13 @@ impl Pace {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {
             let overlap = to.min(wait.end).since(from.max(wait.start));
-            WAIT * overlap.0 as f64 / wait.end.since(wait.start).0.max(1) as f64
+            TIMEOUT_PLAYBACK_MS * overlap.0 as f64 / wait.end.since(wait.start).0.max(1) as f64
         };
-        let pause = if is_pause { PAUSE } else { 0.0 };
+        let pause = if is_pause {
+            TURNING_POINT_PAUSE_MS
+        } else {
+            0.0
+        };
         self.waits.iter().map(share).fold(pause, f64::max)
     }
 }

@@ -14,13 +14,13 @@ use super::state::Session;
 
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
-const HOLD_BEFORE_GAP: f64 = 1_000.0;
+const PAUSE_BEFORE_GAP_MS: f64 = 1_000.0;
 /// The longest real time in ms that the hops of one scene take together.
-const SCENE_ANIMATION: f64 = 1_700.0;
+const MAX_SCENE_MS: f64 = 1_700.0;
 /// The longest real time in ms that one hop of a scene takes.
-const SCENE_HOP: f64 = 400.0;
+const MAX_SCENE_HOP_MS: f64 = 400.0;
 /// The real time in ms for which the end of a scene stays on screen.
-const SCENE_HOLD: f64 = 1_200.0;
+const SCENE_END_PAUSE_MS: f64 = 1_200.0;
 
 /// The content of the caption that playback shows at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,7 +141,7 @@ impl Session {
         let next = self
             .runs()
             .filter_map(|run| run.hops.split(self.playhead).1.first());
-        next.map(|hop| self.stop_for(hop))
+        next.map(|hop| self.position_of_hop(hop))
             .fold(self.last(), Instant::min)
     }
 
@@ -149,14 +149,15 @@ impl Session {
         let now = self.playhead.min(self.settled(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
             let past = run.hops.split(now).0.iter();
-            past.map(|hop| self.stop_for(hop)).rfind(|stop| *stop < now)
+            past.map(|hop| self.position_of_hop(hop))
+                .rfind(|stop| *stop < now)
         });
         previous.fold(self.begin(), Instant::max)
     }
 
     /// Returns the playhead position for `hop`. In an A/B comparison, this is after all events with the hop's
     /// timestamp, because the two runs may order those events differently.
-    fn stop_for(&self, hop: &Hop) -> Instant {
+    fn position_of_hop(&self, hop: &Hop) -> Instant {
         if self.compared.is_some() {
             self.settled(hop.instant.at)
         } else {
@@ -264,14 +265,14 @@ impl Session {
         }
         let (stop, mut left) = (self.next_stop(), elapsed * self.player.speed);
         while self.player.playing && left > 0.0 {
-            let duration = self.routine_time().max(self.emphasized_time());
+            let duration = self.usual_frame_ms().max(self.min_frame_ms());
             let progress = self.player.progress.unwrap_or(0.0);
             if progress + left / duration < 1.0 && self.playhead < self.playback_end() {
                 return self.player.progress = Some(progress + left / duration);
             }
             left -= (1.0 - progress) * duration;
             self.show_next_frame();
-            if self.playhead >= stop && self.player.haste <= 1.0 {
+            if self.playhead >= stop && self.player.speedup <= 1.0 {
                 return;
             }
         }
@@ -281,7 +282,7 @@ impl Session {
     pub fn remaining_playback(&self) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
-            total += copy.routine_time() * (1.0 - copy.player.progress.unwrap_or(0.0));
+            total += copy.usual_frame_ms() * (1.0 - copy.player.progress.unwrap_or(0.0));
             copy.show_next_frame();
         }
         total / self.player.speed
@@ -289,7 +290,7 @@ impl Session {
 
     /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback`] is at most `limit`.
     pub fn hurry(&mut self, limit: f64) {
-        self.player.haste *= (self.remaining_playback() / limit).max(1.0);
+        self.player.speedup *= (self.remaining_playback() / limit).max(1.0);
     }
 
     fn playback_end(&self) -> Instant {
@@ -307,20 +308,20 @@ impl Session {
     }
 
     /// The minimum real time in ms until the next frame, so that a turning point or a timeout is on screen long enough.
-    pub(super) fn emphasized_time(&self) -> f64 {
+    pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.minimum(from, to));
         times.fold(0.0, f64::max)
     }
 
     /// The usual real time in ms until the next frame.
-    fn routine_time(&self) -> f64 {
+    fn usual_frame_ms(&self) -> f64 {
         let time = if self.plays_scenes() {
             self.duration_in_scene()
         } else {
             self.duration_of_hop()
         };
-        time / self.player.haste
+        time / self.player.speedup
     }
 
     fn duration_of_hop(&self) -> f64 {
@@ -332,7 +333,7 @@ impl Session {
             Some(Weight::Major) => 2_800.0,
         };
         if self.next_frame().at.since(self.playhead.at) >= LONG_PAUSE {
-            reading + HOLD_BEFORE_GAP
+            reading + PAUSE_BEFORE_GAP_MS
         } else {
             reading
         }
@@ -343,13 +344,13 @@ impl Session {
     fn duration_in_scene(&self) -> f64 {
         let (previous, next) = self.scene_ends();
         if previous == Some(self.playhead) && self.playhead > self.begin() {
-            return SCENE_HOLD;
+            return SCENE_END_PAUSE_MS;
         }
         let count = |run: &RunResult| {
             let until = |instant: Instant| run.hops.split(instant).0.len();
             until(next.unwrap_or(self.end())) - previous.map_or(0, until)
         };
         let hops = self.runs().map(count).sum::<usize>() + 1;
-        SCENE_HOP.min(SCENE_ANIMATION / hops as f64)
+        MAX_SCENE_HOP_MS.min(MAX_SCENE_MS / hops as f64)
     }
 }

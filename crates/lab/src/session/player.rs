@@ -22,7 +22,7 @@ pub(super) struct Player {
     /// The playback speed, where 1 is normal.
     pub speed: f64,
     /// An extra speed factor for routine events, which `Session::hurry` sets. Moving the playhead resets it to 1.
-    pub haste: f64,
+    pub speedup: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
@@ -36,7 +36,7 @@ impl Default for Player {
         Player {
             playing: false,
             speed: 1.0,
-            haste: 1.0,
+            speedup: 1.0,
             positioned: false,
             stop_at: None,
             progress: None,

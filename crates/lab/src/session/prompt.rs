@@ -9,7 +9,7 @@ use crate::question;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prompt {
     /// The outcome that the reader has to predict.
-    pub asks: widget::Asks,
+    pub asks: widget::PredictionKind,
     pub(super) custom: String,
 }
 

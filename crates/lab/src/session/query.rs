@@ -6,7 +6,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StoryFormat, StorySource};
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::{Options, Source, Style};
+use highwater_diagram::view::{Source, Style, TimelineOptions};
 use highwater_i18n::{Text, kafka_names};
 
 use super::state::Session;
@@ -66,8 +66,8 @@ pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
 }
 
 /// Returns the drawing options for the chosen timelines, with the session's time range and expanded idle periods.
-pub fn options(session: &Session, panels: Parts) -> Options {
-    Options {
+pub fn options(session: &Session, panels: Parts) -> TimelineOptions {
+    TimelineOptions {
         panels,
         range: session.shown(),
         unfolded: session.unfolded().clone(),

@@ -8,9 +8,9 @@ use highwater_core::scenario::Script;
 use super::run_result::RunResult;
 
 /// The maximum number of runs in the cache.
-const RUNS: usize = 8;
+const MAX_RUNS: usize = 8;
 /// The maximum total number of events in the cached runs.
-const EVENTS: usize = 60_000;
+const MAX_EVENTS: usize = 60_000;
 
 /// A least-recently-used cache, newest last.
 #[derive(Clone, Debug, Default)]
@@ -31,7 +31,7 @@ impl RunCache {
     fn keep(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());
-        while self.0.len() > 1 && (self.0.len() > RUNS || self.events() > EVENTS) {
+        while self.0.len() > 1 && (self.0.len() > MAX_RUNS || self.events() > MAX_EVENTS) {
             self.0.remove(0);
         }
     }

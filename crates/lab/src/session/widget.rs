@@ -7,18 +7,18 @@ use highwater_diagram::part::FigurePart;
 
 use super::command::Command;
 use super::state::Session;
-use crate::link::message::Request;
+use crate::link::message::HostRequest;
 use crate::link::{self, LinkError, Playhead, widget};
 use crate::question;
 use highwater_diagram::svg::Tenths;
 
 pub use super::player::Window;
 pub use super::prompt::Prompt;
-pub use crate::link::widget::Options;
+pub use crate::link::widget::WidgetOptions;
 
 impl Session {
     /// Creates an embedded widget's session and options from the URL query of `embed.html`.
-    pub fn of_widget(query: &str) -> (Session, Options) {
+    pub fn of_widget(query: &str) -> (Session, WidgetOptions) {
         let mut options = widget::read(query);
         let mut session = Session::from_link(&options.link);
         if session.wanted_recording().is_none() {
@@ -28,7 +28,7 @@ impl Session {
     }
 
     /// Applies the widget options that depend on the run. If the widget shows a recording, call this after it loads.
-    pub fn finish_widget(&mut self, options: &mut Options) {
+    pub fn finish_widget(&mut self, options: &mut WidgetOptions) {
         let has_playhead = link::read(&options.link).view.playhead.is_some();
         self.messages |= options.figure.parts.has(FigurePart::Requests);
         if options.start.is_some() || options.end.is_some() {
@@ -63,7 +63,7 @@ impl Session {
         }
     }
 
-    fn apply_time_range(&mut self, options: &mut Options) {
+    fn apply_time_range(&mut self, options: &mut WidgetOptions) {
         let end = self.result.end().at;
         let mut refuse = |name: &str, at: Millis, min| {
             let expected = Expected::Time { min, max: end };
@@ -85,28 +85,28 @@ impl Session {
     }
 
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.
-    pub fn accepts(&self, requests: &[Request]) -> bool {
+    pub fn accepts(&self, requests: &[HostRequest]) -> bool {
         let mut settings = self.scenario.settings.clone();
         requests.iter().all(|request| match request {
-            Request::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
+            HostRequest::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
             _ => true,
         })
     }
 
     /// Applies a request of the host page. The theme and the language are not part of the session.
-    pub fn apply_request(&mut self, request: Request) {
+    pub fn apply_request(&mut self, request: HostRequest) {
         self.apply(match request {
-            Request::At(Playhead::End) => Command::Last,
-            Request::At(Playhead::At(at, position)) => Command::Seek(Instant {
+            HostRequest::At(Playhead::End) => Command::Last,
+            HostRequest::At(Playhead::At(at, position)) => Command::Seek(Instant {
                 at: Millis(at),
                 position,
             }),
-            Request::Play(play) if play != self.playing() => Command::PlayPause,
-            Request::Set(name, value) => Command::SetSetting {
+            HostRequest::Play(play) if play != self.playing() => Command::PlayPause,
+            HostRequest::Set(name, value) => Command::SetSetting {
                 name: name.to_owned(),
                 value,
             },
-            Request::Play(_) | Request::Theme(_) | Request::Language(_) => return,
+            HostRequest::Play(_) | HostRequest::Theme(_) | HostRequest::Language(_) => return,
         });
     }
 

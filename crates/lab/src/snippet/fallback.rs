@@ -1,6 +1,6 @@
 //! The content that readers see until the widget has loaded, in print and without scripts.
 
-use highwater_diagram::outcomes::{Cell, Heading, Table};
+use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_i18n::{Locale, Text, answer, say};
 
 use super::hosting::is_loopback;
@@ -179,9 +179,9 @@ impl Embed {
 }
 
 /// Returns a table as text: the settings that all rows share, each row, and the results that all rows share.
-fn table_lines(text: &Text, settings: String, table: Table) -> Vec<String> {
-    let row = |(heading, cells): &(Heading, Vec<Cell>)| {
-        let cell = |((column, _), cell): (&(Heading, u32), &Cell)| {
+fn table_lines(text: &Text, settings: String, table: OutcomeTable) -> Vec<String> {
+    let row = |(heading, cells): &(OutcomeHeading, Vec<OutcomeCell>)| {
+        let cell = |((column, _), cell): (&(OutcomeHeading, u32), &OutcomeCell)| {
             say!(text, AnswerLine, name = column.label, value = cell.value)
         };
         let cells = Vec::from_iter(table.columns.iter().zip(cells).map(cell));

@@ -4,7 +4,7 @@ use highwater_diagram::part::{FigurePart, NOT_IN_TREE, PartView, Parts};
 use highwater_diagram::view::Style;
 use highwater_i18n::Locale;
 
-use super::kind::{self, Kind};
+use super::kind::{self, FigureKind};
 use super::platform::Platform;
 use crate::figure::FigureSpec;
 use crate::link::{self, Playhead};
@@ -26,7 +26,7 @@ pub struct LessonStep {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmbedForm {
     /// The kind of figure. [`EmbedForm::choose`] sets it.
-    pub kind: Kind,
+    pub kind: FigureKind,
     /// The lesson step that the dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
     /// The publishing platform that the embed code is for.
@@ -75,10 +75,10 @@ impl EmbedForm {
         let typed = |name| link::query::plain(query, name);
         let form = EmbedForm {
             kind: match () {
-                () if !figure.rows.is_empty() => Kind::Table,
-                () if figure.parts.has(FigurePart::Requests) => Kind::Requests,
-                () if figure.parts.has(FigurePart::Cluster) => Kind::Cluster,
-                () => Kind::of(&session),
+                () if !figure.rows.is_empty() => FigureKind::Table,
+                () if figure.parts.has(FigurePart::Requests) => FigureKind::Requests,
+                () if figure.parts.has(FigurePart::Cluster) => FigureKind::Cluster,
+                () => FigureKind::of(&session),
             },
             style: crate::session::query::style(&session),
             playhead: link::read(&options.link).view.playhead,
@@ -92,42 +92,49 @@ impl EmbedForm {
     }
 
     /// Lists the kinds of figure on offer: those of the lesson step, if any, and then those of the run.
-    pub fn kinds(&self) -> Vec<Kind> {
+    pub fn kinds(&self) -> Vec<FigureKind> {
         let of_lesson = self.lesson.iter().flat_map(|step| {
-            let question = step.has_question.then_some(Kind::Question);
-            [Some(Kind::Step), question, Some(Kind::Lesson)]
+            let question = step.has_question.then_some(FigureKind::Question);
+            [Some(FigureKind::Step), question, Some(FigureKind::Lesson)]
         });
-        of_lesson.flatten().chain(Kind::OF_A_RUN).collect()
+        of_lesson.flatten().chain(FigureKind::OF_A_RUN).collect()
     }
 
     /// Switches to a kind of figure and resets the options to its defaults: one diagram, and only the toggles that
     /// change the answer.
-    pub fn choose(&mut self, kind: Kind, session: &Session) {
+    pub fn choose(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
         figure.parts = match kind {
-            Kind::Story | Kind::Charts | Kind::Table => FigureSpec::default().parts,
-            Kind::Requests => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
+            FigureKind::Story | FigureKind::Charts | FigureKind::Table => {
+                FigureSpec::default().parts
+            }
+            FigureKind::Requests => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
             // A lesson is embedded as a page, but its saved picture shows the cluster view.
-            Kind::Cluster | Kind::Step | Kind::Question | Kind::Lesson => {
+            FigureKind::Cluster | FigureKind::Step | FigureKind::Question | FigureKind::Lesson => {
                 Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Cluster])
             }
         };
         self.style = match kind {
-            Kind::Charts => Style::Charts,
+            FigureKind::Charts => Style::Charts,
             _ => Style::Story,
         };
-        figure.answer = matches!(kind, Kind::Story | Kind::Charts | Kind::Table);
+        figure.answer = matches!(
+            kind,
+            FigureKind::Story | FigureKind::Charts | FigureKind::Table
+        );
         figure.controls = match kind {
-            Kind::Story | Kind::Charts | Kind::Requests => kind::influence(session)
-                .into_iter()
-                .map(|(toggle, _)| toggle)
-                .collect(),
+            FigureKind::Story | FigureKind::Charts | FigureKind::Requests => {
+                kind::relevant_toggles(session)
+                    .into_iter()
+                    .map(|(toggle, _)| toggle)
+                    .collect()
+            }
             _ => Vec::new(),
         };
-        if kind == Kind::Table && figure.rows.trim().is_empty() {
+        if kind == FigureKind::Table && figure.rows.trim().is_empty() {
             figure.rows = kind::compared_rows(session)
-                .unwrap_or_else(|| kind::rows_of(kind::deciding_toggle(session), session));
+                .unwrap_or_else(|| kind::rows_for_toggle(kind::deciding_toggle(session), session));
         }
         self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_positioned())
             .then(|| kind::playhead_at(session, kind::first_moment(session)));
@@ -138,7 +145,7 @@ impl EmbedForm {
 
     /// Whether the diagrams, toggles, question and time range can be chosen.
     pub fn has_diagram_options(&self) -> bool {
-        self.kind != Kind::Table && !self.kind.is_lesson()
+        self.kind != FigureKind::Table && !self.kind.is_lesson()
     }
 
     /// The parts that the author can leave out of the chosen diagrams.
@@ -151,7 +158,7 @@ impl EmbedForm {
             PartView::Nodes => is_run && parts.has_any(&[PartView::Diagrams]),
             PartView::Cluster => is_run && parts.has(FigurePart::Cluster),
             PartView::Story => is_run && parts.has(FigurePart::Lag) && self.style == Style::Story,
-            PartView::Table => self.kind == Kind::Table,
+            PartView::Table => self.kind == FigureKind::Table,
             PartView::Heading => !self.kind.is_lesson(),
         };
         FigurePart::of(PartView::IN_HIDE)
@@ -176,14 +183,14 @@ impl EmbedForm {
         view.playhead = self.playhead.filter(|_| has_moment);
         view.messages = self.figure.parts.has(FigurePart::Requests);
         view.style = Some(self.style);
-        if self.kind == Kind::Table {
+        if self.kind == FigureKind::Table {
             (view.against, view.style) = (None, None);
         }
     }
 
     /// The theme that the snippet specifies. A plain iframe defaults to light, because it cannot detect the page's
     /// theme and could turn dark on a white blog.
-    pub(super) fn written_theme(&self) -> &'static str {
+    pub(super) fn snippet_theme(&self) -> &'static str {
         match (self.figure.theme.name(), self.platform) {
             ("auto", Platform::Frame | Platform::Tistory | Platform::DevTo) => "light",
             (theme, _) => theme,
@@ -194,10 +201,10 @@ impl EmbedForm {
     pub(super) fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.figure.attributes();
         attributes.retain(|(name, _)| match self.kind {
-            Kind::Table => *name != "controls",
+            FigureKind::Table => *name != "controls",
             _ => !["rows", "columns"].contains(name),
         });
-        let theme = Some(self.written_theme()).filter(|theme| *theme != "auto");
+        let theme = Some(self.snippet_theme()).filter(|theme| *theme != "auto");
         let rest = [
             ("start", self.start.trim()),
             ("end", self.end.trim()),

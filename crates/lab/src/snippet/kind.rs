@@ -14,11 +14,11 @@ use crate::toggle::Toggle;
 
 /// The most events of a run that is rerun to find out which toggles matter. A larger run would stall the dialog, so all
 /// its toggles are offered.
-const MAX_REPEATED_EVENTS: usize = 30_000;
+const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Kind {
+pub enum FigureKind {
     /// One step of a lesson, with its text.
     Step,
     /// Only the question of a lesson's step.
@@ -38,51 +38,54 @@ pub enum Kind {
     Table,
 }
 
-impl Kind {
+impl FigureKind {
     /// The kinds that every run has, in menu order.
-    pub const OF_A_RUN: [Kind; 5] = [
-        Kind::Story,
-        Kind::Cluster,
-        Kind::Charts,
-        Kind::Requests,
-        Kind::Table,
+    pub const OF_A_RUN: [FigureKind; 5] = [
+        FigureKind::Story,
+        FigureKind::Cluster,
+        FigureKind::Charts,
+        FigureKind::Requests,
+        FigureKind::Table,
     ];
 
     /// The kind that matches the session's current view.
-    pub fn of(session: &Session) -> Kind {
+    pub fn of(session: &Session) -> FigureKind {
         match query::style(session) {
-            _ if session.messages => Kind::Requests,
-            Style::Charts => Kind::Charts,
-            Style::Story | Style::Steps => Kind::Story,
+            _ if session.messages => FigureKind::Requests,
+            Style::Charts => FigureKind::Charts,
+            Style::Story | Style::Steps => FigureKind::Story,
         }
     }
 
     /// Whether it embeds a lesson page instead of a widget.
     pub fn is_lesson(self) -> bool {
-        matches!(self, Kind::Step | Kind::Question | Kind::Lesson)
+        matches!(
+            self,
+            FigureKind::Step | FigureKind::Question | FigureKind::Lesson
+        )
     }
 
     /// The kind's name in the dialog.
     pub fn name(self, text: &Text) -> String {
         match self {
-            Kind::Step => say!(text, KindStep),
-            Kind::Question => say!(text, KindQuestion),
-            Kind::Lesson => say!(text, KindLesson),
-            Kind::Story => say!(text, StoryName),
-            Kind::Cluster => say!(text, KindCluster),
-            Kind::Charts => say!(text, TimelineCharts),
-            Kind::Requests => say!(text, TabMessages),
-            Kind::Table => say!(text, KindTable),
+            FigureKind::Step => say!(text, KindStep),
+            FigureKind::Question => say!(text, KindQuestion),
+            FigureKind::Lesson => say!(text, KindLesson),
+            FigureKind::Story => say!(text, StoryName),
+            FigureKind::Cluster => say!(text, KindCluster),
+            FigureKind::Charts => say!(text, TimelineCharts),
+            FigureKind::Requests => say!(text, TabMessages),
+            FigureKind::Table => say!(text, KindTable),
         }
     }
 }
 
 /// Finds the toggles that change the run's answer when changed alone, each with the most serious part of the answer
 /// that it changes.
-pub(super) fn influence(session: &Session) -> Vec<(Toggle, Part)> {
+pub(super) fn relevant_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
     let changed_part = |toggle: Toggle| {
-        if result.run.events.len() > MAX_REPEATED_EVENTS {
+        if result.run.events.len() > MAX_EVENTS_TO_RERUN {
             return Some(Part::Data);
         }
         let mut others = toggle.values(settings);
@@ -107,14 +110,15 @@ pub(super) fn deciding_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
     }
-    let influence = influence(session);
-    let with = |part| (influence.iter()).find(|found| found.0 != Toggle::Acks && found.1 == part);
+    let relevant_toggles = relevant_toggles(session);
+    let with =
+        |part| (relevant_toggles.iter()).find(|found| found.0 != Toggle::Acks && found.1 == part);
     let found = AnswerDiff::BY_WEIGHT.into_iter().find_map(with);
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 
 /// The value of the `rows` attribute that lists every value of a toggle.
-pub(super) fn rows_of(toggle: Toggle, session: &Session) -> String {
+pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
     let values = toggle.values(&session.scenario().settings).into_iter();
     let rows: Vec<_> = values.map(|v| format!("{}={v}", toggle.name())).collect();
     rows.join(" | ")
@@ -137,7 +141,7 @@ pub fn tables(text: &Text, session: &Session) -> Vec<(String, String)> {
     let toggles = Toggle::ALL.into_iter();
     let toggles = toggles.filter(|toggle| toggle.exists_in(&session.scenario().settings));
     let compared = compared_rows(session).map(|rows| (rows, "A / B".to_owned()));
-    let of_toggles = toggles.map(|toggle| (rows_of(toggle, session), toggle.label(text)));
+    let of_toggles = toggles.map(|toggle| (rows_for_toggle(toggle, session), toggle.label(text)));
     compared.into_iter().chain(of_toggles).collect()
 }
 

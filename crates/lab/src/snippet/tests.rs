@@ -39,8 +39,10 @@ fn the_widget_reads_back_every_choice() {
             Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Lag, FigurePart::Cluster]);
         (form.figure.heading, form.figure.answer) = (caption.into(), false);
         form.figure.controls.clear();
-        (form.figure.question, form.figure.theme) =
-            (Some((widget::Asks::Leader, String::new())), Theme::Dark);
+        (form.figure.question, form.figure.theme) = (
+            Some((widget::PredictionKind::Leader, String::new())),
+            Theme::Dark,
+        );
         (form.start, form.end, form.figure.caption) =
             (" 10ms ".into(), "1.5s".into(), caption.into());
     });
@@ -77,14 +79,14 @@ fn the_snippet_reserves_the_measured_heights() {
 fn a_lesson_is_embedded_by_its_step_its_question_or_whole() {
     let page = format!("{SITE}lessons/en/five-states/");
     for (kind, attribute, only, step) in [
-        (Kind::Step, r#" step="2""#, "&only=step-2", "?step=2"),
+        (FigureKind::Step, r#" step="2""#, "&only=step-2", "?step=2"),
         (
-            Kind::Question,
+            FigureKind::Question,
             r#" question="2""#,
             "&only=question-2",
             "?step=2",
         ),
-        (Kind::Lesson, "", "", ""),
+        (FigureKind::Lesson, "", "", ""),
     ] {
         let embed = embed(Platform::Html, |form| {
             form.lesson = Some(LessonStep {
@@ -150,7 +152,7 @@ fn the_picture_follows_the_options_and_links_to_the_lab() {
     let text = Text::english();
     let embed = embed(Platform::Html, |form| {
         form.figure.set_part(FigurePart::Lag, false);
-        form.figure.question = Some((widget::Asks::Leader, String::new()));
+        form.figure.question = Some((widget::PredictionKind::Leader, String::new()));
     });
     let picture = embed.picture(&Session::from_link(LAB), &text);
     assert!(
@@ -270,7 +272,7 @@ fn different_views_get_different_picture_names() {
         }),
         embed(Platform::Medium, |form| form.locale = Locale::Ko),
         embed(Platform::Medium, |form| {
-            form.figure.question = Some((widget::Asks::Lost, String::new()))
+            form.figure.question = Some((widget::PredictionKind::Lost, String::new()))
         }),
         embed(Platform::Medium, |form| form.figure.theme = Theme::Dark),
         embed(Platform::Medium, |form| form.narrow = true),

@@ -2,10 +2,10 @@
 
 use highwater_core::sim::Instant;
 use highwater_diagram::figure::{self, Highlight};
-use highwater_diagram::file::File;
+use highwater_diagram::file::SvgFile;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::{Options, Source};
+use highwater_diagram::view::{Source, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
 use highwater_lab::link::{self, Content, Playhead};
@@ -39,7 +39,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         timeline: &timeline,
         name: String::new(),
     };
-    let steps = Steps::new(&[source], &Options::default(), text);
+    let steps = Steps::new(&[source], &TimelineOptions::default(), text);
     let highlight = Highlight {
         playhead: until.map(|until| until.at),
         record: step.clip.record,
@@ -55,7 +55,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         language: Some(text.locale().folder().to_owned()),
         ..link::View::default()
     });
-    File {
+    SvgFile {
         figure: figure::steps(text, &steps, highlight, WIDTH),
         title: &lesson.prose[&text.locale()].sections[index]
             .heading
@@ -63,7 +63,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         about: &description.join(" "),
         link: &format!("{lab}?{}", query.trim_start_matches('?')),
         language: text.locale().tag(),
-        ..File::default()
+        ..SvgFile::default()
     }
     .svg()
 }

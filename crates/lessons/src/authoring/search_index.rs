@@ -2,7 +2,7 @@
 
 use highwater_i18n::Text;
 use highwater_lab::recording::IndexEntry;
-use highwater_lab::search::{Document, Index, Kind};
+use highwater_lab::search::{Document, DocumentKind, Index};
 use highwater_lab::session::library;
 
 use crate::content::{Entry, Page};
@@ -15,7 +15,7 @@ const KEYWORDS: &str = include_str!("../../../../search/keywords.txt");
 pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> Index {
     let english = Text::english();
     let scenarios = library::by_prominence().map(|entry| Document {
-        kind: Kind::Scenario,
+        kind: DocumentKind::Scenario,
         id: entry.id.to_owned(),
         title: text.fill(entry.name, &[]),
         about: text.fill(entry.about, &[]),
@@ -24,7 +24,7 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
         body: entry.text.to_owned(),
     });
     let recordings = recordings.iter().map(|entry| Document {
-        kind: Kind::Recording,
+        kind: DocumentKind::Recording,
         id: entry.id.clone(),
         title: entry.title.clone(),
         about: format!("Kafka {} · {}", entry.kafka, entry.id),
@@ -59,7 +59,7 @@ fn lesson(page: &Page) -> Option<Document> {
     };
     let parts: Vec<String> = parts.into_iter().map(|part| without_tags(part)).collect();
     Some(Document {
-        kind: Kind::Lesson,
+        kind: DocumentKind::Lesson,
         id: entry.slug.clone(),
         title: entry.title.replace('`', ""),
         about: entry.description.replace('`', ""),

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use highwater_i18n::Locale::{self, En, Ko, Zh};
 use highwater_lab::recording::IndexEntry;
-use highwater_lab::search::{Document, Kind, Search};
+use highwater_lab::search::{Document, DocumentKind, Search};
 use highwater_lessons::authoring::search_index;
 
 use super::COURSE;
@@ -32,7 +32,11 @@ fn name(document: &Document) -> String {
 fn top(locale: Locale, query: &str) -> Vec<String> {
     let found = SEARCHES[locale as usize].find(query).documents;
     let of = |kind| found.iter().filter(move |one| one.kind == kind).take(3);
-    let kinds = [Kind::Scenario, Kind::Lesson, Kind::Recording];
+    let kinds = [
+        DocumentKind::Scenario,
+        DocumentKind::Lesson,
+        DocumentKind::Recording,
+    ];
     kinds
         .into_iter()
         .flat_map(of)

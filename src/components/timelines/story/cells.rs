@@ -2,7 +2,7 @@
 
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::steps::Label;
-use highwater_diagram::story::{Block, ClientCell, ReplicaCell};
+use highwater_diagram::story::{ClientCell, LogBlock, ReplicaCell};
 use leptos::prelude::*;
 
 use crate::components::timelines::row::{cell_class, tone_class};
@@ -69,7 +69,7 @@ pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl Into
         let description = cell.describe(text);
         let lag = cell.lag.map(|lag| view! { <p class="st-lag" class:st-lag-matters=lag.matters style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
         let blocks = cell.blocks.into_iter().map(
-            |Block { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
+            |LogBlock { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
         );
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use highwater_diagram::story::{Role, StoryRow};
-use highwater_diagram::view::{Options, Panel};
+use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::ev::KeyboardEvent;
@@ -111,13 +111,13 @@ fn FoldedRows(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl
 
 #[component]
 fn SceneSteps(state: StoryState, row: Memo<Arc<StoryRow>>) -> impl IntoView {
-    let options = Memo::new(move |_| Options {
+    let options = Memo::new(move |_| TimelineOptions {
         range: Some((row.read().start.at, row.read().end.at)),
         ..state.options.get()
     });
     view! {
         <div class="st-steps" role="row">
-            <div role="cell"><StepsView models=state.models options is_nested=true /></div>
+            <div role="cell"><StepsView timelines=state.timelines options is_nested=true /></div>
         </div>
     }
 }

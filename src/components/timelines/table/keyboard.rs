@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::steps::Row;
+use highwater_diagram::steps::StepsRow;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use web_sys::Element;
 
-use super::Table;
+use super::StepsState;
 
-impl Table {
+impl StepsState {
     /// Handles a key, and returns the row that it moved to.
-    pub fn on_key(self, event: &KeyboardEvent) -> Option<Arc<Row>> {
+    pub fn on_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
         let (key, is_open) = (event.key(), self.explained.get_untracked().is_some());
         if key == "Escape" && is_open {
             self.close();

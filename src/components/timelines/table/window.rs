@@ -5,11 +5,11 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-use super::Table;
+use super::StepsState;
 use crate::components::timelines::scroll;
 
 /// The most rows that are rendered all at once, so that the browser's Find and screen readers can reach them.
-const MAX_SHORT_RUN: usize = 200;
+const MAX_FULLY_RENDERED_ROWS: usize = 200;
 /// The minimum height of a row in px. Spacers assume this height for each row that is not rendered.
 pub const ROW_HEIGHT: usize = 18;
 /// How many rows are rendered beyond each edge of the viewport.
@@ -17,9 +17,9 @@ pub const OVERSCAN: usize = 4;
 /// The number of rows that is assumed to fill the viewport until it has been measured.
 pub const INITIAL_CAPACITY: usize = 46;
 
-impl Table {
+impl StepsState {
     pub fn is_long(self) -> bool {
-        self.times.read().len() > MAX_SHORT_RUN
+        self.times.read().len() > MAX_FULLY_RENDERED_ROWS
     }
 
     pub fn index_of(self, at: Millis) -> usize {

@@ -1,7 +1,7 @@
 //! Shares or embeds a step.
 
 use highwater_i18n::say;
-use highwater_lab::snippet::{EmbedForm, Kind, LessonStep};
+use highwater_lab::snippet::{EmbedForm, FigureKind, LessonStep};
 use leptos::prelude::*;
 
 use super::navigation::Navigator;
@@ -35,7 +35,7 @@ pub fn Share(navigator: Navigator) -> impl IntoView {
             ..EmbedForm::new(text.locale())
         };
         form.figure.heading = step.heading.replace('`', "");
-        form.choose(Kind::Step, &session);
+        form.choose(FigureKind::Step, &session);
         Some(view! { <ShareDialog session form link on_close /> })
     };
     view! {

@@ -9,16 +9,16 @@ fn requests_are_parsed_in_order() {
     assert_eq!(
         read("highwater:1?theme=dark&lang=ko&at=530.2&play=on&elr=off"),
         Some(vec![
-            Request::Theme("dark"),
-            Request::Language("ko".to_owned()),
-            Request::At(Playhead::At(530, 2)),
-            Request::Play(true),
-            Request::Set("eligible.leader.replicas", "off".to_owned()),
+            HostRequest::Theme("dark"),
+            HostRequest::Language("ko".to_owned()),
+            HostRequest::At(Playhead::At(530, 2)),
+            HostRequest::Play(true),
+            HostRequest::Set("eligible.leader.replicas", "off".to_owned()),
         ])
     );
     assert_eq!(
         read("highwater:1?at=end"),
-        Some(vec![Request::At(Playhead::End)])
+        Some(vec![HostRequest::At(Playhead::End)])
     );
 }
 
@@ -75,8 +75,8 @@ proptest! {
     ) {
         for request in read(&format!("{PREFIX}{rest}")).into_iter().flatten() {
             match request {
-                Request::At(Playhead::At(at, _)) => prop_assert!(at <= 86_400_000),
-                Request::Set(name, _) => prop_assert!(names::find(name).is_some()),
+                HostRequest::At(Playhead::At(at, _)) => prop_assert!(at <= 86_400_000),
+                HostRequest::Set(name, _) => prop_assert!(names::find(name).is_some()),
                 _ => {}
             }
         }

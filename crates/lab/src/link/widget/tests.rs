@@ -5,7 +5,7 @@ use proptest::prelude::*;
 
 use super::*;
 
-fn shown(options: &Options) -> String {
+fn shown(options: &WidgetOptions) -> String {
     let parts = FigurePart::of(PartView::IN_SHOW).filter(|part| options.figure.parts.has(*part));
     Vec::from_iter(parts.map(FigurePart::name)).join(",")
 }
@@ -27,7 +27,10 @@ fn attributes_are_separated_from_the_link() {
     assert_eq!(options.figure.controls, [Toggle::Elr, Toggle::Acks]);
     assert_eq!(options.start, Some(Millis(10)));
     assert_eq!(options.end, Some(Millis(1_500)));
-    assert_eq!(options.figure.question, Some((Asks::Leader, String::new())));
+    assert_eq!(
+        options.figure.question,
+        Some((PredictionKind::Leader, String::new()))
+    );
     assert_eq!(options.figure.theme, Theme::Dark);
     assert!(options.autoplay && options.height == Height::Auto);
     // The boot script handles `load`, so it is only validated and dropped here.
@@ -58,7 +61,7 @@ fn free_text_is_preserved_up_to_the_limit() {
     assert_eq!(options.figure.caption, "50% lost + \"m3\"? 啊.");
     assert_eq!(
         options.figure.question,
-        Some((Asks::Lost, "Which?!".to_owned()))
+        Some((PredictionKind::Lost, "Which?!".to_owned()))
     );
     let long = format!("?caption={}", "x".repeat(LONGEST + 50));
     let options = read(&long);

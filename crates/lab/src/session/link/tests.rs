@@ -327,7 +327,7 @@ fn facts(link: &str) -> String {
     }
     // The corpus has the titles of the first release.
     let entry = library::entries().find(|entry| entry.title() == scenario.title);
-    let former_title = entry.and_then(library::Entry::former_title);
+    let former_title = entry.and_then(library::LibraryEntry::former_title);
     let bare = Scenario {
         title: former_title.unwrap_or(&scenario.title).to_owned(),
         settings: Settings::default(),

@@ -1,20 +1,20 @@
 //! Writes the text of a table of outcomes. A result that all runs share is stated once, below the table.
 
-use highwater_diagram::outcomes::{Cell, Heading, Table};
+use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_i18n::arg::isr_path;
 use highwater_i18n::{Text, say};
 
-use super::{Outcomes, Variant};
+use super::{Outcomes, TableVariant};
 use crate::session::Session;
 
 /// The relative width of each column of a grid, in which every cell is a run.
-const GRID_SHARE: u32 = 44;
+const GRID_COLUMN_SHARE: u32 = 44;
 
 impl Outcomes {
     /// Builds the table's text, with the result columns that `drawn` selects. If it selects none, all four are shown.
-    pub fn table(&self, text: &Text, drawn: Parts) -> Table {
+    pub fn table(&self, text: &Text, drawn: Parts) -> OutcomeTable {
         let words = |run: &Session, part| answer::cell(text, run.result.answer(), part);
         let is_alike = |part: &Part| {
             (self.runs.windows(2)).all(|pair| words(&pair[0], *part) == words(&pair[1], *part))
@@ -34,16 +34,16 @@ impl Outcomes {
             true => self.list(text, &shown),
             false => self.grid(text, shown),
         };
-        Table {
+        OutcomeTable {
             common: common.map_or_else(String::new, |list| say!(text, TableEveryRun, list)),
             ..table
         }
     }
 
     /// Builds a table with a row for each run and a column for each of `parts`.
-    fn list(&self, text: &Text, parts: &[Part]) -> Table {
-        let row = |(run, (row, session)): (usize, (&Variant, &Session))| {
-            let heading = Heading {
+    fn list(&self, text: &Text, parts: &[Part]) -> OutcomeTable {
+        let row = |(run, (row, session)): (usize, (&TableVariant, &Session))| {
+            let heading = OutcomeHeading {
                 label: row.label(text),
                 settings: String::new(),
                 isr: isr(text, session),
@@ -52,13 +52,13 @@ impl Outcomes {
             (heading, parts.iter().map(cell).collect())
         };
         let column = |part: &Part| {
-            let heading = Heading {
+            let heading = OutcomeHeading {
                 label: column_of(*part).label(text),
-                ..Heading::default()
+                ..OutcomeHeading::default()
             };
             (heading, share(*part))
         };
-        Table {
+        OutcomeTable {
             is_grid: false,
             columns: parts.iter().map(column).collect(),
             rows: (self.rows.iter().zip(&self.runs).enumerate().map(row)).collect(),
@@ -68,7 +68,7 @@ impl Outcomes {
 
     /// Builds a grid with a cell for each run. An ISR that is the same throughout each column, or each row, goes in
     /// their headings instead of the cells.
-    fn grid(&self, text: &Text, mut parts: Vec<Part>) -> Table {
+    fn grid(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
         // Start every cell with the same part of the answer: the most serious one in which the runs differ.
         let first = self.runs[0].result.answer();
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
@@ -78,7 +78,7 @@ impl Outcomes {
         let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
         let by_row =
             !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));
-        let heading = |variant: &Variant, isr: Option<&String>| Heading {
+        let heading = |variant: &TableVariant, isr: Option<&String>| OutcomeHeading {
             label: variant.label(text),
             settings: match variant.entry.label.is_empty() {
                 true => String::new(),
@@ -91,12 +91,12 @@ impl Outcomes {
             (cell.notes).extend((!by_column && !by_row).then(|| isrs[run].clone()));
             cell
         };
-        let row = |(row, first): (&Variant, usize)| {
+        let row = |(row, first): (&TableVariant, usize)| {
             let cells = (first..first + width).map(cell).collect();
             (heading(row, by_row.then_some(&isrs[first])), cells)
         };
-        let column = |(column, isr)| (heading(column, by_column.then_some(isr)), GRID_SHARE);
-        Table {
+        let column = |(column, isr)| (heading(column, by_column.then_some(isr)), GRID_COLUMN_SHARE);
+        OutcomeTable {
             is_grid: true,
             columns: self.columns.iter().zip(&isrs).map(column).collect(),
             rows: (self.rows.iter().zip((0..).step_by(width)).map(row)).collect(),
@@ -106,9 +106,9 @@ impl Outcomes {
 }
 
 /// Builds the cell that shows one part of a run's answer.
-fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
+fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
     let words = answer::cell(text, answer, part);
-    Cell {
+    OutcomeCell {
         run,
         value: words.value,
         notes: Vec::from_iter(Some(words.note).filter(|note| !note.is_empty())),
@@ -121,7 +121,7 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
 }
 
 /// Builds a grid cell that lists several parts of a run's answer. The first part decides the colour.
-fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
+fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line =
         |part, value: &str| say!(text, AnswerLine, name = column_of(part).label(text), value);

@@ -1,4 +1,4 @@
-use highwater_diagram::outcomes::{Cell, Heading, Table};
+use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_diagram::part::Parts;
 use highwater_i18n::answer::Severity;
 
@@ -22,17 +22,17 @@ fn outcomes(rows: &str, columns: &str) -> Outcomes {
     outcomes.unwrap()
 }
 
-fn table(rows: &str, columns: &str) -> Table {
+fn table(rows: &str, columns: &str) -> OutcomeTable {
     outcomes(rows, columns).table(&Text::english(), Parts::ALL)
 }
 
 /// The table as text: its headings, a line for each row, and what the runs have in common.
-fn lines(table: &Table) -> Vec<String> {
-    let heading = |heading: &Heading| {
+fn lines(table: &OutcomeTable) -> Vec<String> {
+    let heading = |heading: &OutcomeHeading| {
         let parts = [&*heading.label, &heading.settings, &heading.isr].into_iter();
         Vec::from_iter(parts.filter(|part| !part.is_empty())).join(", ")
     };
-    let cell = |cell: &Cell| {
+    let cell = |cell: &OutcomeCell| {
         [vec![cell.value.clone()], cell.notes.clone()]
             .concat()
             .join("; ")
@@ -93,7 +93,7 @@ fn a_session_as_a_row_has_the_same_answer_in_any_table() {
     let base = Session::from_link("?scenario=state-c&acks=0");
     for link in links {
         let session = Session::from_link(link);
-        let row = Variant::run(&base, "", TableEntry::of_session(&session));
+        let row = TableVariant::run(&base, "", TableEntry::of_session(&session));
         match row {
             Ok(row) => assert_eq!(
                 row.session.result().answer(),

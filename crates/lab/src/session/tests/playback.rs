@@ -179,7 +179,7 @@ fn the_routine_of_a_scene_takes_at_most_three_seconds_while_the_answer_waits() {
         let mut frames = vec![0; session.result().scenes.all().len()];
         while session.playing() {
             assert_eq!(session.progress(), Progress::Playing, "{}", entry.id);
-            if session.emphasized_time() == 0.0 {
+            if session.min_frame_ms() == 0.0 {
                 frames[session.result().scenes.index_at(session.playhead())] += 1;
             }
             session.apply(Command::Tick(20.0));

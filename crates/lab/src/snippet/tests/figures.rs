@@ -5,7 +5,7 @@ use crate::session::library;
 use crate::toggle::Toggle;
 use highwater_diagram::part::{FigurePart, PartView};
 
-fn figure(link: &str, kind: Kind, text: &Text) -> (Session, Embed) {
+fn figure(link: &str, kind: FigureKind, text: &Text) -> (Session, Embed) {
     let (session, mut form) = (Session::from_link(link), EmbedForm::new(text.locale()));
     form.choose(kind, &session);
     form.narrow = true;
@@ -13,7 +13,7 @@ fn figure(link: &str, kind: Kind, text: &Text) -> (Session, Embed) {
     (session, embed)
 }
 
-fn widget_of(link: &str, kind: Kind) -> (Session, widget::Options) {
+fn widget_of(link: &str, kind: FigureKind) -> (Session, widget::WidgetOptions) {
     let (_, embed) = figure(link, kind, &Text::english());
     let (session, options) = Session::of_widget(&embed.frame_url());
     assert_eq!(options.mistakes, [], "{link}");
@@ -23,7 +23,7 @@ fn widget_of(link: &str, kind: Kind) -> (Session, widget::Options) {
 #[test]
 fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
     for id in ["four-toggles", "state-a", "state-e", "input-elr"] {
-        let (session, options) = widget_of(&format!("?scenario={id}"), Kind::Story);
+        let (session, options) = widget_of(&format!("?scenario={id}"), FigureKind::Story);
         for toggle in Toggle::ALL {
             let changes = |value: String| {
                 let mut changed = session.clone();
@@ -42,7 +42,7 @@ fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
         }
     }
     assert_eq!(
-        widget_of("?scenario=state-a", Kind::Story)
+        widget_of("?scenario=state-a", FigureKind::Story)
             .1
             .figure
             .controls,
@@ -52,15 +52,15 @@ fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
 
 #[test]
 fn a_cluster_shows_the_marked_moment_unless_the_user_chose_another() {
-    let (session, options) = widget_of("?scenario=leo-6-4-5", Kind::Cluster);
+    let (session, options) = widget_of("?scenario=leo-6-4-5", FigureKind::Cluster);
     assert_eq!(Some(session.playhead()), session.result().marked_instant());
     assert!(!options.figure.answer && options.figure.controls.is_empty());
     assert!(!options.figure.has_diagram());
-    let (session, _) = widget_of("?scenario=leo-6-4-5&at=700", Kind::Cluster);
+    let (session, _) = widget_of("?scenario=leo-6-4-5&at=700", FigureKind::Cluster);
     assert_eq!(session.playhead().at, Millis(700));
 
     let text = Text::english();
-    let (session, embed) = figure("?scenario=leo-6-4-5", Kind::Cluster, &text);
+    let (session, embed) = figure("?scenario=leo-6-4-5", FigureKind::Cluster, &text);
     let alt = embed.picture(&session, &text).alt;
     assert!(
         alt.contains("Broker 1 LEO 6, HW 4; Broker 2 LEO 4, HW 4; Broker 3 LEO 5, HW 4."),
@@ -84,10 +84,10 @@ fn a_table_compares_the_deciding_toggle_or_runs_a_and_b() {
             "min.insync.replicas=1 | min.insync.replicas=2 | min.insync.replicas=3",
         ),
     ] {
-        assert_eq!(widget_of(link, Kind::Table).1.figure.rows, rows);
+        assert_eq!(widget_of(link, FigureKind::Table).1.figure.rows, rows);
     }
     let text = Text::english();
-    let (session, embed) = figure("?acks=1&b.acks=all", Kind::Table, &text);
+    let (session, embed) = figure("?acks=1&b.acks=all", FigureKind::Table, &text);
     let alt = embed.picture(&session, &text).alt;
     assert!(alt.contains("acks=1: m3 lost after its ack;"), "{alt}");
     assert!(embed.picture_target().contains("embed.html?"));
@@ -98,7 +98,7 @@ fn a_narrow_picture_has_no_text_below_10_px_on_a_phone() {
     let texts = highwater_i18n::every_language();
     let entries = library::entries().enumerate();
     for (place, entry) in entries.filter(|(place, _)| place % 2 == 1) {
-        for kind in Kind::OF_A_RUN {
+        for kind in FigureKind::OF_A_RUN {
             let text = &texts[place % texts.len()];
             let (session, embed) = figure(&format!("?scenario={}", entry.id), kind, text);
             let picture = embed.picture(&session, text);
@@ -121,7 +121,7 @@ fn a_narrow_picture_has_no_text_below_10_px_on_a_phone() {
 
 #[test]
 fn a_ready_figure_keeps_its_options_in_the_form() {
-    for kind in Kind::OF_A_RUN {
+    for kind in FigureKind::OF_A_RUN {
         let text = Text::english();
         let (session, mut embed) = figure("?scenario=state-e&at=600", kind, &text);
         (embed.form.figure.heading, embed.form.figure.caption) = ("A | b: c".into(), "50%.".into());
@@ -139,7 +139,7 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
         Session::from_link("?scenario=four-toggles&at=end"),
     );
     let mut offered = Vec::new();
-    for kind in [Kind::Cluster, Kind::Story, Kind::Table] {
+    for kind in [FigureKind::Cluster, FigureKind::Story, FigureKind::Table] {
         let mut form = EmbedForm::new(text.locale());
         form.choose(kind, &session);
         let draw = |form: &EmbedForm| {
@@ -174,12 +174,12 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
     let mut form = EmbedForm::new(text.locale());
     let errors =
         |form: &EmbedForm| Embed::new(&session, &text, SITE, form.clone()).errors(&session, &text);
-    form.choose(Kind::Table, &session);
+    form.choose(FigureKind::Table, &session);
     assert_eq!(errors(&form), [""; 0]);
     form.figure.rows = "acks=1 | acks=al".to_owned();
-    form.choose(Kind::Story, &session);
+    form.choose(FigureKind::Story, &session);
     assert_eq!(errors(&form), [""; 0]);
-    form.choose(Kind::Table, &session);
+    form.choose(FigureKind::Table, &session);
     let [error, syntax] = &errors(&form)[..] else {
         panic!("{:?}", errors(&form));
     };
@@ -187,7 +187,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
     form.figure.rows.clear();
     assert!(errors(&form)[0].starts_with("The table has no rows"));
 
-    form.choose(Kind::Story, &session);
+    form.choose(FigureKind::Story, &session);
     (form.height, form.start) = ("tall".to_owned(), "soon".to_owned());
     assert_eq!(errors(&form).len(), 2);
 }
@@ -195,7 +195,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
 #[test]
 fn a_table_keeps_its_last_part() {
     let mut form = EmbedForm::default();
-    form.choose(Kind::Table, &Session::from_link("?scenario=state-c"));
+    form.choose(FigureKind::Table, &Session::from_link("?scenario=state-c"));
     for part in form.optional_parts() {
         form.figure.set_part(part, false);
     }

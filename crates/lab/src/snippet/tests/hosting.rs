@@ -81,7 +81,7 @@ fn a_snippet_for_the_widget_files_needs_no_other_host() {
 
 #[test]
 fn a_lesson_does_not_use_the_widget_files() {
-    let lesson = embed(Platform::Html, |form| form.kind = Kind::Lesson);
+    let lesson = embed(Platform::Html, |form| form.kind = FigureKind::Lesson);
     let code = lesson.hosted(&own_files("")).code();
     assert!(code.contains(&format!("{SITE}embed.js")), "{code}");
 }

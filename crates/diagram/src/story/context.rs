@@ -12,9 +12,9 @@ use super::{StoryFormat, StorySource};
 use crate::timeline::{Lane, Mark, SpanKind, Timeline};
 
 /// The inputs for building one row of a story: the scene's events and times, and the cluster's status at its end.
-pub struct Frame<'a> {
+pub struct SceneContext<'a> {
     pub text: &'a Text,
-    pub of: &'a StorySource<'a>,
+    pub input: &'a StorySource<'a>,
     /// The ids of the scene's events, up to `end`.
     pub events: Range<u32>,
     pub start: Millis,
@@ -37,17 +37,17 @@ pub struct Frame<'a> {
     pub names_epochs: bool,
 }
 
-impl<'a> Frame<'a> {
+impl<'a> SceneContext<'a> {
     pub fn run(&self) -> &'a Run {
-        self.of.source.run
+        self.input.source.run
     }
 
     pub fn index(&self) -> &'a RunIndex {
-        self.of.source.index
+        self.input.source.index
     }
 
     pub fn timeline(&self) -> &'a Timeline {
-        self.of.source.timeline
+        self.input.source.timeline
     }
 
     pub fn events(&self) -> &'a [Event] {
