@@ -9,7 +9,7 @@ use highwater_core::sim::Instant;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::segmented::Segmented;
+use super::segmented::two_way;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 use operator::OperatorView;
@@ -23,21 +23,14 @@ pub fn Inspector() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let (operator, in_b) = (RwSignal::new(false), RwSignal::new(false));
     let instant = use_throttled_playhead();
-    let result = shared_memo(move || match lab.run_b.get() {
-        Some(b) if in_b.get() => b.result.clone(),
-        _ => lab.run.get(),
-    });
-    let switch = |label: String, value: RwSignal<bool>, [off, on]: [String; 2]| {
-        let options = Signal::stored(vec![(false, off), (true, on)]);
-        view! { <Segmented label options value=Signal::from(value) on_change=Callback::new(move |on| value.set(on)) /> }
-    };
+    let result = shared_memo(move || lab.result(in_b.get()));
     let views = [say!(text, InspectorState), say!(text, InspectorOperator)];
     view! {
         <div class="inspector">
             <div class="inspector-tools">
-                {switch(say!(text, InspectorView), operator, views)}
+                {two_way(say!(text, InspectorView), views, operator)}
                 <Show when=move || lab.run_b.read().is_some()>
-                    {switch(say!(text, InspectorRun), in_b, ["A", "B"].map(String::from))}
+                    {two_way(say!(text, InspectorRun), ["A", "B"].map(String::from), in_b)}
                 </Show>
                 <h2>{move || say!(text, InspectorAt, at = instant.get().at)}</h2>
             </div>

@@ -124,7 +124,6 @@ pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
         ));
         parts.extend(send.lost.then(|| say!(text, TimelineLost, records)));
     }
-
     for &broker in &timeline.brokers {
         let (mut hw, mut leo) = (None, None);
         for span in timeline

@@ -13,4 +13,4 @@ mod write;
 
 pub use changes::Roles;
 pub use layout::{Diagram, Layout};
-pub use rows::{Arrow, ArrowEnd, MessageRow, MessageRowKind};
+pub use rows::{Arrow, ArrowEnd, MessageRow, RowKind};

@@ -24,7 +24,6 @@ use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Scenes;
 
 use crate::marks::{LegendEntry, RecordMark, Sample};
-use crate::part::{FigurePart, Parts};
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
 use crate::view::Source;
@@ -45,28 +44,6 @@ pub struct StorySource<'a> {
     pub verdict: &'a Verdict,
     /// How long each record waited for its ack and to become readable.
     pub impact: &'a Impact,
-}
-
-/// The optional details that a story shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StoryFormat {
-    /// Whether a follower's cell says how late its HW was.
-    pub lateness: bool,
-    /// Whether each broker's cell states its LEO, HW and role, and each heading the ISR if it changed.
-    pub offsets: bool,
-    /// Whether the scenes that caused the answer are marked.
-    pub causes: bool,
-}
-
-impl StoryFormat {
-    /// Reads the format from a figure's `parts`. Offsets are shown only if lateness is hidden.
-    pub fn of(parts: Parts) -> StoryFormat {
-        StoryFormat {
-            lateness: parts.has(FigurePart::Lateness),
-            offsets: !parts.has(FigurePart::Lateness) && parts.has(FigurePart::Offsets),
-            causes: parts.has(FigurePart::Causes),
-        }
-    }
 }
 
 /// An abbreviation that the legend explains if a row uses it.

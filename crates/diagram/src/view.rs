@@ -1,10 +1,8 @@
 //! The inputs of the timeline views: which runs, which timelines and which time range.
 
-use highwater_core::kafka::map::Set;
-
 use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::map::Set;
 use highwater_core::sim::Run;
-
 use highwater_i18n::{Text, say};
 use highwater_summary::RunIndex;
 use highwater_summary::scenes::has_traffic;
@@ -13,12 +11,11 @@ use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Timeline};
 
 /// One of the three timelines that a view can show.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     /// The timeline of the producer's sends and their acknowledgements.
     Acks,
     /// The timeline of how far each follower's HW is behind the leader's.
-    #[default]
     Lag,
     /// The timeline of when records become readable by consumers.
     Visibility,

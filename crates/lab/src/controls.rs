@@ -18,35 +18,16 @@ pub struct Controls {
 }
 
 /// A button or menu item.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Control {
     /// The text on the control.
     pub label: String,
-    /// The script step that the control adds.
-    pub effect: Effect,
-}
-
-/// The step that a control adds.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Effect {
-    /// An action on one broker, the controller or the producer.
-    Action(Action),
-    /// An action on a zone, in script syntax.
-    OnZone(String),
-}
-
-impl Control {
-    /// The command that adds the step and plays it.
-    pub fn command(&self) -> Command {
-        match self.effect.clone() {
-            Effect::Action(action) => Command::Act(action),
-            Effect::OnZone(action) => Command::ActOnZone(action),
-        }
-    }
+    /// The command that adds the control's step to the script and plays it.
+    pub command: Command,
 }
 
 /// The buttons and menu items offered for one node of the cluster view.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Offer {
     /// The common actions, shown as buttons.
     pub buttons: Vec<Control>,
@@ -90,7 +71,7 @@ impl Controls {
         }
         let control = |label, verb| Control {
             label,
-            effect: Effect::OnZone(format!("{verb} zone:{}", zone.name)),
+            command: Command::ActOnZone(format!("{verb} zone:{}", zone.name)),
         };
         let mut brokers = snapshot
             .brokers
@@ -120,17 +101,13 @@ impl Controls {
 
 impl Offer {
     fn button(&mut self, label: String, action: Action) {
-        self.buttons.push(Control {
-            label,
-            effect: Effect::Action(action),
-        });
+        let command = Command::Act(action);
+        self.buttons.push(Control { label, command });
     }
 
     fn item(&mut self, label: String, action: Action) {
-        self.menu.push(Control {
-            label,
-            effect: Effect::Action(action),
-        });
+        let command = Command::Act(action);
+        self.menu.push(Control { label, command });
     }
 
     fn producer(&mut self, text: &Text, snapshot: &ClusterSnapshot) {

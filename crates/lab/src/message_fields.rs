@@ -30,6 +30,10 @@ fn field(name: &'static str, value: impl Display, meaning: Key) -> Field {
     }
 }
 
+fn optional(name: &'static str, value: Option<impl Display>, meaning: Key) -> Field {
+    field(name, or_minus_one(value), meaning)
+}
+
 /// The name of a message's type, for display.
 pub fn name(body: &Body) -> &'static str {
     match body {
@@ -107,11 +111,7 @@ pub fn fields(body: &Body) -> Vec<Field> {
         ],
         Body::ProduceResponse(response) => vec![
             error(response.result.err(), Key::FieldProduceError),
-            field(
-                "baseOffset",
-                or_minus_one(response.result.ok()),
-                Key::FieldBaseOffset,
-            ),
+            optional("baseOffset", response.result.ok(), Key::FieldBaseOffset),
         ],
         Body::FetchRequest(request) => fetch_request_fields(request),
         Body::FetchResponse(response) => fetch_response_fields(response),
@@ -122,16 +122,12 @@ pub fn fields(body: &Body) -> Vec<Field> {
         ],
         Body::OffsetsForLeaderEpochResponse(response) => vec![
             error(response.error, Key::FieldErrorCode),
-            field(
+            optional(
                 "leaderEpoch",
-                or_minus_one(response.answer.epoch),
+                response.answer.epoch,
                 Key::FieldAnsweredEpoch,
             ),
-            field(
-                "endOffset",
-                or_minus_one(response.answer.end_offset),
-                Key::FieldEndOffset,
-            ),
+            optional("endOffset", response.answer.end_offset, Key::FieldEndOffset),
         ],
         Body::ListOffsetsRequest(request) => vec![
             replica(request.replica),
@@ -152,12 +148,11 @@ pub fn fields(body: &Body) -> Vec<Field> {
 }
 
 fn replica(replica: Option<BrokerId>) -> Field {
-    field("replicaId", or_minus_one(replica), Key::FieldReplicaId)
+    optional("replicaId", replica, Key::FieldReplicaId)
 }
 
 fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
-    let value = or_minus_one(epoch);
-    field("currentLeaderEpoch", value, Key::FieldCurrentLeaderEpoch)
+    optional("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
 }
 
 fn partition_change_fields(body: &Body) -> Vec<Field> {
@@ -191,11 +186,7 @@ fn partition_change_fields(body: &Body) -> Vec<Field> {
         }
         Body::AlterPartitionResponse(response) => vec![
             error(response.error, Key::FieldErrorCode),
-            field(
-                "leaderId",
-                or_minus_one(response.leader),
-                Key::FieldLeaderId,
-            ),
+            optional("leaderId", response.leader, Key::FieldLeaderId),
             field("leaderEpoch", response.leader_epoch, Key::FieldLeaderEpoch),
             field("isr", &response.isr, Key::FieldIsr),
             field(
@@ -211,11 +202,7 @@ fn partition_change_fields(body: &Body) -> Vec<Field> {
         ],
         Body::Metadata(image) => vec![
             field("offset", image.offset, Key::FieldImageOffset),
-            field(
-                "leader",
-                or_minus_one(image.partition.leader),
-                Key::FieldLeaderId,
-            ),
+            optional("leader", image.partition.leader, Key::FieldLeaderId),
             field(
                 "leaderEpoch",
                 image.partition.leader_epoch,
@@ -247,17 +234,17 @@ fn broker_session_fields(body: &Body) -> Vec<Field> {
                 format!("#{}", request.incarnation),
                 Key::FieldIncarnation,
             ),
-            field(
+            optional(
                 "previousBrokerEpoch",
-                or_minus_one(request.previous_broker_epoch),
+                request.previous_broker_epoch,
                 Key::FieldPreviousEpoch,
             ),
         ],
         Body::RegistrationResponse(response) => vec![
             error(response.result.err(), Key::FieldErrorCode),
-            field(
+            optional(
                 "brokerEpoch",
-                or_minus_one(response.result.ok()),
+                response.result.ok(),
                 Key::FieldNewBrokerEpoch,
             ),
         ],
@@ -292,11 +279,7 @@ fn broker_session_fields(body: &Body) -> Vec<Field> {
 fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
     vec![
         replica(request.replica),
-        field(
-            "replicaEpoch",
-            or_minus_one(request.broker_epoch),
-            Key::FieldReplicaEpoch,
-        ),
+        optional("replicaEpoch", request.broker_epoch, Key::FieldReplicaEpoch),
         field("maxWaitMs", request.max_wait, Key::FieldMaxWaitMs),
         field("minBytes", request.min_bytes, Key::FieldMinBytes),
         field("partitionMaxBytes", request.max_bytes, Key::FieldMaxBytes),
@@ -307,14 +290,14 @@ fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
         ),
         current_epoch(request.current_leader_epoch),
         field("fetchOffset", request.fetch_offset, Key::FieldFetchOffset),
-        field(
+        optional(
             "lastFetchedEpoch",
-            or_minus_one(request.last_fetched_epoch),
+            request.last_fetched_epoch,
             Key::FieldLastFetchedEpoch,
         ),
-        field(
+        optional(
             "logStartOffset",
-            or_minus_one(request.replica.map(|_| request.log_start)),
+            request.replica.map(|_| request.log_start),
             Key::FieldFollowerLogStart,
         ),
     ]
@@ -323,6 +306,10 @@ fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
 fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
     let aborted = response.aborted.iter().map(ToString::to_string);
     let batches = response.batches.iter().map(batch);
+    let (aborted, batches) = (
+        Vec::from_iter(aborted).join(", "),
+        Vec::from_iter(batches).join(", "),
+    );
     let mut fields = vec![
         error(response.error, Key::FieldErrorCode),
         field(
@@ -338,32 +325,18 @@ fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
         field("logStartOffset", response.log_start, Key::FieldLogStart),
     ];
     if let Some(diverging) = response.diverging {
-        fields.push(field(
-            "divergingEpoch.epoch",
-            or_minus_one(diverging.epoch),
-            Key::FieldDivergingEpoch,
-        ));
-        fields.push(field(
-            "divergingEpoch.endOffset",
-            or_minus_one(diverging.end_offset),
-            Key::FieldDivergingEnd,
-        ));
+        let (epoch, end) = (diverging.epoch, diverging.end_offset);
+        fields.extend([
+            optional("divergingEpoch.epoch", epoch, Key::FieldDivergingEpoch),
+            optional("divergingEpoch.endOffset", end, Key::FieldDivergingEnd),
+        ]);
     }
-    fields.push(field(
-        "abortedTransactions",
-        aborted.collect::<Vec<_>>().join(", "),
-        Key::FieldAborted,
-    ));
-    fields.push(field(
-        "preferredReadReplica",
-        or_minus_one(response.preferred_read_replica),
-        Key::FieldPreferred,
-    ));
-    fields.push(field(
-        "records",
-        batches.collect::<Vec<_>>().join(", "),
-        Key::FieldFetchedRecords,
-    ));
+    let preferred = response.preferred_read_replica;
+    fields.extend([
+        field("abortedTransactions", aborted, Key::FieldAborted),
+        optional("preferredReadReplica", preferred, Key::FieldPreferred),
+        field("records", batches, Key::FieldFetchedRecords),
+    ]);
     fields
 }
 

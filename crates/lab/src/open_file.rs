@@ -101,7 +101,7 @@ pub fn warning(text: &Text, bytes: &[u8]) -> Option<String> {
 
 /// Returns the command that opens the content, or an error if any part of it is invalid.
 fn open_strictly(bytes: &[u8]) -> Result<Command, OpenError> {
-    if metadata::image_format(bytes).is_some() {
+    if metadata::is_image(bytes) {
         return metadata::link(bytes)
             .map(Command::OpenLink)
             .ok_or(OpenError::PlainPicture);

@@ -84,15 +84,15 @@ mod tests {
     use highwater_core::sim::matrix::combinations;
 
     use super::*;
-    use crate::session::comparison::{TOGGLES, toggle_values};
+    use crate::session::comparison::toggle_pairs;
 
     #[test]
     fn it_is_solved_exactly_when_m2_is_kept_and_service_resumes() {
         let (puzzle, text) = (Puzzle::default(), Text::english());
         let mut solutions = Vec::new();
         for toggles in combinations(puzzle.start.script.settings()) {
-            let (mut script, values) = (puzzle.start.script.clone(), toggle_values(toggles));
-            for (name, value) in TOGGLES.iter().zip(&values) {
+            let mut script = puzzle.start.script.clone();
+            for (name, value) in &toggle_pairs(toggles) {
                 script.set(name, value).unwrap();
             }
             let run = RunResult::of_script(script);

@@ -29,7 +29,7 @@ pub fn Actions(
         let control = move || offer.read().buttons.iter().nth_back(slot).cloned();
         let act = move |_| {
             if let Some(control) = control() {
-                lab.dispatch(control.command());
+                lab.dispatch(control.command);
             }
         };
         view! {
@@ -74,7 +74,7 @@ fn ActionMenu(offer: Memo<Offer>, name: Signal<String>) -> impl IntoView {
             if let Some(menu) = menu.get() {
                 let _ = menu.hide_popover();
             }
-            lab.dispatch(control.command());
+            lab.dispatch(control.command.clone());
         };
         view! { <button type="button" on:click=act>{label}</button> }
     };

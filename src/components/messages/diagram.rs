@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
-use highwater_diagram::messages::{Diagram, MessageRow, MessageRowKind};
+use highwater_diagram::messages::{Diagram, MessageRow, RowKind};
 use highwater_diagram::part::Parts;
 use highwater_lab::session::{Command, query};
 use leptos::html::Div;
@@ -79,7 +79,7 @@ fn RunDiagram(
         scroll::reveal(scroller, ".messages-playhead");
     });
     let pause_button = move |row: &MessageRow| {
-        let MessageRowKind::Pause(Some(fold)) = row.kind else {
+        let RowKind::Pause(Some(fold)) = row.kind else {
             return None;
         };
         Some(view! {

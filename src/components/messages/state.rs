@@ -33,11 +33,7 @@ pub struct MessagesState {
 impl MessagesState {
     pub fn new() -> Self {
         let lab = use_lab();
-        let run_b = shared_memo(move || {
-            lab.run_b
-                .get()
-                .map_or_else(|| lab.run.get(), |b| b.result.clone())
-        });
+        let run_b = shared_memo(move || lab.result(true));
         let sides =
             [("messages-a", lab.run), ("messages-b", run_b)].map(|(id, result)| RunMessages {
                 id,

@@ -21,7 +21,7 @@ fn icon(kind: FigureKind) -> &'static str {
         FigureKind::Story => "M2 3h1M7 3h15M2 9h1M7 9h11M2 15h1M7 15h14",
         FigureKind::Cluster => "M2 2h20v5H2zM7 2v5M12 2v5M17 2v5M2 11h10v5H2zM7 11v5",
         FigureKind::Charts => "M2 2v14h20M5 13h4V8h4V4h3v9h6",
-        FigureKind::Requests => "M2 1v16M22 1v16M5 5h14l-3-2.5M19 13H5l3 2.5",
+        FigureKind::Messages => "M2 1v16M22 1v16M5 5h14l-3-2.5M19 13H5l3 2.5",
         FigureKind::Table => "M2 2h20v14H2zM2 7h20M2 11.5h20M9 2v14",
     }
 }

@@ -4,7 +4,7 @@ use gloo_timers::callback::Timeout;
 use highwater_core::sim::matrix::Toggles;
 use highwater_i18n::arg::acks_word;
 use highwater_i18n::say;
-use highwater_lab::session::comparison::{TOGGLES, toggle_values};
+use highwater_lab::session::comparison::toggle_pairs;
 use highwater_lab::session::matrix::{Matrix, describe};
 use highwater_lab::session::{Command, Session};
 use js_sys::Date;
@@ -107,16 +107,7 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
         [(a, "A"), (b, "B")]
             .map(|(shown, letter)| shown.then(|| view! { " "<b class="run-letter">{letter}</b> }))
     };
-    let open = move |_| {
-        compare(
-            page,
-            TOGGLES
-                .map(String::from)
-                .into_iter()
-                .zip(toggle_values(toggles))
-                .collect(),
-        )
-    };
+    let open = move |_| compare(page, toggle_pairs(toggles));
     let content = move || {
         let label = describe(text, &cell.get()?);
         Some(view! {

@@ -13,10 +13,10 @@ use highwater_core::sim::{self, Impact, Run, Simulation, Verdict};
 use highwater_diagram::charts::Charts;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::messages::idle::MessageIndex;
-use highwater_diagram::messages::{Diagram, Layout, MessageRowKind};
+use highwater_diagram::messages::{Diagram, Layout, RowKind};
 use highwater_diagram::part::Parts;
 use highwater_diagram::steps::{Fill, Label, Line, Steps};
-use highwater_diagram::story::{Role, Story, StoryFormat, StoryRow, StorySource};
+use highwater_diagram::story::{Role, Story, StoryRow, StorySource};
 use highwater_diagram::timeline::{Lane, Timeline};
 use highwater_diagram::view::{Source, TimelineOptions};
 use highwater_i18n::Text;
@@ -92,10 +92,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
         let is_shown = |(.., state): &(usize, Millis, BrokerStates)| {
             (&state.down, &state.leaders) == (&row.roles.down, &row.roles.leaders)
         };
-        if !restarts
-            && !matches!(row.kind, MessageRowKind::Pause(_))
-            && !during.iter().any(is_shown)
-        {
+        if !restarts && !matches!(row.kind, RowKind::Pause(_)) && !during.iter().any(is_shown) {
             return Err(format!(
                 "Messages show other roles at {}: {:?}",
                 event.at, row.roles
@@ -327,13 +324,7 @@ impl Views {
             verdict,
             impact,
         };
-        Story::new(
-            &[source],
-            None,
-            None,
-            StoryFormat::of(Parts::ALL),
-            &Text::english(),
-        )
+        Story::new(&[source], None, None, Parts::ALL, &Text::english())
     }
 
     fn messages(&self) -> Diagram {

@@ -3,7 +3,7 @@
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Impact, Run, Verdict};
 use highwater_diagram::part::Parts;
-use highwater_diagram::story::{Story, StoryFormat, StorySource};
+use highwater_diagram::story::{Story, StorySource};
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::Source;
 use highwater_i18n::{Text, say};
@@ -32,7 +32,7 @@ pub fn text(
         verdict,
         impact,
     };
-    let story = Story::new(&[source], None, None, StoryFormat::of(Parts::ALL), text);
+    let story = Story::new(&[source], None, None, Parts::ALL, text);
     let mut out = String::new();
     for row in &story.rows {
         if row.omitted > 0 {

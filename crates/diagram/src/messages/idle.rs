@@ -120,7 +120,6 @@ impl MessageIndex {
                 continue;
             };
             let own = message.id.0 as usize;
-
             // A fetch response that comes only after the fetch has waited is idle, even if its request was significant.
             let expired = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant =

@@ -7,7 +7,7 @@ use highwater_i18n::{Arg, Text, arg, say};
 
 use super::changes::Roles;
 use super::idle::MessageIndex;
-use super::rows::{Arrow, MessageRow, MessageRowKind, rows};
+use super::rows::{Arrow, MessageRow, RowKind, rows};
 use crate::clock::Clock;
 use crate::cluster::labels;
 use crate::figure::{Font, wrap};
@@ -122,9 +122,9 @@ impl Diagram {
         };
         for row in rows {
             let spacing = match row.kind {
-                MessageRowKind::Message(_) => 12,
-                MessageRowKind::Note(_) => 7,
-                MessageRowKind::Step | MessageRowKind::Pause(_) => 15,
+                RowKind::Message(_) => 12,
+                RowKind::Note(_) => 7,
+                RowKind::Step | RowKind::Pause(_) => 15,
             };
             let top = diagram.height();
             let bottom = top + diagram.lines(&row).len() as u32 * LINE_HEIGHT + spacing;
@@ -209,8 +209,8 @@ impl Diagram {
 impl MessageRow {
     pub(super) fn font(&self) -> Font {
         match self.kind {
-            MessageRowKind::Message(_) | MessageRowKind::Step => BOLD,
-            MessageRowKind::Note(_) | MessageRowKind::Pause(_) => FONT,
+            RowKind::Message(_) | RowKind::Step => BOLD,
+            RowKind::Note(_) | RowKind::Pause(_) => FONT,
         }
     }
 }
@@ -221,24 +221,21 @@ fn nodes(replicas: &[BrokerId], rows: &[MessageRow]) -> Vec<Node> {
     let mut nodes: Vec<Node> = replicas.iter().copied().map(Node::Broker).collect();
     for row in rows {
         let involved = match row.kind {
-            MessageRowKind::Message(arrow) => [arrow.from, arrow.to],
-            MessageRowKind::Note(broker) => [Node::Broker(broker); 2],
-            MessageRowKind::Step | MessageRowKind::Pause(_) => continue,
+            RowKind::Message(arrow) => [arrow.from, arrow.to],
+            RowKind::Note(broker) => [Node::Broker(broker); 2],
+            RowKind::Step | RowKind::Pause(_) => continue,
         };
         for node in involved {
-            let order = |node: &Node| match node {
-                Node::Producer => 0,
-                Node::Broker(_) => 1,
-                Node::Consumer => 2,
-                Node::Controller => 3,
-            };
             if !nodes.contains(&node) {
-                nodes.insert(
-                    nodes.partition_point(|other| order(other) <= order(&node)),
-                    node,
-                );
+                nodes.push(node);
             }
         }
     }
+    nodes.sort_by_key(|node| match node {
+        Node::Producer => 0,
+        Node::Broker(_) => 1,
+        Node::Consumer => 2,
+        Node::Controller => 3,
+    });
     nodes
 }

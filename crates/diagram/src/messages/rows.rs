@@ -30,7 +30,7 @@ const LONG_PAUSE: Millis = Millis(300);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRow {
     /// Whether the row is a message, a note, a step or a pause.
-    pub kind: MessageRowKind,
+    pub kind: RowKind,
     /// The row's text, before it is wrapped.
     pub label: String,
     /// The row's top, in px below the diagram's heading.
@@ -46,7 +46,7 @@ pub struct MessageRow {
 
 /// The kinds of [`MessageRow`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageRowKind {
+pub enum RowKind {
     /// A request or a response.
     Message(Arrow),
     /// Changes to a broker's log, HW or role.
@@ -87,17 +87,12 @@ impl MessageRow {
     /// The row's arrow, if it shows a message.
     pub fn arrow(&self) -> Option<&Arrow> {
         match &self.kind {
-            MessageRowKind::Message(arrow) => Some(arrow),
+            RowKind::Message(arrow) => Some(arrow),
             _ => None,
         }
     }
 
-    fn new(
-        kind: MessageRowKind,
-        label: String,
-        event: &Event,
-        status: &ClusterStatus,
-    ) -> MessageRow {
+    fn new(kind: RowKind, label: String, event: &Event, status: &ClusterStatus) -> MessageRow {
         MessageRow {
             kind,
             label,
@@ -124,14 +119,11 @@ pub fn rows(
     let known = layout
         .until
         .map_or(run.events.len(), |until| run.events_before(until));
-    let marks = source
-        .timeline
-        .marks
-        .iter()
-        .filter(|mark| mark.lane == Lane::Story);
     let mut steps = Map::default();
-    for mark in marks {
-        steps.insert(mark.event, mark);
+    for mark in &source.timeline.marks {
+        if mark.lane == Lane::Story {
+            steps.insert(mark.event, mark);
+        }
     }
     let (labeller, mut brokers) = (Labeller::new(text, source), NoteWriter::default());
     let mut start = source.index.after(0);
@@ -169,7 +161,7 @@ pub fn rows(
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
             let row = MessageRow::new(
-                MessageRowKind::Message(Arrow {
+                RowKind::Message(Arrow {
                     idle: is_quiet,
                     carries,
                     ..arrow
@@ -189,21 +181,16 @@ pub fn rows(
             let mut parts = vec![label.strong, label.rest];
             parts.retain(|part| !part.is_empty());
             list.push(MessageRow::new(
-                MessageRowKind::Step,
+                RowKind::Step,
                 parts.join(" · "),
                 event,
                 status,
             ));
         } else if let Some((broker, note)) = note {
-            list.push(MessageRow::new(
-                MessageRowKind::Note(broker),
-                note,
-                event,
-                status,
-            ));
+            list.push(MessageRow::new(RowKind::Note(broker), note, event, status));
         } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_quiet) {
             list.push(MessageRow::new(
-                MessageRowKind::Note(*broker),
+                RowKind::Note(*broker),
                 say!(text, MessagesParked),
                 event,
                 status,
@@ -216,7 +203,7 @@ pub fn rows(
         .filter(|last| last.at.since(list.latest) > LONG_PAUSE && !list.idle.is_empty())
     {
         list.add_pause_before(&MessageRow::new(
-            MessageRowKind::Pause(None),
+            RowKind::Pause(None),
             String::new(),
             last,
             source.index.after(last.id.0 + 1),
@@ -336,7 +323,7 @@ impl RowCollector<'_> {
     fn push(&mut self, row: MessageRow) {
         self.add_pause_before(&row);
         match (self.rows.last_mut(), row.kind) {
-            (Some(last), MessageRowKind::Note(_)) if (last.kind, last.at) == (row.kind, row.at) => {
+            (Some(last), RowKind::Note(_)) if (last.kind, last.at) == (row.kind, row.at) => {
                 last.label = format!("{} · {}", last.label, row.label);
                 last.roles = row.roles;
             }
@@ -347,7 +334,7 @@ impl RowCollector<'_> {
     fn push_pause(&mut self, fold: Option<Segment>, label: String, next: &MessageRow) {
         let roles = self.rows.last().unwrap_or(next).roles.clone();
         self.rows.push(MessageRow {
-            kind: MessageRowKind::Pause(fold),
+            kind: RowKind::Pause(fold),
             label,
             roles,
             ..*next

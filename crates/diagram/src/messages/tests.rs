@@ -68,11 +68,11 @@ fn lines(diagram: &Diagram) -> Vec<String> {
         other => format!("{other:?}"),
     };
     let line = |row: &MessageRow| match row.kind {
-        MessageRowKind::Message(arrow) => {
+        RowKind::Message(arrow) => {
             format!("{} > {}: {}", who(arrow.from), who(arrow.to), row.label)
         }
-        MessageRowKind::Note(broker) => format!("{broker}: {}", row.label),
-        MessageRowKind::Step | MessageRowKind::Pause(_) => row.label.clone(),
+        RowKind::Note(broker) => format!("{broker}: {}", row.label),
+        RowKind::Step | RowKind::Pause(_) => row.label.clone(),
     };
     diagram
         .rows
@@ -306,7 +306,7 @@ fn an_expanded_pause_shows_the_messages_that_it_counts() {
         let closed = diagram(&run, WIDE);
         let mut pauses = 0;
         for row in &closed.rows {
-            let MessageRowKind::Pause(Some(fold)) = row.kind else {
+            let RowKind::Pause(Some(fold)) = row.kind else {
                 continue;
             };
             let mut expanded = Set::new();
@@ -327,7 +327,7 @@ fn a_pause_gives_the_time_of_each_fetch_whether_folded_or_expanded() {
     let (run, _) = of("set replication.factor=2\nat 1200ms produce");
     let pauses = |diagram: &Diagram| {
         let rows = diagram.rows.iter();
-        let pauses = rows.filter(|row| matches!(row.kind, MessageRowKind::Pause(_)));
+        let pauses = rows.filter(|row| matches!(row.kind, RowKind::Pause(_)));
         Vec::from_iter(pauses.map(|row| row.label.replace('\u{a0}', " ")))
     };
     let closed = diagram(&run, WIDE);

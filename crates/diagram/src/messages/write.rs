@@ -7,7 +7,7 @@ use highwater_i18n::arg::millis;
 
 use super::changes::Roles;
 use super::layout::{BOLD, Diagram, FONT, LINE_HEIGHT, PADDING};
-use super::rows::{Arrow, ArrowEnd, MessageRow, MessageRowKind};
+use super::rows::{Arrow, ArrowEnd, MessageRow, RowKind};
 use crate::cluster::labels::Tone;
 use crate::figure::{Figure, Font};
 use crate::svg::escape;
@@ -83,8 +83,7 @@ impl Diagram {
         let mut time = None;
         for row in rows {
             let y = self.write_row(&mut out, row);
-            if !matches!(row.kind, MessageRowKind::Pause(_)) && time.replace(row.at) != Some(row.at)
-            {
+            if !matches!(row.kind, RowKind::Pause(_)) && time.replace(row.at) != Some(row.at) {
                 write_text(
                     &mut out,
                     "seq-time",
@@ -116,13 +115,13 @@ impl Diagram {
     fn write_row(&self, out: &mut String, row: &MessageRow) -> u32 {
         let lines = self.lines(row);
         let (class, x, y) = match row.kind {
-            MessageRowKind::Message(arrow) => {
+            RowKind::Message(arrow) => {
                 self.write_message(out, row, arrow, &lines);
                 return row.top + 4;
             }
-            MessageRowKind::Note(broker) => ("seq-note", self.x(Node::Broker(broker)), row.top + 3),
-            MessageRowKind::Step | MessageRowKind::Pause(_) => {
-                let class = if row.kind == MessageRowKind::Step {
+            RowKind::Note(broker) => ("seq-note", self.x(Node::Broker(broker)), row.top + 3),
+            RowKind::Step | RowKind::Pause(_) => {
+                let class = if row.kind == RowKind::Step {
                     "seq-step"
                 } else {
                     "seq-pause"

@@ -3,9 +3,8 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
-use highwater_i18n::Text;
 use highwater_i18n::keys::slot;
-use highwater_i18n::{Arg, Key, say};
+use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::Service;
 
 use super::context::SceneContext;

@@ -28,7 +28,7 @@ pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> 
 
 /// Describes the effects shown in one row. It includes the ISR's members, unless the row has a separate line for them.
 pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
-    let with_isr = !context.format.offsets;
+    let with_isr = !context.shows_offsets();
     let mut all =
         Vec::from_iter(script_wait(context, scene).or_else(|| stops::cause(context, scene)));
     all.extend(phrases(

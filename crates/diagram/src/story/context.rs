@@ -8,7 +8,8 @@ use highwater_core::sim::{Instant, Run};
 use highwater_i18n::Text;
 use highwater_summary::{ClusterStatus, RunIndex};
 
-use super::{StoryFormat, StorySource};
+use super::StorySource;
+use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Mark, SpanKind, Timeline};
 
 /// The inputs for building one row of a story: the scene's events and times, and the cluster's status at its end.
@@ -32,7 +33,8 @@ pub struct SceneContext<'a> {
     pub is_last: bool,
     /// The faults, roles and ISR at `end`.
     pub status: &'a ClusterStatus,
-    pub format: StoryFormat,
+    /// The figure's visible parts, which select the optional details.
+    pub parts: Parts,
     /// Whether records from before the first step are named with their leader epochs.
     pub names_epochs: bool,
 }
@@ -52,6 +54,11 @@ impl<'a> SceneContext<'a> {
 
     pub fn events(&self) -> &'a [Event] {
         &self.run().events[self.events.start as usize..self.events.end as usize]
+    }
+
+    /// Whether each broker's cell states its LEO, HW and role, and each heading a changed ISR. They replace the HW lag.
+    pub fn shows_offsets(&self) -> bool {
+        self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }
 
     pub fn has_happened(&self, event: EventId) -> bool {

@@ -28,7 +28,7 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
 pub fn isr(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
     let isr = &context.status.partition.isr;
     match last.replace(isr.clone()) {
-        before if !context.format.offsets || before.as_ref() == Some(isr) => String::new(),
+        before if !context.shows_offsets() || before.as_ref() == Some(isr) => String::new(),
         before => isr_path(before.iter().chain([isr])),
     }
 }

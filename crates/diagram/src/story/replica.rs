@@ -8,6 +8,7 @@ use highwater_summary::{BrokerFault, ReplicaRole};
 
 use super::context::SceneContext;
 use super::{Lag, ReplicaCell, log};
+use crate::part::FigurePart;
 use crate::steps::labels::{duration, incident};
 use crate::steps::{Fill, Line};
 use crate::timeline::SpanKind;
@@ -37,7 +38,7 @@ pub fn cells(
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
         let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
         // The last row always names the leader, and a story with offsets names every role except "in sync".
-        let is_needed = (context.format.offsets && !is_plain)
+        let is_needed = (context.shows_offsets() && !is_plain)
             || (context.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
             cell.role.clear();
@@ -74,11 +75,11 @@ fn cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Repli
         },
         blocks: log::blocks(context, cluster, broker),
         role,
-        offsets: match context.format.offsets && is_up {
+        offsets: match context.shows_offsets() && is_up {
             true => format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo())),
             false => String::new(),
         },
-        lag: (context.format.lateness)
+        lag: (context.parts.has(FigurePart::Lateness))
             .then(|| lag(context, broker.id))
             .flatten(),
     }

@@ -9,10 +9,11 @@ use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
 
 use super::context::SceneContext;
 use super::{
-    ReplicaCell, SceneHeading, Story, StoryFormat, StoryRow, StorySource, causes, clients,
-    consequences, log, partition, replica, title,
+    ReplicaCell, SceneHeading, Story, StoryRow, StorySource, causes, clients, consequences, log,
+    partition, replica, title,
 };
 use crate::cluster::history;
+use crate::part::{FigurePart, Parts};
 use crate::steps::labels::duration;
 use crate::view::Panel;
 
@@ -27,7 +28,7 @@ impl Story {
         sources: &[StorySource<'_>],
         range: Option<(Millis, Millis)>,
         until: Option<Instant>,
-        format: StoryFormat,
+        parts: Parts,
         text: &Text,
     ) -> Story {
         let brokers = crate::view::brokers(sources.iter().map(|input| input.source.timeline));
@@ -53,7 +54,7 @@ impl Story {
                 hides_future,
                 numbers: &numbers,
             };
-            rows(input, &brokers, extent, format, text)
+            rows(input, &brokers, extent, parts, text)
         });
         let rows = match (each.next().unwrap_or_default(), each.next()) {
             (a, Some(b)) => merge_runs(a, b),
@@ -72,7 +73,7 @@ impl Story {
             }
         };
         Story {
-            logs_title: match format.lateness {
+            logs_title: match parts.has(FigurePart::Lateness) {
                 true => Panel::Lag.heading(text),
                 false => say!(text, StoryLogs),
             },
@@ -102,7 +103,7 @@ fn rows(
         hides_future,
         numbers,
     }: ShownRange<'_>,
-    format: StoryFormat,
+    parts: Parts,
     text: &Text,
 ) -> Vec<StoryRow> {
     let (run, scenes, count) = (input.source.run, input.scenes.all(), numbers.len());
@@ -146,7 +147,7 @@ fn rows(
             stale_truncations: &stale_truncations,
             is_last: index + 1 == count,
             status: (input.source.index).after(history::events(run, end).len() as u32),
-            format,
+            parts,
             names_epochs,
         };
         let state = run.at(end);
@@ -172,7 +173,7 @@ fn rows(
             terms: partition::terms(&context, scene, &isr),
             isr,
             role,
-            is_cause: format.causes && is_cause,
+            is_cause: parts.has(FigurePart::Causes) && is_cause,
             is_harmful: role == Role::Loss || drops_before_loss,
         };
         rows.push(StoryRow {

@@ -52,7 +52,7 @@ fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[Fig
         &sources,
         None,
         until,
-        StoryFormat::of(Parts::ALL.without(hide.iter().copied())),
+        Parts::ALL.without(hide.iter().copied()),
         text,
     )
 }

@@ -2,36 +2,17 @@
 
 use super::png;
 
-/// The format of an image file, as detected from its first bytes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ImageFormat {
-    /// An SVG file. An exported one has its link in `<metadata>`.
-    Svg,
-    /// A PNG file. An exported one has its link in a text chunk.
-    Png,
-    /// A JPEG, GIF or WebP file, which never carries a link.
-    Other,
+/// Whether a file is a PNG, SVG, JPEG, GIF or WebP image, judging by its first bytes.
+pub fn is_image(bytes: &[u8]) -> bool {
+    let signatures = [png::SIGNATURE, b"\xff\xd8\xff", b"GIF8"];
+    let is_webp = bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP");
+    is_webp || is_svg(bytes) || signatures.iter().any(|start| bytes.starts_with(start))
 }
 
-/// The format of a file, if it is an image.
-pub fn image_format(bytes: &[u8]) -> Option<ImageFormat> {
-    if bytes.starts_with(png::SIGNATURE) {
-        return Some(ImageFormat::Png);
-    }
-    let is_riff = bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP");
-    if is_riff || bytes.starts_with(b"\xff\xd8\xff") || bytes.starts_with(b"GIF8") {
-        return Some(ImageFormat::Other);
-    }
-    let start = bytes
-        .get(..bytes.len().min(SVG_SEARCH_BYTES))
-        .unwrap_or_default();
-    let start = String::from_utf8_lossy(start);
-    let is_svg = start
-        .trim_start_matches('\u{feff}')
-        .trim_start()
-        .starts_with('<')
-        && start.contains("<svg");
-    is_svg.then_some(ImageFormat::Svg)
+fn is_svg(bytes: &[u8]) -> bool {
+    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(SVG_SEARCH_BYTES)]);
+    let start = start.trim_start_matches('\u{feff}').trim_start();
+    start.starts_with('<') && start.contains("<svg")
 }
 
 /// How many bytes to search for `<svg`, which may follow a declaration or a comment.
@@ -39,10 +20,9 @@ const SVG_SEARCH_BYTES: usize = 4096;
 
 /// The link in an exported picture, unless an image optimiser has stripped it.
 pub fn link(bytes: &[u8]) -> Option<String> {
-    let link = match image_format(bytes)? {
-        ImageFormat::Png => png::text(bytes, png::LINK)?,
-        ImageFormat::Svg => in_svg(&String::from_utf8_lossy(bytes))?,
-        ImageFormat::Other => return None,
+    let link = match is_svg(bytes) {
+        true => in_svg(&String::from_utf8_lossy(bytes))?,
+        false => png::text(bytes, png::LINK)?,
     };
     // Other programs write `<metadata>` too, so check that the text looks like a lab link.
     let link = link.trim();
@@ -65,20 +45,20 @@ mod tests {
     #[test]
     fn images_are_recognised_by_content() {
         for (bytes, expected) in [
-            (&b"\x89PNG\r\n\x1a\n"[..], Some(ImageFormat::Png)),
-            (b"\xff\xd8\xff\xe0", Some(ImageFormat::Other)),
-            (b"GIF89a", Some(ImageFormat::Other)),
-            (b"RIFF....WEBPVP8 ", Some(ImageFormat::Other)),
-            (b"<svg xmlns=\"x\"/>", Some(ImageFormat::Svg)),
+            (&b"\x89PNG\r\n\x1a\n"[..], true),
+            (b"\xff\xd8\xff\xe0", true),
+            (b"GIF89a", true),
+            (b"RIFF....WEBPVP8 ", true),
+            (b"<svg xmlns=\"x\"/>", true),
             (
                 b"\xef\xbb\xbf <?xml version=\"1.0\"?>\n<!-- a --><svg>",
-                Some(ImageFormat::Svg),
+                true,
             ),
-            (b"title <svg>\nat 0ms produce\n", None),
-            (b"{\"kafka\":\"4.4.0\"}", None),
-            (b"", None),
+            (b"title <svg>\nat 0ms produce\n", false),
+            (b"{\"kafka\":\"4.4.0\"}", false),
+            (b"", false),
         ] {
-            assert_eq!(image_format(bytes), expected, "{bytes:?}");
+            assert_eq!(is_image(bytes), expected, "{bytes:?}");
         }
     }
 

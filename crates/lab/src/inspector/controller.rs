@@ -10,12 +10,7 @@ use crate::message_fields::or_minus_one;
 pub fn partition(cluster: &Cluster) -> InspectorTable {
     let controller = &cluster.controller;
     let (partition, config) = (&controller.partition, &controller.config);
-    let ids = |ids: &[BrokerId]| {
-        ids.iter()
-            .map(ToString::to_string)
-            .collect::<Vec<_>>()
-            .join(",")
-    };
+    let ids = |ids: &[BrokerId]| Vec::from_iter(ids.iter().map(ToString::to_string)).join(",");
     let fields = [
         (
             "controller running",

@@ -233,7 +233,6 @@ impl Session {
         };
         self.errors = Arc::new(errors);
         self.text = point.text;
-
         if !self.result.is_of(&script) {
             self.compared = None;
             self.run(script);

@@ -44,7 +44,6 @@ impl ComparedRun {
         let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
         ComparedRun {
             overrides,
-
             result: other,
             comparison,
         }

@@ -19,20 +19,11 @@ use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
 
-/// The names of the four main settings (the toggles), in display order. The second run of a comparison
-/// has its own value for each.
-pub const TOGGLES: [&str; 4] = [
-    Toggle::Acks.name(),
-    Toggle::MinIsr.name(),
-    Toggle::Unclean.name(),
-    Toggle::Elr.name(),
-];
-
-/// The values of the four main settings in script syntax, in the order of [`TOGGLES`].
-pub fn toggle_values(toggles: Toggles) -> [String; 4] {
+/// The name and value of each of the four main settings, in script syntax.
+pub fn toggle_pairs(toggles: Toggles) -> Overrides {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
-    TOGGLES.map(|name| names::get(&settings, name).unwrap_or_default())
+    Vec::from(Toggle::ALL.map(|toggle| (toggle.name().to_owned(), toggle.value(&settings))))
 }
 
 /// Finds the event in `result` that best explains a difference between two runs. `of` identifies the thing that
@@ -88,7 +79,6 @@ impl Session {
         self.compared = Some(Arc::new(ComparedRun {
             overrides: Arc::new(values(&script, explicit.filter(differs))),
             comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
-
             result: b,
         }));
         self.rebuild_clock();
@@ -154,7 +144,7 @@ impl Session {
         let script = &self.result.script;
         let mut next = match overrides {
             Some(overrides) => Overrides::clone(&overrides),
-            None => values(script, TOGGLES.iter()),
+            None => values(script, Toggle::ALL.into_iter().map(Toggle::name)),
         };
         let mut tried = script.clone();
         for (name, value) in changes {

@@ -45,14 +45,9 @@ impl Session {
             return self.load_changed_settings(script, text, Toggle::from_name(&name));
         }
         // The script is invalid, so apply the setting both to its text and to the last valid scenario.
-        let text: Arc<str> = lines::with_setting(&self.text, &name, &value).into();
-        match Script::parse(&text) {
-            Ok(script) => self.load_script(script, text),
-            Err(errors) => {
-                self.errors = Arc::new(errors);
-                self.text = text;
-                self.run(script);
-            }
+        self.load_text(lines::with_setting(&self.text, &name, &value).into());
+        if !self.errors.is_empty() {
+            self.run(script);
         }
     }
 

@@ -7,7 +7,7 @@ use highwater_i18n::Text;
 use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_summary::trial::SettingsChange;
 
-use super::comparison::{TOGGLES, toggle_values};
+use super::comparison::toggle_pairs;
 use crate::record_table::CellTone;
 
 /// The outcome matrix of a script, which may be incomplete.
@@ -39,8 +39,7 @@ impl Matrix {
     /// Computes the answer for the next combination of settings.
     pub fn step(&mut self) {
         if let Some(toggles) = self.all.get(self.done.len()) {
-            let change =
-                SettingsChange::from_iter(TOGGLES.into_iter().zip(toggle_values(*toggles)));
+            let change = SettingsChange::from_iter(toggle_pairs(*toggles));
             self.done.push(change.answer(&self.script));
         }
     }
@@ -90,7 +89,6 @@ pub fn describe(text: &Text, answer: &Answer) -> MatrixCell {
     let tone = match answer.severity(Part::Data) {
         Severity::Loss => CellTone::Bad,
         Severity::Warning => CellTone::Warning,
-
         Severity::Good => CellTone::Good,
         Severity::Neutral => CellTone::Muted,
     };

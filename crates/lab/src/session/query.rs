@@ -4,7 +4,7 @@ use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
 use highwater_diagram::part::Parts;
 use highwater_diagram::steps::Steps;
-use highwater_diagram::story::{Story, StoryFormat, StorySource};
+use highwater_diagram::story::{Story, StorySource};
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Source, Style, TimelineOptions};
 use highwater_i18n::{Text, kafka_names};
@@ -93,8 +93,7 @@ pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], parts: P
             impact: &result.impact,
         })
         .collect();
-    let format = StoryFormat::of(parts);
-    Story::new(&sources, session.shown(), session.until(), format, text)
+    Story::new(&sources, session.shown(), session.until(), parts, text)
 }
 
 /// Builds the session's Steps view, with the timelines that `panels` selects.

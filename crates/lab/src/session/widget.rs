@@ -192,17 +192,13 @@ fn suggest_attribute(mistake: &LinkError) -> LinkError {
         if let Some(name) = near {
             mistake.instead = Some(name.to_owned());
         }
-        mistake.expected = Expected::OneOf(ATTRIBUTES);
+        mistake.expected = Expected::Words([LINK_ATTRIBUTES, widget::NAMES].concat());
     }
     mistake
 }
 
-/// The `<highwater-lab>` attributes that are listed in the error for an unknown name.
-const ATTRIBUTES: &[&str] = &[
-    "scenario", "script", "show", "controls", "start", "end", "at", "question", "caption", "lang",
-    "theme", "autoplay", "height", "heading", "answer", "rows", "columns", "hide", "layout",
-    "acks",
-];
+/// The most common link parameters. The error for an unknown attribute lists them before the widget's own.
+const LINK_ATTRIBUTES: &[&str] = &["scenario", "script", "at", "lang", "acks"];
 
 #[cfg(test)]
 mod tests;

@@ -76,7 +76,7 @@ impl EmbedForm {
         let form = EmbedForm {
             kind: match () {
                 () if !figure.rows.is_empty() => FigureKind::Table,
-                () if figure.parts.has(FigurePart::Requests) => FigureKind::Requests,
+                () if figure.parts.has(FigurePart::Requests) => FigureKind::Messages,
                 () if figure.parts.has(FigurePart::Cluster) => FigureKind::Cluster,
                 () => FigureKind::of(&session),
             },
@@ -109,7 +109,7 @@ impl EmbedForm {
             FigureKind::Story | FigureKind::Charts | FigureKind::Table => {
                 FigureSpec::default().parts
             }
-            FigureKind::Requests => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
+            FigureKind::Messages => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
             // A lesson is embedded as a page, but its saved picture shows the cluster view.
             FigureKind::Cluster | FigureKind::Step | FigureKind::Question | FigureKind::Lesson => {
                 Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Cluster])
@@ -124,7 +124,7 @@ impl EmbedForm {
             FigureKind::Story | FigureKind::Charts | FigureKind::Table
         );
         figure.controls = match kind {
-            FigureKind::Story | FigureKind::Charts | FigureKind::Requests => {
+            FigureKind::Story | FigureKind::Charts | FigureKind::Messages => {
                 kind::relevant_toggles(session)
                     .into_iter()
                     .map(|(toggle, _)| toggle)

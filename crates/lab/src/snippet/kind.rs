@@ -33,7 +33,7 @@ pub enum FigureKind {
     /// The three timelines as charts.
     Charts,
     /// The Messages view, which is a sequence diagram.
-    Requests,
+    Messages,
     /// A table that compares the results of a few runs.
     Table,
 }
@@ -44,14 +44,14 @@ impl FigureKind {
         FigureKind::Story,
         FigureKind::Cluster,
         FigureKind::Charts,
-        FigureKind::Requests,
+        FigureKind::Messages,
         FigureKind::Table,
     ];
 
     /// The kind that matches the session's current view.
     pub fn of(session: &Session) -> FigureKind {
         match query::style(session) {
-            _ if session.messages => FigureKind::Requests,
+            _ if session.messages => FigureKind::Messages,
             Style::Charts => FigureKind::Charts,
             Style::Story | Style::Steps => FigureKind::Story,
         }
@@ -71,10 +71,10 @@ impl FigureKind {
             FigureKind::Step => say!(text, KindStep),
             FigureKind::Question => say!(text, KindQuestion),
             FigureKind::Lesson => say!(text, KindLesson),
-            FigureKind::Story => say!(text, StoryName),
+            FigureKind::Story => Style::Story.label(text),
             FigureKind::Cluster => say!(text, KindCluster),
-            FigureKind::Charts => say!(text, TimelineCharts),
-            FigureKind::Requests => say!(text, TabMessages),
+            FigureKind::Charts => Style::Charts.label(text),
+            FigureKind::Messages => say!(text, TabMessages),
             FigureKind::Table => say!(text, KindTable),
         }
     }

@@ -4,9 +4,9 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::compare::{Kind, Subject};
 
 use super::{at, open, set};
-use crate::session::comparison::TOGGLES;
 use crate::session::state::CommandError;
 use crate::session::{Command, Session};
+use crate::toggle::Toggle;
 
 fn with(name: &str, value: &str) -> Command {
     Command::Compare(vec![(name.into(), value.into())])
@@ -138,7 +138,7 @@ fn what_cannot_be_is_refused_and_changes_nothing() {
 fn a_cell_sets_all_four_and_the_playhead_reaches_the_end_of_the_longer_run() {
     let mut session = Session::default();
     let values = ["all", "3", "true", "off"];
-    let cell = TOGGLES.into_iter().zip(values);
+    let cell = Toggle::ALL.map(Toggle::name).into_iter().zip(values);
     let cell = cell.map(|(name, value)| (name.to_owned(), value.to_owned()));
     session.apply(Command::Compare(cell.collect()));
     let b = session.compared().unwrap();

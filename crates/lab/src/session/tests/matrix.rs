@@ -7,7 +7,7 @@ use highwater_i18n::Text;
 use highwater_summary::Answer;
 
 use super::{open, set};
-use crate::session::comparison::{TOGGLES, toggle_values};
+use crate::session::comparison::toggle_pairs;
 use crate::session::matrix::describe;
 use crate::session::{Command, Session};
 
@@ -81,9 +81,7 @@ fn a_cell_opens_as_b() {
         unclean_leader_election: true,
         elr: false,
     };
-    let values = toggle_values(toggles);
-    let pairs = TOGGLES.into_iter().map(str::to_owned).zip(values);
-    session.apply(Command::Compare(pairs.collect()));
+    session.apply(Command::Compare(toggle_pairs(toggles)));
     let b = session.compared().unwrap();
     assert_eq!(Toggles::of(&b.result.run.scenario.settings), toggles);
 }

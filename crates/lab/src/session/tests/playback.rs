@@ -42,7 +42,7 @@ fn click(session: &mut Session, node: Node, label: &str) {
         .into_iter()
         .find(|control| control.label == label)
         .expect(label);
-    session.apply(control.command());
+    session.apply(control.command.clone());
 }
 
 fn loss() -> Session {
@@ -341,7 +341,7 @@ fn every_offered_action_can_be_performed_and_keeps_the_past() {
                 .flat_map(|node| controls(&session, node))
                 .collect();
             let control = &offered[(seed * 31 + turn * 17) % offered.len()];
-            let Command::Act(action) = control.command() else {
+            let Command::Act(action) = control.command.clone() else {
                 unreachable!("the cluster has no zones")
             };
             let before = session.result().clone();

@@ -101,7 +101,7 @@ fn free_play_fails_and_restarts_a_zone() {
         let offer = Controls::ALL.offer_for_zone(&Text::english(), &before, &before.zones.all[0]);
         assert_eq!(offer.buttons[0].label, label);
         session.apply(Command::Last);
-        session.apply(offer.buttons[0].command());
+        session.apply(offer.buttons[0].command.clone());
         let after = at_end(&session);
         assert_eq!(
             (after.controller_up, &after.zones.all[0].controllers[..]),
