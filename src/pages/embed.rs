@@ -29,7 +29,7 @@ use crate::i18n::{Localized, use_language, use_text};
 use crate::store::use_lab;
 use errors::Errors;
 pub use state::Widget;
-use table::InspectorTable;
+use table::Table;
 
 /// With more records than this, "Show all" leaves their table folded.
 const MAX_LISTED_RECORDS: usize = 20;
@@ -57,7 +57,7 @@ pub fn EmbedPage(
     let [wide, narrow] = widget.heights();
     let content = move || {
         let body = if is_table {
-            view! { <InspectorTable widget /> }.into_any()
+            view! { <Table widget /> }.into_any()
         } else {
             view! { <Content widget /> }.into_any()
         };

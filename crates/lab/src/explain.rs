@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use highwater_core::kafka::event::{Election, Event, EventKind};
+use highwater_core::kafka::event::{Election, EventKind};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_i18n::Key;

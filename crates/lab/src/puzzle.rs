@@ -91,9 +91,10 @@ mod tests {
         let (puzzle, text) = (Puzzle::default(), Text::english());
         let mut solutions = Vec::new();
         for toggles in combinations(puzzle.start.script.settings()) {
-            let mut script = puzzle.start.script.clone();
-            for (name, value) in &toggle_pairs(toggles) {
-                script.set(name, value).unwrap();
+            let (mut script, mut values) = (puzzle.start.script.clone(), Vec::new());
+            for (name, value) in toggle_pairs(toggles) {
+                script.set(&name, &value).unwrap();
+                values.push(value);
             }
             let run = RunResult::of_script(script);
             let (state, answer) = (puzzle.judge(&run), run.answer());

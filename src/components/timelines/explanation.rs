@@ -7,11 +7,11 @@ use highwater_i18n::say;
 use highwater_lab::session::describe;
 use leptos::prelude::*;
 
-use super::table::InspectorTable;
+use super::table::StepsState;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Explanation(table: InspectorTable, row: Arc<StepsRow>) -> impl IntoView {
+pub fn Explanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let (text, at, sides) = (use_text(), row.at, row.sides.len());
     let sentences = move || {
         let timelines = table.timelines.get();

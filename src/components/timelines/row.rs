@@ -10,10 +10,10 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::explanation::Explanation;
-use super::table::InspectorTable;
+use super::table::StepsState;
 
 #[component]
-pub fn RowView(table: InspectorTable, row: Arc<StepsRow>) -> impl IntoView {
+pub fn RowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let (at, time) = (row.at, row.time());
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {
@@ -42,7 +42,7 @@ pub fn RowView(table: InspectorTable, row: Arc<StepsRow>) -> impl IntoView {
 }
 
 #[component]
-fn GapRow(table: InspectorTable, gap: IdleGap, to: Millis) -> impl IntoView {
+fn GapRow(table: StepsState, gap: IdleGap, to: Millis) -> impl IntoView {
     let IdleGap { from, text, open } = gap;
     let toggle = move |_| {
         // Move the focus to the table first, because expanding the period replaces this button.
@@ -56,7 +56,7 @@ fn GapRow(table: InspectorTable, gap: IdleGap, to: Millis) -> impl IntoView {
     }
 }
 
-fn side_view(table: InspectorTable, side: &RunCells) -> impl IntoView + use<> {
+fn side_view(table: StepsState, side: &RunCells) -> impl IntoView + use<> {
     let labels = |labels: &[Label]| {
         labels
             .iter()
@@ -78,7 +78,7 @@ fn side_view(table: InspectorTable, side: &RunCells) -> impl IntoView + use<> {
     }
 }
 
-fn label_view(table: InspectorTable, label: Label) -> AnyView {
+fn label_view(table: StepsState, label: Label) -> AnyView {
     let lab = table.lab;
     let content = (
         (!label.strong.is_empty())

@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::RunTimelines;
 use super::row::RowView;
 use super::run_choice::RunChoice;
-use super::table::{InspectorTable, ROW_HEIGHT};
+use super::table::{ROW_HEIGHT, StepsState};
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
 
@@ -23,7 +23,7 @@ pub fn StepsView(
     #[prop(optional)]
     is_nested: bool,
 ) -> impl IntoView {
-    let (text, table) = (use_text(), InspectorTable::new(timelines, options));
+    let (text, table) = (use_text(), StepsState::new(timelines, options));
     table.follow_playhead();
     let announcement = RwSignal::new(String::new());
     let keydown = move |event| {
@@ -82,7 +82,7 @@ pub fn StepsView(
 
 /// Renders one section of Steps: the rows common to both runs (`sides` is 1), or those that differ (`sides` is 2).
 #[component]
-fn SectionView(table: InspectorTable, sides: usize) -> impl IntoView {
+fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();
     let is_own = move |section: &&StepsSection| section.headings.len() == sides;
     let headings = Memo::new(move |_| {

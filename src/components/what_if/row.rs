@@ -4,7 +4,6 @@ use highwater_checker::what_if::text::{self as words, CellText, NoteText, RowTex
 use highwater_checker::what_if::{Incident, WhatIfReport};
 use highwater_checker::{Query, layout};
 use highwater_core::scenario::Script;
-use highwater_i18n::answer::Severity;
 use highwater_i18n::say;
 use leptos::prelude::*;
 

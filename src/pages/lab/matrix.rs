@@ -103,7 +103,7 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
         let b = lab
             .run_b
             .get()
-            .is_some_and(|b| Toggles::of(&b.scenario.settings) == toggles);
+            .is_some_and(|b| Toggles::of(&b.result.run.scenario.settings) == toggles);
         [(a, "A"), (b, "B")]
             .map(|(shown, letter)| shown.then(|| view! { " "<b class="run-letter">{letter}</b> }))
     };

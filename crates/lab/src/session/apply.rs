@@ -9,11 +9,11 @@ use highwater_core::scenario::{Script, normalize};
 use highwater_core::sim::Instant;
 
 use super::command::Command;
-use super::history::{Group, UndoPoint};
+use super::history::UndoPoint;
 use super::library;
 use super::matrix::Matrix;
 use super::run_result::RunResult;
-use super::state::{CommandError, Origin, Session, clock_of};
+use super::state::{CommandError, Origin, Session};
 use crate::recording::Recording;
 
 impl Session {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use highwater_core::scenario::{Scenario, Script};
+use highwater_core::scenario::Script;
 use highwater_core::sim::compare::{Comparison, compare};
 
 use super::run_cache::RunCache;

@@ -10,9 +10,8 @@ use highwater_core::sim::compare::{Difference, Kind, Moment, Subject, compare};
 use highwater_core::sim::matrix::Toggles;
 use highwater_diagram::clock::Clock;
 
-use super::command::Command;
 use super::run_result::RunResult;
-use super::state::{CommandError, Session, clock_of};
+use super::state::{CommandError, Session};
 use super::{lines, rewrite};
 use crate::explain::{Remark, same_answer};
 use crate::toggle::Toggle;

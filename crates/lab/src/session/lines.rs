@@ -157,11 +157,6 @@ mod tests {
             "set min.insync.replicas=2\n"
         );
     }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
 
     #[test]
     fn a_setting_is_written_once_and_comments_stay() {

@@ -3,11 +3,11 @@
 use highwater_core::kafka::map::Set;
 use std::sync::Arc;
 
-use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::error::{ScriptError, SettingError};
 use highwater_core::scenario::{Scenario, Script};
-use highwater_core::sim::{Instant, Run};
+use highwater_core::sim::Instant;
 
 use super::compared_run::ComparedRun;
 use super::history::{History, UndoPoint};

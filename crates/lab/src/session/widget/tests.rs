@@ -156,7 +156,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
         obeyed += 1;
         assert!(text.len() <= MAX_LENGTH && !asked.is_empty(), "{text:?}");
         for asked in asked {
-            let is_setting = matches!(asked, Request::Set(..));
+            let is_setting = matches!(asked, HostRequest::Set(..));
             // Each setting reruns the simulation, so limit their number.
             if is_setting && set >= 2_000 {
                 continue;
