@@ -51,13 +51,13 @@ impl From<Cue> for Instant {
 pub struct LessonClip {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
-    /// Where the timelines begin, if they are the main view.
+    /// The start of the timelines, if they are the main view.
     pub from: Option<Cue>,
-    /// Where it waits for the reader. In a still picture, this and the next two are the same.
+    /// The instant at which playback waits for the reader. In a still picture it equals `outcome` and `end`.
     pub pause: Cue,
     /// The instant that the step is about, where playback stops.
     pub outcome: Cue,
-    /// How far the reader can play after the answer.
+    /// The last instant that the reader can play to after answering.
     pub end: Cue,
     /// The highlighted record.
     pub record: Option<u64>,
@@ -73,7 +73,7 @@ pub struct LessonClip {
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
-    /// Whether the producer stands for a consumer group that saves its positions.
+    /// Whether the producer represents a consumer group that saves its positions.
     pub group: bool,
 }
 

@@ -286,7 +286,7 @@ fn broker_status(
     labels
 }
 
-/// How the leader applies the topic's settings to `acks=all`.
+/// Labels for the ISR size that `acks=all` needs, and for the followers that it waits for.
 fn ack_rules(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
     let needs = (snapshot.acks == Acks::All)
         .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
