@@ -117,7 +117,7 @@ impl Language {
     }
 }
 
-/// The language of the page.
+/// The [`Language`] in the context. Panics if there is none.
 pub fn use_language() -> Language {
     expect_context()
 }

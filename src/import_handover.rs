@@ -33,12 +33,12 @@ pub fn take() -> Option<String> {
     remove(TEXT_KEY)
 }
 
-/// Keeps the page's state for the next time this tab opens it. Returns whether it fitted.
+/// Stores the import page's input for its next load in this tab. Returns false if storage is blocked or full.
 pub fn store_draft(json: &str) -> bool {
     store(DRAFT_KEY, json)
 }
 
-/// Removes and returns the page's state.
+/// Removes and returns the input that [`store_draft`] stored.
 pub fn take_draft() -> Option<String> {
     remove(DRAFT_KEY)
 }

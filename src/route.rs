@@ -9,7 +9,7 @@ pub const PLAY_FRAGMENT: &str = "#autoplay";
 /// A page of the site.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// The lab.
+    /// The lab, which also serves the front page.
     Lab,
     /// The widget that other sites embed.
     Embed,
@@ -19,16 +19,16 @@ pub enum Route {
     Lesson(String),
     /// The exhaustive checker.
     Checker,
-    /// "My cluster".
+    /// "My cluster", which analyses pasted Kafka tool output and config files.
     Import,
     /// The comparison of the model with real Kafka.
     Evidence,
-    /// Ready figures for posts.
+    /// Ready-made figures to embed in blog posts.
     Gallery,
 }
 
 impl Route {
-    /// The value of `<html data-page>`, which tells the app what to mount.
+    /// The value of `<html data-page>`, which selects the component that the app mounts.
     pub fn id(&self) -> String {
         match self {
             Route::Lab => "lab".to_owned(),

@@ -74,7 +74,7 @@ impl Lab {
         }
     }
 
-    /// Applies a command.
+    /// Applies a command to the session and notifies the signals that it affects.
     pub fn dispatch(self, command: Command) {
         self.update(|session| session.apply(command));
     }

@@ -1,4 +1,4 @@
-// Reports an embedded page's height to its host, and follows the host's theme. Lessons need both even without the app.
+// Reports an embedded page's height to its host, and applies the host's theme. An embedded lesson needs both even without wasm.
 (() => {
   const PREFIX = "highwater:1?";
   const root = document.documentElement;
@@ -38,7 +38,7 @@
     for (const link of document.links) link.search = view.join("&");
   }
 
-  /** Shows the figure's words in the placeholder. An iframe snippet has its title and answer in the fragment. */
+  /** Shows the figure's heading, answer and caption in the placeholder. An iframe snippet passes the first two in the fragment. */
   function describeFigure() {
     const words = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`.replace(/&(amp;)+/g, "&"));
     const lines = [...words.getAll("text"), ...words.getAll("caption")];

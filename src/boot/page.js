@@ -1,4 +1,4 @@
-// Repairs the address, and sets the language and the theme on <html> before the first paint.
+// Repairs an HTML-escaped URL, and sets the language and the theme on <html> before the first paint.
 (() => {
   const root = document.documentElement;
   const page = root.dataset.page ?? "";

@@ -14,7 +14,7 @@ pub fn reveal(node: NodeRef<Div>) {
     });
 }
 
-/// Like [`reveal`] for the first match of `selector`, but does nothing if the user has already scrolled past its top.
+/// Scrolls down to the first match of `selector` in the next frame, unless the user has already scrolled past its top.
 pub fn down_to(selector: &'static str) {
     request_animation_frame(move || {
         if let Ok(Some(element)) = document().query_selector(selector)

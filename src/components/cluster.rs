@@ -35,21 +35,21 @@ use crate::store::use_lab;
 /// Cells per folded log when two runs, or the followers of a tree, share the width.
 const HALF_COLUMNS: u64 = 5;
 
-/// The additions of a lesson to the cluster views below it. Provide it as context.
+/// The names and buttons that a lesson or a challenge sets on a [`ClusterView`]. Provide it as context.
 #[derive(Clone, Default)]
 pub struct Additions {
     /// Replaces the names of runs A and B.
     pub run_names: Option<[String; 2]>,
     /// Replaces the producer's name.
     pub producer_name: Option<String>,
-    /// Buttons on nodes.
+    /// Extra buttons, each shown on the card of its node.
     pub buttons: Vec<(Node, ViewFn)>,
 }
 
 /// The producer, the brokers' logs, the consumer and the controller. During a comparison it shows A beside B.
 #[component]
 pub fn ClusterView(
-    /// The actions on offer; by default none.
+    /// The buttons that the nodes show, such as Crash and Send. None by default.
     #[prop(optional, into)]
     controls: Signal<Controls>,
     /// The parts to show; by default all.
@@ -86,7 +86,7 @@ pub fn ClusterView(
         Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
     };
     let (a, b) = (board(false), board(true));
-    // While it plays, the legend only grows, so that it does not flicker.
+    // During playback, legend entries are added but never removed, so that the legend does not flicker.
     let entries = Memo::new(move |previous: Option<&Vec<LegendEntry>>| {
         let is_playing = lab.playing.get();
         let kept = previous.filter(|_| is_playing).cloned().unwrap_or_default();

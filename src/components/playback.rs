@@ -69,7 +69,7 @@ pub fn Playback(
 /// The step and Play buttons, the slider and the speed menu, without the caption.
 #[component]
 pub fn Transport(
-    /// Whether the Play button names the Space key.
+    /// Whether the Play button shows Space as its shortcut.
     space_key: bool,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -193,7 +193,7 @@ pub fn CaptionView() -> impl IntoView {
     view! { {time}{sentence} }
 }
 
-/// The caption of run A (`side` 0) or run B (`side` 1). Steps after `limit` are not named.
+/// The caption of run A (`side` 0) or run B (`side` 1). It omits the script's steps after `limit`.
 fn describe(
     text: &Text,
     result: &RunResult,

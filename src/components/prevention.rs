@@ -1,4 +1,4 @@
-//! The changes of settings that would have prevented a run's harm.
+//! Suggests setting changes that would have prevented a run's bad outcome, such as lost records.
 
 use gloo_timers::callback::Timeout;
 use highwater_i18n::{kafka_names, prevention, say};
@@ -43,8 +43,8 @@ pub fn PreventedBy() -> impl IntoView {
     }
 }
 
-/// Searches for settings that prevent the run's harm. The search starts after the run is painted, and tries one change
-/// per task to keep the page responsive. The result is `None` until it ends.
+/// Searches for settings that prevent the run's [`Harm`]. The search starts after the run is painted, and tries one
+/// change per task to keep the page responsive. The result is `None` until it ends.
 fn search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     let search = RwSignal::new(None::<PreventionSearch>);
     let is_painted = RwSignal::new(false);
@@ -72,7 +72,7 @@ fn search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     found
 }
 
-/// A button that applies a change, and the change's cost.
+/// Shows a button that applies a suggested setting change, followed by the cost of that change.
 #[component]
 fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -10,10 +10,10 @@ use crate::i18n::use_text;
 
 const LIVE: bool = cfg!(target_arch = "wasm32");
 
-/// The playback of an answer's outcome. The feedback waits for its end.
+/// The playback that shows what really happens after the reader answers. The feedback appears when it ends.
 #[derive(Clone, Copy)]
 pub struct Outcome {
-    /// Whether it has yet to reach the result.
+    /// Whether playback is still running towards the result.
     pub playing: Signal<bool>,
     /// Jumps to the result.
     pub skip: Callback<()>,
@@ -24,7 +24,7 @@ struct QuestionForm {
     question: StoredValue<model::Question>,
     picks: RwSignal<Vec<usize>>,
     response: RwSignal<Option<Response>>,
-    /// The reader submitted without choosing.
+    /// Whether the reader submitted without choosing an answer.
     incomplete: RwSignal<bool>,
     status: NodeRef<html::Div>,
     outcome: Option<Outcome>,
@@ -59,7 +59,7 @@ impl QuestionForm {
         self.focus_status();
     }
 
-    /// Takes the focus from a button that is about to be removed.
+    /// Moves the focus to the status line, because the pressed button is about to be hidden.
     fn focus_status(self) {
         if let Some(status) = self.status.get_untracked() {
             let options = web_sys::FocusOptions::new();
@@ -72,23 +72,23 @@ impl QuestionForm {
 /// Asks a question and grades the answer.
 #[component]
 pub fn Question(
-    /// Unique in the page. It is also the name of the inputs.
+    /// The element id, which must be unique in the page. It is also the `name` of the inputs.
     #[prop(into)]
     id: String,
     /// The choices and the solution.
     question: model::Question,
-    /// The wording.
+    /// The text of the question, shown above the choices.
     #[prop(into)]
     prompt: ViewFn,
     /// `None` until the reader answers.
     response: RwSignal<Option<Response>>,
-    /// The current selection, for a parent that offers another way to choose.
+    /// The indexes of the selected choices. A parent passes this if it can also change the selection.
     #[prop(optional)]
     picks: Option<RwSignal<Vec<usize>>>,
     /// Replaces the default instruction.
     #[prop(optional_no_strip)]
     hint: Option<String>,
-    /// Holds the feedback back while the outcome plays.
+    /// Delays the feedback until this playback ends.
     #[prop(optional)]
     outcome: Option<Outcome>,
     /// Replaces the label of the button that submits the answer.
@@ -240,7 +240,7 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
     }
 }
 
-/// An order without scripts: the reader gives each event its position.
+/// Renders an ordering question without JavaScript: the reader selects a position for each event.
 #[component]
 fn NumberedChoices(form: QuestionForm) -> impl IntoView {
     let model::Question {

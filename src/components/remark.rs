@@ -1,4 +1,4 @@
-//! The remark on the last change of a setting.
+//! The note under the verdict that explains the effect of the last setting change.
 
 use highwater_i18n::{prevention, say};
 use highwater_lab::explain::{NoEffect, Remark};
@@ -14,7 +14,7 @@ use crate::store::use_lab;
 /// The element id of the Undo button in the remark, which gets the focus after a suggested change is applied.
 pub const UNDO_ID: &str = "undo-change";
 
-/// Says which harm the last change of a setting prevented, or why it left the answer as it was.
+/// Shows what the last setting change prevented or changed for a record, or why it had no effect.
 #[component]
 pub fn ChangeRemark() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

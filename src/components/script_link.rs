@@ -10,7 +10,7 @@ use crate::route::{PLAY_FRAGMENT, Route, use_route};
 /// The length to which a title is cut. It may contain a topic name, which can exceed a script's limit for titles.
 const MAX_TITLE_CHARS: usize = 100;
 
-/// Opens `script` in the lab.
+/// A link to the lab, with `script` encoded in its URL.
 #[component]
 pub fn ScriptLink(
     /// The script to open. It must have no `title` line.

@@ -37,7 +37,7 @@ struct ShareState {
     form: RwSignal<EmbedForm>,
     /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
-    /// The figure, before it is fitted to its measured heights.
+    /// The figure with the current options. The measured `heights` are not applied yet.
     embed: Memo<Embed>,
     /// The heights that the preview has measured, in a blog column and on a phone.
     heights: RwSignal<[Option<u32>; 2]>,
@@ -62,7 +62,7 @@ pub fn ShareDialog(
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
     link: Option<String>,
-    /// The gallery's figure that `form` describes, if any.
+    /// The id of the gallery figure that `form` was built from, if any.
     #[prop(optional)]
     gallery_id: Option<String>,
     /// Runs when the dialog should be removed.

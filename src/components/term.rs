@@ -1,4 +1,4 @@
-//! Glossary terms that explain themselves on hover, focus or tap.
+//! Glossary terms, whose definition appears on hover, focus or tap.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use highwater_i18n::{glossary, say};

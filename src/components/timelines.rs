@@ -1,4 +1,4 @@
-//! The three timelines, as Story, Steps or Charts, for one run or for A and B.
+//! The producer, broker and consumer timelines of one or two runs, drawn as Story, Steps or Charts.
 
 mod charts;
 mod explanation;

@@ -1,4 +1,4 @@
-//! The four main settings.
+//! The switches for the four main settings: `acks`, `min.insync.replicas`, unclean leader election and ELR.
 
 use highwater_i18n::say;
 use highwater_lab::session::Command;
@@ -19,7 +19,7 @@ pub fn Toggles(
     /// Controls run B instead of run A.
     #[prop(optional)]
     b: bool,
-    /// Spells out ELR, for readers who meet it here first.
+    /// Labels the ELR toggle with its full name instead of the abbreviation.
     #[prop(optional)]
     in_full: bool,
 ) -> impl IntoView {

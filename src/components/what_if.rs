@@ -20,7 +20,7 @@ use crate::route::{Route, use_route};
 /// in when its search for a loss ends.
 #[component]
 pub fn WhatIfTable(
-    /// Valid settings, which may include `broker.rack`, `voters` and `client`.
+    /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and `client`.
     #[prop(into)]
     settings: Signal<Query>,
     /// Receives a change that the user wants to try.
@@ -125,7 +125,7 @@ pub fn WhatIfTable(
     }
 }
 
-/// Says which settings differ between two finished tables, and what they changed.
+/// Describes which settings differ between two finished reports, and how the results changed.
 fn describe_change(
     text: &Text,
     old: &(Query, WhatIfReport),

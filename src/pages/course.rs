@@ -33,7 +33,7 @@ pub fn read_static_page() -> Option<(Page, Draft)> {
 /// Any page of the course.
 #[component]
 pub fn CoursePage(
-    /// Its content.
+    /// The kind of page and its content, as returned by [`read_static_page`].
     page: Page,
     /// The answers entered before the app started.
     #[prop(optional)]

@@ -34,10 +34,10 @@ use table::Table;
 /// With more records than this, "Show all" leaves their table folded.
 const MAX_LISTED_RECORDS: usize = 20;
 
-/// Shows a widget.
+/// Renders the whole widget: its title, figure or table, footer and caption.
 #[component]
 pub fn EmbedPage(
-    /// From [`Widget::load`].
+    /// The session and options to show, as returned by [`Widget::load`].
     widget: Widget,
 ) -> impl IntoView {
     provide_context(widget.lab);
@@ -81,7 +81,7 @@ pub fn EmbedPage(
         >
             <Localized>
                 <Errors widget />
-                // Without its recording the session holds an unrelated default scenario.
+                // Hide the content if the recording failed to load, because the session then holds an unrelated default scenario.
                 {widget.load_error.read_value().is_none().then(content)}
             </Localized>
         </main>
@@ -160,7 +160,7 @@ fn Prediction(widget: Widget) -> impl IntoView {
 #[component]
 fn Footer(expanded: RwSignal<bool>, can_expand: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    // Writing a link is too slow for every frame, so during playback it follows only the settings.
+    // Building the link is too slow for every frame, so during playback it is updated only when the script or a run changes.
     let href = move || {
         let link = |session: &Session| assets::lab_link(&session.link(Some(text.locale().tag())));
         if lab.playing.get() {

@@ -45,7 +45,7 @@ pub fn DestinationForm() -> impl IntoView {
     }
 }
 
-/// Copies, saves or changes a figure.
+/// The buttons under a gallery figure, which copy its snippet, save its picture or open it in the Share dialog.
 #[component]
 pub fn Actions(
     /// The figure's id in `gallery/figures.toml`.

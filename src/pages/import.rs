@@ -28,7 +28,7 @@ use findings::Findings;
 use input::InputPanel;
 use settings::SettingsPanel;
 
-/// The import page.
+/// The "My cluster" page: the input on one side, and the findings and settings on the other.
 #[component]
 pub fn ImportPage() -> impl IntoView {
     let text = use_text();

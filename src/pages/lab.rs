@@ -40,8 +40,8 @@ use state::{Modal, Page, use_page};
 use toolbar::Toolbar;
 use workspace::Workspace;
 
-/// The front page at the bare address, and otherwise the lab. The state outlives a change of language. Static rendering
-/// gives the front page.
+/// Shows the front page if the URL selects no view, and the lab otherwise. Static rendering always gives the front
+/// page. The state survives a change of language.
 #[component]
 pub fn LabPage() -> impl IntoView {
     let query = root::query();

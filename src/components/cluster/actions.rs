@@ -1,4 +1,4 @@
-//! The free-play buttons and menu of a node or a zone.
+//! The buttons and the menu with which the user acts on a node or a zone.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -57,7 +57,7 @@ fn ActionMenu(offer: Memo<Offer>, name: Signal<String>) -> impl IntoView {
     let position = RwSignal::new(String::new());
     let is_open = RwSignal::new(false);
     let open = move |event: ev::MouseEvent| {
-        // The cluster must not move on while the user is choosing.
+        // Pause playback, so that the menu's items stay valid while the user chooses.
         lab.dispatch(Command::Pause);
         is_open.set(true);
         position.set(popover::style_near(&event_target(&event), MENU_WIDTH));

@@ -32,7 +32,8 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     };
     let leads =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
-    // The followers repeat the leader's terms, and would only add tab stops.
+    // Only the leader's and the non-broker nodes' role badges take the focus. The followers' would repeat the same
+    // glossary terms.
     let focusable = Signal::derive(move || leads.get() || !is_broker);
     view! {
         <div

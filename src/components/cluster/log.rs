@@ -12,7 +12,7 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The lines of a log's marks, and their names beside the log. The lines keep their elements, so that they slide.
+/// Renders the HW, LSO and LEO lines and their labels. Each line reuses its element, so that CSS can animate its move.
 fn marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     let line = |term| {
         let style = format!(

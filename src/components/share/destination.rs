@@ -63,7 +63,7 @@ impl Destination {
         self.hosting.read().public_site(&site_url())
     }
 
-    /// Whether the public address is valid, and so is the folder if a snippet `can_use_files`.
+    /// Whether the public address is valid. If `can_use_files` is set, the URL of the self-hosted widget files must be too.
     pub fn is_valid(self, can_use_files: bool) -> bool {
         self.public_site().is_ok() && (!can_use_files || self.hosting.read().own_folder().is_ok())
     }
@@ -108,7 +108,7 @@ pub fn AddressField(
     })
 }
 
-/// Offers the widget files, and asks for their URL on the author's site.
+/// Offers the widget files for self-hosting, and asks for their URL on the author's site.
 #[component]
 pub fn FilesField() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());

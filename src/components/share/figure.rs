@@ -12,7 +12,7 @@ use super::use_share;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
-/// The outline of a kind's icon, in a box of 24 by 18.
+/// The SVG path data of a kind's icon, for a 24×18 view box.
 fn icon(kind: FigureKind) -> &'static str {
     match kind {
         FigureKind::Step => "M2 4h8M2 9h8M2 14h5M14 3h8v12h-8z",

@@ -1,4 +1,4 @@
-//! Makes the file of a picture, and saves it.
+//! Encodes a figure as an SVG or PNG file, and downloads it.
 
 use highwater_i18n::say;
 use highwater_lab::export::Export;

@@ -173,7 +173,7 @@ fn WidgetPreview(
     }
 }
 
-/// The file that "Save picture" writes, at the width that the chosen column gives it.
+/// Shows the file that "Save picture" would write, at the selected width: blog column or phone.
 #[component]
 fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     let (share, text) = (use_share(), use_text());

@@ -1,4 +1,5 @@
-//! The rows of a table. The author's own rows and their title are stored, so that each run in the lab can add one.
+//! Edits the rows of a table figure. The author's rows and title are saved in the browser, so that a table can collect
+//! runs from several visits to the dialog.
 
 use highwater_i18n::say;
 use highwater_lab::figure::TableEntry;
@@ -42,8 +43,8 @@ impl TableDraft {
         self.save_as_own(rows);
     }
 
-    /// Adds a row. One with its own scenario joins the author's rows, and one with only settings joins the table on
-    /// screen.
+    /// Adds a row. A row with its own scenario is appended to the author's rows. A row with only settings is appended
+    /// to the rows on screen, which then become the author's.
     fn add(self, row: TableEntry) {
         let mut rows = match row.has_content() {
             true => self.own.get_value(),

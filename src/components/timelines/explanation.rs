@@ -1,4 +1,4 @@
-//! The panel that opens under a row: why its changes happen.
+//! The panel that opens under a row of Steps and explains why its changes happen.
 
 use std::sync::Arc;
 

@@ -47,7 +47,7 @@ pub fn page_to(scroller: NodeRef<Div>, selector: &'static str) {
     });
 }
 
-/// Like [`reveal`], but also scrolls if the match is already in view.
+/// Scrolls the first match of a selector to the same position as [`reveal`], even if it is already in view.
 pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, distance_to_align);
 }

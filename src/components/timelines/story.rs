@@ -32,7 +32,7 @@ struct StoryState {
     panels: Memo<Parts>,
     /// The brokers' column names, which each cell repeats on a phone.
     log_names: Memo<Vec<String>>,
-    /// The number of the scene at the playhead, unless the whole story is shown as finished.
+    /// The number of the scene at the playhead. `None` while the whole story is shown, with no scene highlighted.
     current: Memo<Option<usize>>,
     /// The index of the row that the user has expanded into Steps.
     opened: RwSignal<Option<usize>>,

@@ -38,7 +38,7 @@ pub struct StepsState {
     pub window: RwSignal<(usize, usize)>,
     /// The number of rows that fill the viewport, estimated from the rows last rendered.
     capacity: StoredValue<usize>,
-    /// The number of scrolls to the playhead that wait for the next frame.
+    /// The number of scrolls to the playhead's row that are scheduled for the next frame.
     pending_scrolls: StoredValue<usize>,
 }
 

@@ -30,7 +30,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
             }
         },
     );
-    // A result must not stay on the screen beside a different question.
+    // Cancel the search and clear its result when the query changes, because the result no longer applies.
     Effect::new(move || {
         query.track();
         started_at.set(None);

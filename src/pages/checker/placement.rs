@@ -45,7 +45,7 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         }
         options
     });
-    // Without a client the producer has Java's defaults, unless a link asks for the lab's.
+    // If no client is set, the producer uses the Java client's defaults, or the lab's if the URL has `defaults=lab`.
     let clients = Signal::derive(move || {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
         let names_java = is_lab || cluster.read().client() == Some(Client::Java);

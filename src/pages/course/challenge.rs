@@ -111,7 +111,7 @@ fn Explanation(game: Game, section: (String, String)) -> impl IntoView {
     }
 }
 
-/// Each hint contains the next one, and the last one offers the solution.
+/// Renders the hints as nested `<details>`, so that they open in order. The innermost has the button that shows the solution.
 #[component]
 fn Hints(game: Game, hints: Vec<(String, String)>) -> impl IntoView {
     let label = say!(use_text(), ChallengeShowSolution);

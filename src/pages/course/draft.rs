@@ -4,14 +4,14 @@ use leptos::prelude::document;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 
-/// The state of one static question.
+/// The reader's input to one question of the static page.
 pub struct DraftAnswer {
     id: String,
     pub picks: Vec<usize>,
     pub submitted: bool,
 }
 
-/// The state of all static questions.
+/// The reader's input to every question of the static page, read before the app replaces it.
 #[derive(Default)]
 pub struct Draft(Vec<DraftAnswer>);
 

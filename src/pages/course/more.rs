@@ -1,4 +1,4 @@
-//! The caption under a picture, and the one control that holds all secondary ones.
+//! The caption under a step's figure, and the "More" section that holds the secondary controls.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -15,7 +15,7 @@ pub fn SceneCaption(
     note: MaybeProp<String>,
 ) -> impl IntoView {
     let lab = use_lab();
-    // Announcing every scene of a running playback would queue up faster than it can be spoken.
+    // Turn announcements off during playback, because captions change faster than a screen reader can speak them.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <p class="player-caption lesson-caption lesson-live" aria-live=live aria-atomic="true">
@@ -24,7 +24,7 @@ pub fn SceneCaption(
     }
 }
 
-/// Folds away the playback controls and its children. It drives playback, also while it is closed.
+/// A collapsible section with the playback controls and `children`. It runs the frame loop even while it is closed.
 #[component]
 pub fn More(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
     let text = use_text();

@@ -43,7 +43,7 @@ pub fn link_target() -> Option<&'static str> {
     embedded.then_some("_blank")
 }
 
-/// The button to the page to read next.
+/// A link to the next page, styled as the main button while `recommend` is true.
 #[component]
 pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoView {
     view! {
@@ -53,7 +53,7 @@ pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoV
     }
 }
 
-/// Events and their sources, folded away.
+/// A collapsed list of events, each with links to its sources.
 #[component]
 pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
     let source = |link: Link| view! { " "<a href=link.href target="_blank" rel="noreferrer">{link.label}</a> };

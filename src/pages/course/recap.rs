@@ -85,13 +85,13 @@ fn Missed(scope: Scope, entry: Entry, solution: Solution) -> impl IntoView {
     }
 }
 
-/// The style sheet prints nothing else of the page.
+/// The printable summary of settings. When the page is printed, CSS hides everything else.
 #[component]
 fn SettingsCard(card: Card) -> impl IntoView {
     let sections = card.sections.into_iter().map(|(heading, html)| {
         view! { <div><h3>{inline(&heading)}</h3><Prose html /></div> }
     });
-    // A browser that refuses leaves its own Print command.
+    // Ignore a failure, because the reader can still use the browser's Print command.
     let print = |_| drop(window().print());
     view! {
         <section id="settings" class="recap-card" aria-labelledby="settings-title">

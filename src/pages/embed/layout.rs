@@ -1,4 +1,4 @@
-//! The classes that tell `widget.css` about a widget's content. `:has()` would triple the cost of styling a change.
+//! The classes by which `widget.css` selects a layout. Using `:has()` instead would triple the cost of restyling.
 
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::view::Style;
@@ -57,7 +57,7 @@ pub fn classes(widget: Widget) -> Memo<String> {
             ("widget-two-diagrams", has_two),
             ("widget-pair", compared.is_some()),
             ("widget-differs", differs),
-            // Charts and Story describe the playhead themselves.
+            // Hide the caption where Charts or Story already shows the state at the playhead.
             (
                 "widget-uncaptioned",
                 (is_charts && is_collapsed) || (is_story && !is_opened && !has_cluster),

@@ -27,7 +27,7 @@ pub struct Widget {
     pub(super) expanded: RwSignal<bool>,
     /// The runs of a table of outcomes. `None` for other widgets.
     pub(super) outcomes: StoredValue<Option<Outcomes>>,
-    /// The run of the table whose story is shown.
+    /// The index of the table's run that is expanded to show its story.
     pub(super) open_run: RwSignal<Option<usize>>,
 }
 
@@ -57,7 +57,7 @@ impl Widget {
         }
     }
 
-    /// Applies the page-level options and starts following the host page and the reader's answer.
+    /// Applies the theme, height and autoplay options, and starts reacting to host messages and to the reader's answer.
     pub(super) fn connect(self) {
         let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
         set_theme(options.figure.theme.name());
@@ -69,8 +69,8 @@ impl Widget {
         self.follow_answer();
     }
 
-    /// The heights in px before "Show all", when wide and when narrow. A plain iframe that its author made taller is
-    /// filled.
+    /// The widget's collapsed heights in px, as `[wide, narrow]`. Without a height option, each is at least the height
+    /// of the iframe, so that the widget fills it.
     pub(super) fn heights(self) -> [u32; 2] {
         let options = self.options.read_value();
         let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);
@@ -99,7 +99,7 @@ impl Widget {
                     session.reveal_outcome();
                     session.apply(Command::Play { from, to: None });
                 }
-                // The reader wants to be asked again.
+                // The reader cleared the answer to try again, so restore the session from before it.
                 None if !answered => {
                     if let Some(before) = unanswered.write_value().take() {
                         *session = before;

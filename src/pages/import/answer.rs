@@ -76,12 +76,12 @@ pub fn Reasons(
     }
 }
 
-/// Lists the zones whose loss would stop something.
+/// Lists the zones whose loss could make a partition or the controller quorum unavailable.
 #[component]
 fn Zones(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();
     let coverage = words::zone_coverage(text, &report);
-    // Zones are sorted worst first, so those that stop something are the first `total`.
+    // Zones are sorted worst first, so the zones to list are the first `total`.
     let total = report
         .zones
         .iter()
@@ -95,7 +95,7 @@ fn Zones(report: Arc<ImportReport>) -> impl IntoView {
     }
 }
 
-/// Asks for a setting. Other values can be typed in the list of settings.
+/// Asks for the value of an unknown setting, with a button for each common value. The settings panel accepts others.
 #[component]
 fn Question(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let text = use_text();

@@ -16,7 +16,7 @@ use crate::i18n::use_text;
 pub fn Brokers(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let total = report.get_value().brokers.len();
-    // If a stop and a crash agree for every broker, one column is enough.
+    // One column is enough if a clean shutdown and a crash have the same effect for every broker.
     let all_agree = report
         .get_value()
         .brokers

@@ -155,7 +155,7 @@ impl Draft {
         self.edits.set(edits);
     }
 
-    /// Reports an error if `bytes` more would exceed the limit.
+    /// Returns whether `bytes` more fit within the size limit. If not, it also sets `error`.
     fn has_room(self, bytes: u64) -> bool {
         let used: usize = self
             .attachments

@@ -10,7 +10,7 @@ use super::paged::{Disclosure, Paged};
 use crate::components::script_link::ScriptLink;
 use crate::i18n::use_text;
 
-/// The fewest partitions for which a filter box is shown.
+/// The filter box is shown if there are at least this many partitions.
 const MIN_FILTERED: usize = 20;
 
 /// The few partitions that the summary shows.

@@ -13,7 +13,7 @@ use crate::browser::root::{prefers_reduced_motion, query};
 use crate::i18n::use_language;
 use crate::route::PLAY_FRAGMENT;
 
-/// Browsers limit how often a page may change its address.
+/// The minimum time between URL updates, because browsers limit how often a page may change its URL.
 const THROTTLE_MS: u32 = 350;
 
 /// The address without its query and fragment.
@@ -38,7 +38,7 @@ fn history_key(session: &Session) -> Option<(u64, bool)> {
         .then(|| (session.revision(), session.messages))
 }
 
-/// Plays the run from its start if the address asks for that.
+/// Plays the run from its start if the URL ends in [`PLAY_FRAGMENT`], unless the user prefers reduced motion.
 pub fn play_if_asked(page: Page) {
     Effect::new(move || {
         if location().hash().is_ok_and(|hash| hash == PLAY_FRAGMENT) && !prefers_reduced_motion() {

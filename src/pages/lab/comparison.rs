@@ -54,7 +54,7 @@ pub fn CompareDialog() -> impl IntoView {
     }
 }
 
-/// Offers a half and a double of each timeout that the answer names.
+/// Offers to compare with half and with double the value of each configurable timeout that affects the result.
 #[component]
 fn TimeoutRows() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
@@ -111,7 +111,7 @@ pub fn ComparisonActions() -> impl IntoView {
     }
 }
 
-/// Says where the two runs first differ, and why.
+/// Shows where the two runs first differ, and why.
 #[component]
 pub fn Difference() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());

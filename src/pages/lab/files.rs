@@ -74,7 +74,7 @@ pub fn load_recordings(page: Page) {
     });
 }
 
-/// Sends Kafka tool output to "My cluster", even if it was aimed at the script editor.
+/// Opens pasted or dropped Kafka tool output in "My cluster", even from the script editor. Returns whether it did.
 fn offer_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTransfer>) -> bool {
     let text = data
         .and_then(|data| data.get_data("text/plain").ok())

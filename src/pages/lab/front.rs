@@ -27,7 +27,7 @@ pub fn FrontPage() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let is_finished = lab.select(|session| session.progress() == Progress::Finished);
     let revision = lab.select(Session::revision);
-    // The cluster takes the answer's place during playback, and keeps it until a setting changes.
+    // The cluster view replaces the answer when playback starts, and stays until a setting changes.
     let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
         let now = Some(revision.get());
         now.filter(|_| !is_finished.get() || watched == Some(&now))
@@ -64,7 +64,7 @@ pub fn FrontPage() -> impl IntoView {
     }
 }
 
-/// The answer without its cause, which would name the setting to change.
+/// Shows the answer tiles without the cause, because the cause would reveal the puzzle's solution.
 #[component]
 fn FrontAnswer() -> impl IntoView {
     let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });

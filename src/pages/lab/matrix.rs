@@ -14,7 +14,7 @@ use super::comparison::compare;
 use super::state::use_page;
 use crate::i18n::use_text;
 
-/// How long to compute before the browser gets a turn, in ms.
+/// How long to compute before yielding to the browser, in ms.
 const SLICE_MS: f64 = 8.0;
 
 fn compute_slice(session: &mut Session) {

@@ -45,7 +45,7 @@ pub fn ScriptView() -> impl IntoView {
     }
 }
 
-/// The errors of the script. Each one leads to its position in the editor.
+/// Lists the script's errors. Clicking one selects its text in the editor.
 #[component]
 pub fn ScriptErrors() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());

@@ -47,7 +47,7 @@ pub enum Modal {
 }
 
 impl Modal {
-    /// The id of the toolbar button that leads to this dialog.
+    /// The id of the toolbar button that opens this dialog.
     pub fn button_id(self) -> &'static str {
         match self {
             Modal::Picker => "open-picker",
@@ -68,14 +68,14 @@ pub struct Page {
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
-    /// Whether the page was opened at the bare address.
+    /// Whether the URL selected no view, which requests the front page. It is cleared once the lab is shown.
     pub wants_front: RwSignal<bool>,
-    /// Whether to show the front page. Opening anything but its scenario leads to the lab.
+    /// Whether to show the front page. Another scenario, a script error or a comparison switches to the lab.
     pub is_front: Memo<bool>,
     /// The name of the scenario.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
-    /// A problem with a file, paste or recording, and the script that was open afterwards.
+    /// The message about a file, paste or recording, and the script at that time. A change of script hides the message.
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,
@@ -140,7 +140,7 @@ impl Page {
             .set(message.map(|message| (message, self.lab.script.get_untracked())));
     }
 
-    /// The reported message. Reactive.
+    /// The message from [`Page::set_error`], unless the script has changed since. Reactive.
     pub fn error(self) -> Option<String> {
         let (message, script) = self.error.get()?;
         (script == self.lab.script.get()).then_some(message)
@@ -159,7 +159,7 @@ impl Page {
             .dispatch(Command::ShowMessages(tab == Tab::Messages));
     }
 
-    /// The current messages, for handlers that outlive a change of language.
+    /// The current translations, for handlers that outlive a change of language.
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }

@@ -19,7 +19,8 @@ const FOLD_HEIGHT: i32 = 17;
 pub struct Folding(Memo<Vec<bool>>);
 
 impl Folding {
-    /// Nothing is folded unless `compact` is set. The `opened` row never is.
+    /// Measures the rendered story and folds rows until it fits. Folds nothing unless `compact` is set, and never the
+    /// `opened` row.
     pub fn new(
         story: Memo<Arc<Story>>,
         scroller: NodeRef<Div>,
@@ -40,8 +41,8 @@ impl Folding {
             if !compact.get() {
                 return;
             }
-            // Each turn waits only for the rendering, so the browser paints nothing but the result. The first turn
-            // measures all rows and folds enough of them. The second confirms the fit, in the layout that is painted.
+            // Each iteration waits only for the DOM update, so the browser paints just the final result. The first one
+            // measures the rows and folds enough of them. Later ones fold one more row if the story still overflows.
             spawn_local(async move {
                 let mut folded = 0;
                 while folded + 1 < story.rows.len() {

@@ -8,7 +8,7 @@ use web_sys::Element;
 use super::StepsState;
 use crate::components::timelines::scroll;
 
-/// The most rows that are rendered all at once, so that the browser's Find and screen readers can reach them.
+/// Runs with up to this many rows are rendered whole, so that the browser's Find and screen readers reach every row.
 const MAX_FULLY_RENDERED_ROWS: usize = 200;
 /// The minimum height of a row in px. Spacers assume this height for each row that is not rendered.
 pub const ROW_HEIGHT: usize = 18;

@@ -23,7 +23,7 @@ pub struct AllowedMove {
 }
 
 impl AllowedMove {
-    /// Groups the moves by the node that has their button. Those without one in the picture are under `None`.
+    /// Groups the moves by the node whose card shows their button. Moves that belong to no visible node are under `None`.
     pub fn by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
         let (text, challenge) = (use_text(), game.challenge.read_value());
         let mut moves: BTreeMap<_, Vec<AllowedMove>> = BTreeMap::new();
@@ -52,7 +52,7 @@ impl AllowedMove {
     }
 }
 
-/// The node and the label that the lab has for an action.
+/// The node on which the lab shows the button for `action`, and that button's label.
 fn lab_button(action: &Action) -> Option<(Node, Key)> {
     let is_send = |lose_request, lose_response| {
         *action

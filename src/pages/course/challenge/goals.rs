@@ -33,7 +33,7 @@ pub fn Goals(game: Game) -> impl IntoView {
     }
 }
 
-/// Says which goals are missed and why. Its children explain the solution.
+/// Lists the goals that are not met, with the reason for each. `children` are shown below the list.
 #[component]
 pub fn Report(game: Game, children: Children) -> impl IntoView {
     let (text, element) = (use_text(), NodeRef::new());
@@ -66,7 +66,7 @@ pub fn Report(game: Game, children: Children) -> impl IntoView {
         (game.is_out_of_moves() && !game.watching.get() && !game.solved())
             .then(|| say!(text, ChallengeNoMoves))
     };
-    // The picture stays in view while a move plays.
+    // Scroll to the report only after a move has played, so that the cluster stays in view until then.
     let settled = move || {
         game.attempt.track();
         !game.watching.get()

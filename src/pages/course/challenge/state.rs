@@ -20,9 +20,10 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// The reason that each goal is missed, or `None` if it is met. While a move plays, a goal changes when the picture shows it.
+    /// For each goal, why it is missed, or `None` if it is met. During playback, an entry changes only when the
+    /// playhead reaches the change.
     pub goals: Memo<Vec<Option<Shortfall>>>,
-    /// Whether playback has yet to reach the result of the latest move.
+    /// Whether playback is still running towards the result of the latest move.
     pub watching: RwSignal<bool>,
     pub errors: RwSignal<Vec<Mismatch>>,
     progress: SavedProgress,
@@ -88,12 +89,12 @@ impl Game {
         self.attempt.read().moves.len() >= self.challenge.read_value().rules.max_moves
     }
 
-    /// Whether the picture has reached the end of the latest move.
+    /// Whether the playhead has reached the end of the latest move.
     pub fn shows_present(self) -> bool {
         self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
 
-    /// Changes the attempt and shows where it ends.
+    /// Edits the attempt and jumps to the end of its run. Saves the challenge as solved if every goal is met.
     pub fn change(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);

@@ -14,7 +14,7 @@ pub struct StepAnswer {
 }
 
 impl StepAnswer {
-    /// Starts from the static page or the saved progress, and saves every response.
+    /// Restores the answer from the static page, or else from the saved progress, and saves each later response.
     pub fn restore(slug: String, step: usize, question: &Question) -> StepAnswer {
         let progress = use_progress();
         let draft = expect_context::<StoredValue<Draft>>()
@@ -37,7 +37,7 @@ impl StepAnswer {
         }
     }
 
-    /// Picks the choice that is nearest to a dragged HW marker.
+    /// Returns a callback that selects the choice whose offset is nearest to the dragged HW marker. `None` without `offsets`.
     pub fn hw_guess(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
         (!offsets.is_empty()).then(|| {
             Callback::new(move |Offset(guess)| {

@@ -22,7 +22,7 @@ pub fn Difference(
         let lines = parts.iter().map(|part| {
             let words = answer::part(text, runs[side].answer(), *part);
             let line = say!(text, AnswerLine, name = words.name, value = words.value);
-            // A note describes the final state, which would contradict an earlier picture.
+            // A note describes the end of the run, so omit it while the figure shows an earlier instant.
             let note = has_ended.then(|| view! { " "<small>{words.note}</small> });
             view! { <dd class=tone_class(words.severity)><strong>{line}</strong>{note}</dd> }
         });

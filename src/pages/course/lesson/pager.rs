@@ -1,4 +1,4 @@
-//! Back and Next.
+//! The Back and Next buttons of a lesson step.
 
 use highwater_i18n::say;
 use highwater_lessons::address::Retry;
@@ -11,16 +11,16 @@ use super::scroll_cue::{CueTarget, ScrollCue};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target};
 
-/// Next appears once the step is finished, so that there is one thing to press at a time.
+/// Shows Back, the step's own button and Next. Next is hidden until the step is finished, unless `can_skip` is set.
 #[component]
 pub fn Pager(
     navigator: Navigator,
     current: usize,
     /// Whether the step has nothing more to show.
     finished: Signal<bool>,
-    /// Whether Next is offered before that.
+    /// Whether Next is shown before the step is finished.
     can_skip: bool,
-    /// The part of the step that comes before Next, and may be below the screen.
+    /// The part of the step that the reader should see before Next. A button scrolls to it if it is below the screen.
     cue: Signal<Option<CueTarget>>,
     /// The step's own button.
     children: Children,

@@ -11,11 +11,11 @@ use crate::store::Lab;
 #[derive(Clone, Copy)]
 pub struct StepPlayer {
     pub lab: Lab,
-    /// Whether the picture waits for an answer or for the step's button.
+    /// Whether playback is held until the reader answers or presses the step's button.
     pub waiting: Signal<bool>,
-    /// Whether the picture is on its way to the outcome.
+    /// Whether playback has been released and has not reached the step's outcome yet.
     pub playing_outcome: Signal<bool>,
-    /// Whether it has reached the outcome.
+    /// Whether playback has reached the step's outcome.
     pub finished: Signal<bool>,
     outcome: Instant,
 }
@@ -25,7 +25,7 @@ impl StepPlayer {
         let answered = !waiting.get_untracked();
         let lab = Lab::new(clip.read_value().session(answered));
         let outcome = Instant::from(clip.read_value().outcome);
-        // The outcome stays reached when the reader rewinds, so that the explanation does not disappear.
+        // Once true, this stays true when the reader rewinds, so that the explanation does not disappear.
         let reached = Memo::new(move |before: Option<&bool>| {
             !waiting.get() && (before == Some(&true) || lab.playhead.get() >= outcome)
         });
@@ -52,7 +52,7 @@ impl StepPlayer {
         }
     }
 
-    /// Jumps to the outcome, if playback is on its way there.
+    /// Jumps to the outcome, if playback is running towards it.
     pub fn skip(self) {
         if self.playing_outcome.get_untracked() {
             self.lab.dispatch(Command::Seek(self.outcome));

@@ -7,7 +7,7 @@ use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::prose::inline;
 
-/// The lesson's terms, prerequisites and recordings. It also serves readers who get no tooltips.
+/// Lists the lesson's terms, prerequisites and recordings. Terms include their definitions, for readers without tooltips.
 #[component]
 pub fn Reference(navigator: Navigator) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());

@@ -1,4 +1,4 @@
-//! The pager's button on a phone while the rest of the step is below the screen.
+//! A scroll-down button that the pager shows on a phone while part of the step is below the screen.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -21,7 +21,7 @@ impl CueTarget {
     /// The distance in px that the page must scroll to show all of it.
     fn distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
         Some(match self {
-            // The pager leaves the screen's edge as soon as the question's own button fits.
+            // Measure to the bottom of the screen, because the pager stops covering it once the question's buttons fit.
             CueTarget::Question => {
                 scroll::lowest_edge(".question-actions") - scroll::window_height()
             }
@@ -35,7 +35,7 @@ impl CueTarget {
     }
 }
 
-/// Scrolls to its target, and then passes the focus on. The style sheet shows it only in the one-column layout.
+/// A button that scrolls to `target`, then focuses the choices or Next. CSS shows it only in the one-column layout.
 #[component]
 pub fn ScrollCue(
     /// `None` while the step has a button of its own in the pager, or is playing.
@@ -52,7 +52,7 @@ pub fn ScrollCue(
     };
     let on_scroll = move || {
         measure();
-        // A reader who scrolls back up to the picture keeps Next.
+        // Remember that the content was read, so that scrolling back up does not replace Next with this button.
         if target.get_untracked() == Some(CueTarget::Content) && !is_below.get_untracked() {
             was_read.set_value(true);
         }

@@ -1,4 +1,4 @@
-//! The running part of a step: the authored run, or the reader's own copy of it.
+//! The simulation beside a step's text: the authored run, or a sandbox copy that the reader can change.
 
 use highwater_i18n::say;
 use highwater_lab::controls::Controls;
@@ -24,7 +24,7 @@ use crate::store::Lab;
 
 const LIVE: bool = cfg!(target_arch = "wasm32");
 
-/// The picture of a step. Its children go under More.
+/// Shows a step's figure, or its sandbox. `children` are placed in the "More" section.
 #[component]
 pub fn Stage(
     figure: StepFigure,
@@ -42,7 +42,7 @@ pub fn Stage(
         },
         false,
     );
-    // More is open when the reader returns from the sandbox, because the focus returns to a button in it.
+    // Open "More" when the reader returns from the sandbox, because the focus returns to a button in it.
     let returning = StoredValue::new(false);
     let authored = move || {
         let (additions, children) = (additions.clone(), children.clone());
@@ -80,7 +80,7 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     });
     let outcome =
         (!LIVE && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
-    // The step's text describes the moment at which the picture rests. Captions describe the others.
+    // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
     let rest = match clip.pause == clip.outcome {
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
@@ -142,7 +142,7 @@ fn Sandbox(figure: StepFigure, experimenting: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-/// Switches between the two runs. The button that replaces it gets the focus.
+/// Switches between the authored run and the sandbox, then focuses the button that switches back.
 #[component]
 fn ModeButton(experimenting: RwSignal<bool>, label: String) -> impl IntoView {
     const ID: &str = "switch-run";

@@ -1,4 +1,4 @@
-//! One step: its text and question beside its stage.
+//! One lesson step: its text and question beside its simulation.
 
 use highwater_i18n::say;
 use highwater_lessons::content::{self, Prediction};

@@ -26,7 +26,7 @@ pub struct StepFigure {
     pub hw_guess: Option<Callback<Offset>>,
 }
 
-/// One view of the store in context.
+/// Renders the view `kind` of the [`Lab`](crate::store::Lab) in context.
 #[component]
 pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
     let clip = figure.clip.read_value();
@@ -36,7 +36,7 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
             view! { <Timelines panels=Signal::stored(clip.parts) has_switch=false /> }.into_any()
         }
         View::Timelines if LIVE => view! { <Timelines /> }.into_any(),
-        // A static page has every step, and a folded image costs nothing until it is opened.
+        // The static page holds every step, so use a lazy image, which is not loaded until its section is opened.
         View::Timelines => {
             let (src, alt) = (
                 format!("step-{}.svg", figure.number),

@@ -10,7 +10,7 @@ use crate::pages::course::prose::Prose;
 
 const LIVE: bool = cfg!(target_arch = "wasm32");
 
-/// Starts playback, and then skips it.
+/// A button that starts playback. During playback, it skips to the outcome.
 #[component]
 pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -> impl IntoView {
     let text = use_text();
@@ -35,7 +35,7 @@ pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -
     }
 }
 
-/// Appears when playback ends, and takes the focus from the button, which disappears.
+/// The explanation that appears when playback ends. It takes the focus, because [`WatchButton`] is hidden then.
 #[component]
 pub fn Afterword(html: String, player: StepPlayer) -> impl IntoView {
     const ID: &str = "afterword";
