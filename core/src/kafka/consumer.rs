@@ -76,7 +76,7 @@ impl Consumer {
         self.received.iter().flat_map(|&(first, end)| first..end)
     }
 
-    /// Returns the silent broker that the consumer is trying to connect to. An attempt lasts up to
+    /// Returns the blackholed broker that the consumer is trying to connect to. An attempt lasts up to
     /// [`CONNECTION_SETUP_TIMEOUT`](super::producer::CONNECTION_SETUP_TIMEOUT).
     pub fn connecting_to(&self) -> Option<BrokerId> {
         self.reachability.connecting.map(|(broker, _)| broker)

@@ -239,7 +239,7 @@ impl Producer {
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
             if !self.is_ready(index, context, accepts) {
-                // The refreshed metadata may name the same silent leader, which starts another connection attempt.
+                // The refreshed metadata may name the same blackholed leader, which starts another connection attempt.
                 self.reachability
                     .awaits_connection(self.known_leader, context);
                 return None;
@@ -400,7 +400,7 @@ impl Producer {
         });
     }
 
-    /// Returns the silent leader that the producer is trying to connect to. An attempt lasts up to
+    /// Returns the blackholed leader that the producer is trying to connect to. An attempt lasts up to
     /// [`CONNECTION_SETUP_TIMEOUT`].
     pub fn connecting_to(&self) -> Option<BrokerId> {
         let (broker, _) = self.reachability.connecting?;

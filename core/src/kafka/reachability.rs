@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::ids::{BrokerId, BrokerSet, Millis};
 
-/// How long a client tries to connect to a broker whose network is silent: Kafka's default
+/// How long a client tries to connect to a blackholed broker, whose packets are all dropped: Kafka's default
 /// `socket.connection.setup.timeout.ms`.
 pub const CONNECTION_SETUP_TIMEOUT: Millis = Millis(10_000);
 
@@ -16,7 +16,7 @@ pub(crate) struct Reachability {
     pub silent: BrokerSet,
     /// The silent brokers that do not even accept a new connection.
     pub blackholed: BrokerSet,
-    /// The blackholed broker that the client is connecting to, and when it gives up.
+    /// The blackholed broker that the client is connecting to, and the time at which that attempt times out.
     pub connecting: Option<(BrokerId, Millis)>,
 }
 
@@ -25,8 +25,8 @@ impl Reachability {
         !self.cut.contains(broker) && !self.silent.contains(broker)
     }
 
-    /// Starts or continues a connection attempt to a blackholed broker, and returns whether the client is still
-    /// waiting. It asks for metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
+    /// Starts or continues a connection attempt to a blackholed broker, and returns whether it is still pending. The
+    /// client refreshes its metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
     pub fn awaits_connection(&mut self, broker: Option<BrokerId>, context: &Context<'_>) -> bool {
         let has_timeout = context.settings.release().limits_connection_setup();
         let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);

@@ -263,8 +263,8 @@ impl Rules {
         self.unclean_election_timer && self.controller == ControllerKind::KRaft
     }
 
-    /// The replicas that a reassignment waits for. The ZooKeeper controller of every release waits for all targets
-    /// (`KafkaController.isReassignmentComplete`).
+    /// Returns the rule for when a reassignment is complete. In every release, the ZooKeeper controller waits until all
+    /// target replicas are in the ISR (`KafkaController.isReassignmentComplete`).
     pub(crate) fn reassignment_completion(&self) -> Completion {
         match self.controller {
             ControllerKind::ZooKeeper => Completion::Targets,

@@ -294,7 +294,7 @@ impl Settings {
         }
     }
 
-    /// How often a leader checks its followers against `replica.lag.time.max.ms`: every half of that limit.
+    /// How often a leader checks for lagging followers: half of `replica.lag.time.max.ms`.
     pub fn lag_check_period(&self) -> Millis {
         Millis((self.replica_lag_time_max.0 / 2).max(1))
     }

@@ -1,7 +1,8 @@
 //! Expands `restart`, zones and voters into ordinary actions.
 //!
-//! The simulator has one controller. With voters, it is stopped while no majority can work, and cut off from the brokers
-//! that cannot reach the majority. It fails over when the voter that the script names as active leaves the majority.
+//! The simulator has a single controller, which represents the whole quorum. It is stopped while the voters have no
+//! majority, and cut off from the brokers that cannot reach the majority. It fails over when the voter that the script
+//! marks as `:active` leaves the majority.
 
 use super::check::check;
 use super::placement::Placement;
@@ -15,17 +16,18 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// The most simulations that one script may use to learn whether its voters really started or stopped. After that,
-/// every step is assumed to have its effect.
+/// The maximum number of trial runs per script, which check whether voters really started or stopped. After that, every
+/// step is assumed to succeed.
 const MAX_SIMULATIONS: u32 = 32;
 
+/// Expands a script's step lines in order, and tracks their effect on the controller quorum.
 #[derive(Default)]
 pub(super) struct Expander {
     placement: Placement,
     quorum: Quorum,
     /// Whether a voter is part of its broker's process. A ZooKeeper server does not depend on its broker.
     is_kraft: bool,
-    /// Whether leaders write to the voters directly, so that stopping the controller does not stop ISR changes.
+    /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller does not prevent them.
     writes_to_zookeeper: bool,
     /// Whether the script itself, rather than a lost majority, has stopped the controller.
     killed: bool,
@@ -35,7 +37,7 @@ pub(super) struct Expander {
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The voters whose last `start` or `stop` has not been confirmed by a simulation.
+    /// The brokers whose last `start` or `stop` has not been confirmed by a trial run. Only voters are checked.
     unconfirmed: BrokerSet,
     /// The previous active controller, if it still runs but is silent or cut off. It may return before the election
     /// ends.
@@ -67,7 +69,7 @@ impl Expander {
         }
     }
 
-    /// Returns the actions that stop or cut off the controller if the start section has voters down.
+    /// Returns the actions that stop or cut off the controller if some voters are down in the script's initial state.
     pub fn initial_actions(&mut self) -> Vec<Action> {
         self.follow_quorum();
         std::mem::take(&mut self.actions)
@@ -115,7 +117,7 @@ impl Expander {
         self.reinstate(line.when, scenario);
         self.follow_quorum();
         if self.actions.is_empty() {
-            // A line without an effect still needs a step, because the next line's time counts from it.
+            // A line without an effect still needs a step, because an `after` on the next line is timed from it.
             self.actions.push(Action::Wait(Millis(0)));
         }
         std::mem::take(&mut self.actions)
@@ -144,7 +146,7 @@ impl Expander {
         }
     }
 
-    /// Performs the actions in `each` on the zone's brokers, and applies `action` to the zone's separate controllers.
+    /// Performs the actions in `each` on the zone's brokers, and applies `action` to the zone's dedicated controllers.
     fn perform_in_zone(&mut self, zone: &str, action: &Action, each: &[Action]) {
         let is_inside = |host: &Host| match *host {
             Host::Broker(broker) => self.placement.zone_of(broker) == Some(zone),
@@ -194,8 +196,8 @@ impl Expander {
         }
     }
 
-    /// Heals the links that leave a zone. Healing a host restores all its links, so the cuts inside the zone are made
-    /// again.
+    /// Heals the links between a zone and the other hosts. Healing a host restores all its links, so the links that
+    /// were cut within the zone are then cut again.
     fn heal(&mut self, inside: &[Host], heal: &Action) {
         let mut kept = pairs(inside, inside);
         kept.retain(|(a, b)| a < b && self.quorum.is_cut(*a, *b));
@@ -215,6 +217,7 @@ impl Expander {
         }
     }
 
+    /// Applies one action to the quorum's state, and adds the simulator actions that it results in.
     fn perform(&mut self, mut action: Action) {
         if let Some(broker) = subject(&action) {
             self.quorum.apply(&action, Host::Broker(broker));
@@ -253,7 +256,8 @@ impl Expander {
             Action::Start { broker, wait, .. } => {
                 self.unconfirmed.insert(*broker);
                 self.follow_quorum();
-                // Without a majority the broker cannot be unfenced, and the next step may be what restores it.
+                // Do not wait for the broker to be unfenced while the controller is down: the next step may be the one
+                // that restores the majority.
                 *wait &= !self.controller_down;
             }
             Action::Stop(broker) => {
@@ -276,6 +280,8 @@ impl Expander {
         self.actions.push(action);
     }
 
+    /// Undoes the script's cut between a broker and the controller, including the broker's links to dedicated
+    /// controllers.
     fn attach(&mut self, broker: BrokerId) {
         self.detached.remove(broker);
         for voter in self.quorum.voters().to_vec() {
@@ -320,7 +326,7 @@ impl Expander {
         }
     }
 
-    /// Keeps a voter active if it is back before the others have elected its successor.
+    /// Makes the previous controller active again if it rejoins the majority before its successor is elected.
     fn reinstate(&mut self, when: When, scenario: &Scenario) {
         self.missing.take_if(|host| self.quorum.down.contains(host));
         let is_back = |host: &mut Host| self.quorum.majority().contains(host);

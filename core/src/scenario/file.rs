@@ -41,7 +41,8 @@ pub fn read(bytes: &[u8]) -> Result<File, Vec<ScriptError>> {
     from_json(text).map(|scenario| File::Scenario(Box::new(scenario)))
 }
 
-/// Reads a file as [`read`] does, but keeps the voters, the zones and the client's name. A recording gives its script.
+/// Reads a file as [`read`] does, but keeps the voters, the zones and the client library. For a recording of a real
+/// cluster, returns the script that was run.
 pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
     let text = normalize::decode(bytes);
     if bytes.len() <= MAX_BYTES && !is_json(&text) {

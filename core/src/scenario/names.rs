@@ -17,7 +17,8 @@ use super::{lists, time, unmodelled};
 pub use super::lists::{INT_MAX, MAX_BROKERS, MAX_REPLICAS};
 pub(super) use setting::read_rack;
 
-/// The setting that places the controllers. Only a [`Script`](super::Script) has it, so it is not one of [`ALL`].
+/// The setting that lists the members of the controller quorum. Only a [`Script`](super::Script) has it, so it is not
+/// one of [`ALL`].
 pub const VOTERS: &str = "voters";
 
 /// The shorthand that gives the producer a client library's defaults. It can be set, but is not one of [`ALL`].
@@ -269,9 +270,9 @@ pub(super) fn is_client(name: &str) -> bool {
     matches!(setting_name(name).as_str(), CLIENT | "client.defaults")
 }
 
-/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`, and `kafka.version` sets every
-/// version-dependent rule except a chosen controller. If this changes the defaults of other settings, those that still
-/// have their old default take the new one.
+/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`. `kafka.version` sets every
+/// version-dependent rule, but keeps a non-default `rule.controller`. If this changes the defaults of other settings,
+/// those that still have their old default take the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     if is_client(name) {
         return set_client(settings, value);
@@ -398,7 +399,7 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     entries_with(settings, client)
 }
 
-/// Like [`entries`], but names `client` and compares the producer's settings with that client's defaults.
+/// Like [`entries`], but includes a `client` entry and compares the producer's settings with that client's defaults.
 pub(super) fn entries_with(
     settings: &Settings,
     client: Option<Client>,

@@ -157,7 +157,7 @@ fn parse_informal(text: &str) -> Result<Script, Vec<ScriptError>> {
 
 fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
-    // The settings come first, because they define the zones that any other line may name.
+    // Parse the settings first, because they define the zones that other lines refer to.
     parser.lines(text, |kind| kind == LineKind::Settings);
     parser.apply_settings();
     parser.lines(text, |kind| kind == LineKind::Other);
@@ -194,7 +194,7 @@ struct Parser {
     parsed: Parsed,
     pairs: Vec<Pair>,
     setup: Setup,
-    /// Whether a setting is invalid, so that the zones are not known.
+    /// Whether a setting is invalid. The zones are then unknown, so errors about them are suppressed.
     has_invalid_setting: bool,
     /// The expander, which is created at the first step because it needs the start section.
     expander: Option<Expander>,
@@ -211,6 +211,7 @@ struct Parser {
 type Line<T> = Result<T, ScriptError>;
 
 impl Parser {
+    /// Parses the lines of `text` whose kind is `wanted`, and collects their errors.
     fn lines(&mut self, text: &str, wanted: impl Fn(LineKind) -> bool) {
         let mut in_header = true;
         for (line, number) in text.lines().zip(1u32..) {

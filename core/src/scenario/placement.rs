@@ -23,7 +23,7 @@ const ACTIVE: &str = ":active";
 pub enum Voter {
     /// A broker that is also a controller.
     Broker(BrokerId),
-    /// A separate controller in this zone.
+    /// A dedicated controller or ZooKeeper server in this zone.
     Zone(String),
 }
 
@@ -60,7 +60,8 @@ impl Placement {
         }
     }
 
-    /// The voters. Without any, the controller is outside every zone and fails only when a step says so.
+    /// The members of the controller quorum. If there are none, the controller is in no zone and fails only through a
+    /// step that targets it.
     pub fn voters(&self) -> &[Voter] {
         &self.voters.all
     }
@@ -93,7 +94,7 @@ impl Placement {
         Some(zone)
     }
 
-    /// The zone of a voter, unless it is a broker without a rack.
+    /// The zone of a voter. `None` for a broker without a rack.
     pub fn zone_of_voter<'a>(&'a self, voter: &'a Voter) -> Option<&'a str> {
         match voter {
             Voter::Broker(broker) => self.zone_of(*broker),
@@ -210,7 +211,7 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
     })
 }
 
-/// Corrects a zone without its prefix, or a misspelt `:active`.
+/// Suggests a fix for a zone that lacks its `zone:` prefix, or for a misspelt `:active`.
 fn suggest_voter(item: &str) -> Option<String> {
     match item.rsplit_once(':') {
         Some((voter, suffix)) => {

@@ -1,4 +1,4 @@
-//! Tracks which voters run and reach each other as a script's steps are read.
+//! Tracks which voters are running and connected to each other while a script's steps are parsed.
 
 use super::placement::{Placement, Voter};
 use super::value::Action;
@@ -6,12 +6,12 @@ use crate::kafka::ids::BrokerId;
 use crate::kafka::map::Set;
 use crate::kafka::message::Node;
 
-/// A broker or a separate controller, as the target of a fault.
+/// A broker or a dedicated controller, as the target of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Host {
     /// A broker, which may also be a voter.
     Broker(BrokerId),
-    /// A separate controller, by its position among the voters.
+    /// A dedicated controller, by its index among the voters.
     Controller(usize),
 }
 
@@ -139,7 +139,7 @@ impl Quorum {
         live.iter().copied().filter(is_member).collect()
     }
 
-    /// Whether `voter` and some of the `candidates` form a group of `size` that all reach each other.
+    /// Whether `voter` and some of the `candidates` form a group of `size` hosts that are all connected to each other.
     fn completes(&self, voter: Host, candidates: &[Host], size: usize) -> bool {
         let mut peers = candidates.to_vec();
         peers.retain(|peer| *peer != voter && !self.is_cut(voter, *peer));

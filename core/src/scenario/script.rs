@@ -1,4 +1,4 @@
-//! A scenario together with what its expansion leaves out: the voters, the client's name and the steps as written.
+//! A scenario plus the information that expanding it discards: the voters, the client library and the steps as written.
 
 use std::fmt;
 use std::ops::Range;
@@ -60,7 +60,7 @@ pub struct Statement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StepOrigin<'a> {
-    /// The script names the step's action itself.
+    /// The step's action is written in the script.
     Written,
     /// The step is part of a statement that acts on one whole zone.
     #[non_exhaustive]
@@ -70,8 +70,8 @@ pub enum StepOrigin<'a> {
         /// The statement's action. The broker in it is a placeholder.
         action: &'a Action,
     },
-    /// The step follows from the voters: they lost or regained their majority or their active controller, or a broker
-    /// lost or regained its link to them.
+    /// The step was added because the voters lost or regained their majority or their active controller, or because a
+    /// broker lost or regained its link to them.
     Quorum,
 }
 
@@ -88,7 +88,7 @@ pub(super) fn is_on_controller(action: &Action) -> bool {
 }
 
 impl Statement {
-    /// Whether the voter at this position is down, unresponsive or cut off from the majority after this statement.
+    /// Whether the voter with index `place` is down, unresponsive or cut off from the majority after this statement.
     pub fn leaves_voter_failed(&self, place: usize) -> bool {
         place < u16::BITS as usize && self.failed_voters >> place & 1 == 1
     }
@@ -107,7 +107,8 @@ impl Statement {
         (!zone.contains(',')).then_some((verb, zone))
     }
 
-    /// Returns the origin of the statement's steps, apart from those that follow from the voters.
+    /// Returns the origin of the statement's steps. It does not apply to steps added for the quorum; see
+    /// [`Script::origin_of`].
     pub fn origin(&self) -> StepOrigin<'_> {
         match (self.zone_action(), &self.on_zone) {
             (Some((_, name)), Some(action)) => StepOrigin::Zone { name, action },
@@ -122,7 +123,7 @@ impl Script {
         parser::parse_script(text)
     }
 
-    /// The expanded scenario.
+    /// The scenario to simulate, with zones, voters and shorthand expanded into ordinary steps.
     pub fn scenario(&self) -> &Scenario {
         &self.parsed.scenario
     }
@@ -137,7 +138,7 @@ impl Script {
         &self.setup.placement
     }
 
-    /// The client library that the script names.
+    /// The client library chosen with `set client=`, if any.
     pub fn client(&self) -> Option<Client> {
         self.setup.client
     }
@@ -155,7 +156,7 @@ impl Script {
         (index < self.statements.len()).then_some(index)
     }
 
-    /// The reason that the scenario has the step with this index, or `None` if there is no such step.
+    /// Returns why the scenario contains the step with this index, or `None` if there is no such step.
     ///
     /// ```
     /// use highwater_core::scenario::{Script, StepOrigin};

@@ -6,7 +6,7 @@ use super::placement::{Placement, Voters, read_voters};
 use crate::clients::Client;
 use crate::kafka::settings::Settings;
 
-/// Errors in a list of settings, each with the index of its pair.
+/// Errors in a list of settings, each with the index of its `(name, value)` pair.
 pub(super) type Errors = Vec<(usize, SettingError)>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,7 +107,8 @@ impl Setup {
     }
 }
 
-/// Returns the index of the pair to report when a change removes a broker or a zone that the script uses.
+/// Returns the index of the `(name, value)` pair to blame when new settings remove a broker or zone that the script
+/// uses.
 pub(super) fn placing_pair(pairs: &[(&str, &str)]) -> usize {
     let position = |wanted| {
         let canonical = |name| names::find(name).map_or(name, |setting| setting.name);

@@ -63,7 +63,7 @@ pub(super) fn items<'a>(
     Ok(Some(first.value.split(',').map(item).collect()))
 }
 
-/// Replaces the zones by their brokers in the arguments that are lists, such as that of `await-isr`.
+/// Replaces each zone with its brokers in the arguments that take a list of brokers, such as that of `await-isr`.
 pub(super) fn spell_out_lists<'a>(
     verb: &Verb,
     arguments: &[Token<'a>],
@@ -84,7 +84,7 @@ pub(super) fn spell_out_lists<'a>(
     arguments.iter().map(spell_out).collect()
 }
 
-/// Points an error at the list item that it is about.
+/// Converts an error to a script error that is positioned at the offending list item.
 fn locate(list: &Token<'_>, error: SettingError) -> ScriptError {
     ScriptError {
         instead: error.instead,

@@ -30,12 +30,13 @@ pub(super) struct StepLine {
     pub marks: Vec<(&'static str, Mark)>,
 }
 
-/// An action, or an action on a whole zone.
+/// An action on one item of a step's broker list, which may be a whole zone. A step without a list has one `Single`.
 pub(super) enum Target {
     Single(Action),
     Zone {
         name: String,
-        /// The action with a placeholder for the broker. A zone that holds only voters has no entry in `each`.
+        /// The action with a placeholder for the broker. It is needed for dedicated controllers, which have no entry in
+        /// `each`.
         action: Action,
         /// The action for each of the zone's brokers.
         each: Vec<Action>,

@@ -373,7 +373,7 @@ pub enum Action {
 }
 
 impl Action {
-    /// The active controller loses the other voters, which elect a new one after
+    /// The active controller loses contact with the other voters, which elect a new one after
     /// [`QUORUM_FETCH_TIMEOUT`](crate::sim::QUORUM_FETCH_TIMEOUT). The script continues meanwhile.
     pub const CONTROLLER_FAILOVER: Action = Action::Cut(Node::Controller, Node::Controller);
 

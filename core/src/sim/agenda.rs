@@ -29,7 +29,7 @@ pub enum Due {
         /// Whether a response was sent and then lost.
         response_lost: bool,
     },
-    /// The transaction coordinator and the voters check their deadlines.
+    /// The deadlines of transactions and of a pending controller election are checked.
     Coordinator(Coordinated),
     /// A timer fires.
     Timer {
@@ -40,7 +40,8 @@ pub enum Due {
     },
 }
 
-/// A wake-up for the transaction coordinator or the voters. It carries no data, because they track their own deadlines.
+/// A wake-up for the transaction coordinator or a controller election. It has no data, because both store their own
+/// deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 

@@ -50,9 +50,10 @@ pub enum Blocker {
     NotInLog,
     /// The record's transaction was aborted, so a `read_committed` consumer skips it.
     Aborted,
-    /// This follower has the record, but before Kafka 3.3.2 it lets the consumer's fetch wait for `fetch.max.wait.ms`.
+    /// The record is readable on this follower, but before Kafka 3.3.2 a follower's new HW does not complete the
+    /// consumer's fetch, which waits out `fetch.max.wait.ms`.
     FetchWait(BrokerId),
-    /// The producer is connecting to this former leader, whose network is silent, until
+    /// The producer is trying to connect to this former leader, which is blackholed. An attempt lasts up to
     /// [`CONNECTION_SETUP_TIMEOUT`](crate::kafka::producer::CONNECTION_SETUP_TIMEOUT).
     Connecting(BrokerId),
 }

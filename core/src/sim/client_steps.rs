@@ -112,8 +112,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Chooses a batch's producer, with its id and epoch: the open transaction's, a named producer's, or the
-    /// default idempotent producer's.
+    /// Chooses a batch's producer: the open transaction's, a named one, or the default idempotent one. Returns its
+    /// index in `Producer::identities`, and its id and epoch for the batch.
     fn stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<(usize, ProducerStamp)> {
         let transactional = produce.transactional && self.progress.transaction.is_some();
         let place = match (&produce.producer, self.progress.transaction) {

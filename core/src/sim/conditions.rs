@@ -48,7 +48,7 @@ pub(super) enum Service {
         leader: BrokerId,
         /// Whether the producer's link to the leader works.
         reachable: bool,
-        /// The silent broker that the producer is connecting to.
+        /// The blackholed broker that the producer is trying to connect to.
         connecting_to: Option<BrokerId>,
         below_min_isr: Option<Blocker>,
     },

@@ -21,7 +21,7 @@ const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Failover {
     pub ends: Millis,
-    /// Whether the previous controller can cancel the election by returning. A second failover rules that out.
+    /// Whether the previous controller can cancel the election by returning. False once a second failover has begun.
     pub is_reversible: bool,
     /// The event in which the previous controller stopped.
     trigger: EventId,
@@ -68,7 +68,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Cancels a pending election, so that the previous controller continues with its broker sessions.
+    /// Cancels a pending election, if it is reversible. The previous controller resumes without resetting the brokers'
+    /// session timers.
     pub(super) fn cancel_failover(
         &mut self,
         step: EventId,

@@ -316,8 +316,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Returns the aborted records in a broker's log, starting at offset `from`. The producer's next marker in that log
-    /// decides each record, even if the marker belongs to a later transaction.
+    /// Returns the aborted records in a broker's log, starting at offset `from`. A record is aborted if its producer's
+    /// next marker in that log is an abort marker, even one from a later transaction.
     fn aborted_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
         let log = self
             .logs

@@ -44,7 +44,7 @@ pub struct Simulation {
     /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
     pub(crate) failover: Option<Failover>,
-    /// Whether ZooKeeper sessions have ended since a broker last acted as the controller.
+    /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller must handle them.
     pub(super) unhandled_failures: bool,
     pub(super) stalls: Stalls,
     /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.

@@ -37,7 +37,8 @@ pub(super) struct EndCall {
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
     pub number: u32,
-    /// The index of the transaction's entry in `Producer::identities`. A producer's transactions share its id.
+    /// The index of the transaction's own entry in `Producer::identities`. The entries of one producer's successive
+    /// transactions hold the same producer id.
     pub identity: usize,
     /// The number of the first record that was produced after the transaction began.
     pub first_record: u64,
@@ -47,7 +48,7 @@ pub(super) struct Transaction {
     pub timed_out: bool,
     /// The event in which the transaction was decided as committed or aborted.
     pub decided_by: Option<EventId>,
-    /// The index of the same producer's previous transaction, until that has completed.
+    /// The index of the same producer's previous transaction, which must end first. Cleared once it has.
     pub follows: Option<usize>,
 }
 

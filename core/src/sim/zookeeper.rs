@@ -1,5 +1,5 @@
-//! Under ZooKeeper the controller is one of the brokers. While none of them works, sessions still expire, but nothing
-//! changes the leader or the ISR (`docs/kafka-rules.md`, section 5.8).
+//! With ZooKeeper, the controller runs on a broker. While no broker can take that role, sessions still expire, but
+//! nothing changes the leader or the ISR (`docs/kafka-rules.md`, section 5.8).
 
 use super::event_log::Recorder;
 use super::simulation::Simulation;
@@ -40,13 +40,13 @@ impl Simulation {
                     });
             });
         }
-        // The controller is marked as stopped meanwhile, so that it only schedules the timer again.
+        // Mark the controller as stopped for this call, so that it only reschedules the timer.
         self.cluster.controller.running = false;
         self.input(recorder, None, &Input::Timer(timer));
         self.cluster.controller.running = true;
     }
 
-    /// Performs an admin step while no broker is the controller. Returns `None` for a step that works as usual.
+    /// Performs an admin step while no broker is the controller. Returns `None` if the step needs no special handling.
     pub(super) fn perform_without_controller(
         &mut self,
         action: &Action,
@@ -73,7 +73,7 @@ impl Simulation {
         Some(StepOutcome::Done)
     }
 
-    /// Lets the first broker that works again handle the sessions that ended while there was no controller.
+    /// Once a broker can act as the controller again, handles the sessions that ended while there was none.
     pub(super) fn handle_missed_failures(&mut self, recorder: &mut Recorder) {
         if self.unhandled_failures && self.cluster.controller.running && !self.is_zookeeper_alone()
         {

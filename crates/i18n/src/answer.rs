@@ -1,4 +1,4 @@
-//! Puts a run's [`Answer`] into words.
+//! Formats a run's [`Answer`] as translated text.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::{Availability, Data};
@@ -10,7 +10,7 @@ use crate::headline::{clause, sentence};
 use crate::impact::{blocker, duration};
 use crate::{Key, Text, say};
 
-/// One part of the answer in words.
+/// One part of the answer (Data, Copies, Writes or Reads) as translated text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartText {
     /// The heading, such as "Writes".
@@ -39,7 +39,7 @@ impl PartText {
     }
 }
 
-/// Words one part of an answer.
+/// Formats one part of an answer.
 pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
     let (name, (value, notes)) = match part {
         Part::Data => (say!(text, AnswerData), data(text, answer)),
@@ -69,8 +69,8 @@ fn failures(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Words a part for a table of runs. A table shows neither a time axis nor a cause, so Writes gives the result that the
-/// producer received and its reason. Data omits the brokers that still have a lost record.
+/// Formats a part for a table of runs, which shows neither a timeline nor the cause. Writes therefore gives the
+/// producer's result and the reason for it. Data omits the brokers that still have a lost record.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -106,7 +106,7 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     words
 }
 
-/// Words a part briefly, for a cell of the grid of all settings.
+/// Formats a part briefly, for a cell of the grid of all settings. Writes is empty if no send failed or was delayed.
 pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = part(text, answer, of);
     match of {
@@ -117,12 +117,12 @@ pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
     }
 }
 
-/// Words the cause of the answer's worst part. It is empty if there is nothing to explain.
+/// Explains the cause of the answer's worst part. Returns an empty string if there is nothing to explain.
 pub fn cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
 
-/// Words the main cause of a stop as a clause, with the setting that decided it.
+/// Describes the main cause of an outage as a clause, with the timeout that determined its length, if any.
 pub fn stop_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
     stop.causes.first().map(|cause| clause(text, cause))
 }
@@ -251,6 +251,7 @@ fn reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     availability(text, answer, answer.reads, late)
 }
 
+/// Formats the outages of writes or of reads. `delay` describes a long wait that no outage accounts for.
 fn availability(
     text: &Text,
     answer: &Answer,
@@ -291,14 +292,14 @@ fn availability(
         ),
     };
     let mut words: Vec<String> = [Some(value), others, late].into_iter().flatten().collect();
-    // A wait that has not ended matters more than a stop that has.
+    // A delay that outlasts the run matters more than an outage that has ended, so it goes first.
     if of.late().is_some_and(|wait| wait.end.is_none()) {
         words.rotate_right(1);
     }
     (words.remove(0), words)
 }
 
-/// Describes a stop of writes during which the script sent nothing.
+/// Describes what would have happened to a send during a write outage in which the script sent nothing.
 pub(crate) fn hypothetical_send(text: &Text, send: HypotheticalSend, time: Millis) -> String {
     let time = duration(time);
     match send {

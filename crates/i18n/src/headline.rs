@@ -1,4 +1,4 @@
-//! Puts the full verdict of an [`Answer`] into words.
+//! Formats the full verdict of an [`Answer`] as translated text.
 
 mod cause;
 mod finding;

@@ -5,7 +5,7 @@ use highwater_core::sim::impact::Blocker;
 
 use crate::{Text, say};
 
-/// A duration rounded for reading: `524 ms`, `10.1 s`, `62 s`.
+/// Formats a duration, rounded to a tenth of a second from 1 s up: `524 ms`, `10.1 s`, `62 s`.
 pub fn duration(time: Millis) -> String {
     let tenths = time.0.saturating_add(50) / 100;
     match (tenths / 10, tenths % 10) {

@@ -1,4 +1,4 @@
-//! Names a script's settings as Kafka does. Some, such as `eligible.leader.replicas` and `voters`, exist only in scripts.
+//! Converts a script's setting names to Kafka's. Some, such as `voters`, exist only in scripts.
 
 use highwater_core::clients::Client;
 
@@ -17,7 +17,7 @@ const SIMULATOR: [&str; 8] = [
     "settle",
 ];
 
-/// Kafka's name for a setting, or a few words if Kafka has none. `name` is the script's full name for it.
+/// Returns Kafka's name for the script setting `name` (not an alias), or a short description if Kafka has none.
 pub fn name(text: &Text, name: &str) -> String {
     match name {
         ELR => format!("{ELR}.version"),

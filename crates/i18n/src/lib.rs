@@ -1,8 +1,8 @@
 //! Message catalogues, and the sentences that describe a run.
 //!
 //! The messages of a language are in `locales/LANG/`. The build script checks them and generates [`Key`]. Format a
-//! message with [`say!`]: an unknown key, an unknown slot or a missing slot does not compile. The browser embeds English
-//! and loads other languages with [`Text::read`].
+//! message with [`say!`]: an unknown key, or an unknown or missing placeholder (slot), does not compile. The browser
+//! embeds English and loads other languages with [`Text::read`].
 
 pub mod answer;
 pub mod arg;
@@ -71,7 +71,7 @@ impl Text {
             .expect("the build script checked the catalogue")
     }
 
-    /// The language.
+    /// The language in which messages are formatted.
     pub fn locale(&self) -> Locale {
         self.locale
     }

@@ -8,12 +8,12 @@ use highwater_core::sim::{self, Impact, Run};
 
 use crate::{Text, say};
 
-/// Says that only the client's defaults are modelled. `None` for the Java client.
+/// Returns a note that the run uses `client`'s default settings but the Java client's logic. `None` for Java itself.
 pub fn java_logic(text: &Text, client: Client) -> Option<String> {
     (client != Client::Java).then(|| say!(text, ClientJavaLogic, name = client.name()))
 }
 
-/// The known differences between `client` and the Java client that would change this run.
+/// Describes each known difference between `client` and the Java client that would change this run.
 pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     if client == Client::Java {
         return Vec::new();
@@ -86,7 +86,7 @@ fn waited_for_silent_leader(write: &Write) -> bool {
     })
 }
 
-/// Whether a send waited while no leader took connections, which costs the Java client no retry.
+/// Whether a send waited while no leader accepted connections. The Java client uses up no retries during that wait.
 fn waited_for_leader(write: &Write) -> bool {
     write.ack.iter().flat_map(|wait| &wait.holds).any(|hold| {
         matches!(

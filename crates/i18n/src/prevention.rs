@@ -1,4 +1,5 @@
-//! Words the changes of settings that prevent a harm, and their costs.
+//! Describes the setting changes that prevent data loss, duplicates, skipped records or a lasting outage, and their
+//! side effects.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
@@ -9,7 +10,7 @@ use crate::arg::{Arg, list, record_range};
 use crate::impact::duration;
 use crate::{Key, Text, kafka_names, say};
 
-/// A setting with its value as the lab's controls name it, such as `acks=1` or "ELR on". `name` is its full name.
+/// Formats a setting as the lab's controls label it, such as `acks=1` or "ELR on". `name` must not be an alias.
 pub fn setting(text: &Text, name: &str, value: &str) -> String {
     let switch = match name {
         "eligible.leader.replicas" => "ELR".to_owned(),
@@ -25,14 +26,14 @@ pub fn setting(text: &Text, name: &str, value: &str) -> String {
 /// Lists the settings that a remedy changes.
 pub fn change(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
-        // Any number of retries allows idempotence, and "retries=1" would read as advice to lower them.
+        // Idempotence only needs at least one retry, and "retries=1" would read as advice to lower the setting.
         "retries" => format!("retries≥{value}"),
         _ => setting(text, name, value),
     };
     Vec::from_iter(remedy.change.pairs().map(each)).join(" + ")
 }
 
-/// The costs of a remedy in brackets, to follow its [`change`].
+/// Formats a remedy's side effects in brackets, to follow the text of [`change`].
 pub fn price(text: &Text, remedy: &Remedy) -> String {
     let costs = remedy.costs.iter().map(|each| cost(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
@@ -40,7 +41,8 @@ pub fn price(text: &Text, remedy: &Remedy) -> String {
     say!(text, AnswerWithNote, value = "", note)
 }
 
-/// Says that no change helps, or that the search reached its limit. `None` if it found every remedy.
+/// Returns a note that no change helps, or that the search reached its limit. `None` if the search finished and found a
+/// remedy.
 pub fn shortfall(text: &Text, prevention: &Prevention) -> Option<String> {
     match (prevention.remedies.is_empty(), prevention.is_complete) {
         (true, true) => Some(say!(text, PreventionNone)),
@@ -50,7 +52,7 @@ pub fn shortfall(text: &Text, prevention: &Prevention) -> Option<String> {
     }
 }
 
-/// The whole "Prevented by" line.
+/// Formats the "Prevented by" line: each remedy with its side effects, then any note about the search.
 pub fn line(text: &Text, prevention: &Prevention) -> String {
     let remedies = prevention.remedies.iter();
     let remedies = remedies.map(|remedy| change(text, remedy) + &price(text, remedy));
@@ -58,7 +60,8 @@ pub fn line(text: &Text, prevention: &Prevention) -> String {
     say!(text, PreventedBy, list = items.join(" · "))
 }
 
-/// Says that a change has just prevented a harm, and at what cost. A record without an ack does not count as saved.
+/// Reports that a change of settings prevented `harm`, and lists its side effects. A lost record that is now rejected
+/// or never acknowledged is reported as such, not as saved.
 pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
     for each in costs {
@@ -96,7 +99,7 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     text.sentences(gain.into_iter().chain(withheld).chain(price))
 }
 
-/// Describes a record whose outcome or wait changed, although the answer stayed the same.
+/// Describes how a change of settings altered one record's outcome or wait without altering the run's answer.
 pub fn record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {

@@ -10,7 +10,7 @@ use super::template::{self, Form, Piece};
 pub struct Entry {
     /// The key, which becomes a Rust identifier.
     pub key: String,
-    /// The message.
+    /// The message's template, with its placeholders.
     pub message: String,
     /// The line of the file, from 1.
     pub line: usize,
@@ -19,13 +19,13 @@ pub struct Entry {
 /// A language file, with one `Key = message` per line. Blank lines and `#` comments are ignored.
 #[derive(Clone, Debug)]
 pub struct LanguageFile {
-    /// The name of the file.
+    /// The file's path, as error messages show it.
     pub file: String,
     /// The file's messages, in order.
     pub entries: Vec<Entry>,
 }
 
-/// Reads a file.
+/// Parses and validates `text`, the content of the language file `file`. `tag` is the language, such as `ko`.
 ///
 /// # Errors
 /// One error for each malformed line, duplicate key or invalid slot.
@@ -198,7 +198,7 @@ pub fn compare(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
     errors
 }
 
-/// The catalogue that the app embeds: one English message per line, in key order, without the keys.
+/// Formats a language file as a catalogue: one message per line, in key order, without the keys.
 pub fn messages(english: &LanguageFile) -> String {
     let entries = english.entries.iter();
     entries.flat_map(|entry| [&entry.message, "\n"]).collect()

@@ -193,7 +193,7 @@ fn produce(text: &Text, call: &Produce, first_record: Option<u64>) -> String {
     words
 }
 
-/// Says why a step failed. A step that stopped waiting, or that a later one interrupted, has not failed.
+/// Explains why a step failed. Returns `None` if it succeeded, timed out, was interrupted or was never reached.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done | StepOutcome::NeverHappened => None,

@@ -15,7 +15,8 @@ use crate::{Text, kafka_names, other_clients, say};
 /// How prominently to show a [`Warning`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WarningSeverity {
-    /// The run did not follow the script, Kafka would refuse its settings, or its client would act otherwise.
+    /// The run did not follow the script, Kafka would reject its settings, or the script's client library would behave
+    /// differently.
     Warning,
     /// The run is valid, and the message explains a setting or the Kafka release.
     Note,
@@ -93,7 +94,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .collect()
 }
 
-/// Returns the [`warnings`] of a run, and those about its script's client library and voters.
+/// Returns the [`warnings`] of a run, plus those about its script's client library and controller quorum (`voters`).
 pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> {
     let with = |severity| move |text| Warning { severity, text };
     let mut all = warnings(text, run);

@@ -7,7 +7,7 @@ use crate::kafka::ids::BrokerId;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Ends the expired sessions, and returns whether there were any.
+    /// Ends the expired ZooKeeper sessions without changing the leader or the ISR. Returns whether there were any.
     pub(crate) fn expire_without_controller<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -65,8 +65,8 @@ impl Controller {
         );
     }
 
-    /// Removes the brokers without a session from the ISR (`ReplicaStateMachine.startup`). Before 2.3 the partition
-    /// stays as it is unless a replica can lead.
+    /// Removes the brokers that have no session from the ISR, as a new controller does (`ReplicaStateMachine.startup`).
+    /// Before Kafka 2.3 it does so only if some replica can be elected.
     pub(crate) fn remove_absent_brokers<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let (rules, isr) = (context.rules(), self.partition.isr.clone());
         let (_, winner, _) = self.offline_election(rules, isr.clone());

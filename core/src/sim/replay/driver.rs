@@ -18,7 +18,7 @@ pub(super) type Watch<'a> = dyn FnMut(Option<u64>, &Simulation, &Recorder) + 'a;
 pub(super) struct Driver<'a> {
     pub simulation: Simulation,
     pub recorder: Recorder,
-    /// The order in which simultaneous sessions expire. If it is empty, the lowest broker id expires first.
+    /// The order in which to fence brokers whose sessions expire together. If it is empty, the lowest id goes first.
     pub expiry_order: &'a [BrokerId],
     observe: &'a mut Observe<'a>,
 }

@@ -1,13 +1,13 @@
-//! The order in which simultaneous sessions expire.
+//! The order in which brokers are fenced when their sessions expire at the same time.
 //!
 //! Kafka fences the broker with the oldest heartbeat first, and a recording does not show which that was. In the model,
-//! brokers send their heartbeats in step, and the lowest id goes first.
+//! brokers send their heartbeats at the same instants, and the lowest id is fenced first.
 
 use crate::kafka::event::EventKind;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::sim::{Run, Simulation};
 
-/// The most orders that a replay tries, which is every order of four brokers.
+/// The maximum number of orders that a replay tries: all permutations of four brokers.
 const MAX_ORDERS: usize = 24;
 
 /// Returns the other orders in which the sessions that expire together in `run` could have expired.
@@ -44,8 +44,8 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
         .collect()
 }
 
-/// Makes sessions expire in `order`. If two silent brokers sent their last heartbeats at the same time, that of the
-/// first in `order` is moved back by 1 ms.
+/// Makes sessions expire in `order`. If two overdue brokers sent their last heartbeats at the same time, backdates the
+/// heartbeat of the one that is earlier in `order` by 1 ms.
 pub(super) fn impose(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now

@@ -91,8 +91,8 @@ pub struct StepComparison {
 }
 
 impl Report {
-    /// Returns the order in which simultaneous sessions expired in the replay, if it differs from the simulator's
-    /// default.
+    /// Returns the order in which the replay fenced brokers whose sessions expired together, or `None` if it used the
+    /// simulator's default (lowest id first).
     pub fn expiry_order(&self) -> Option<&[BrokerId]> {
         (!self.expiry_order.is_empty()).then_some(&self.expiry_order)
     }

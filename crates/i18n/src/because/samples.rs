@@ -64,7 +64,7 @@ pub(super) fn event(kind: EventKind, rule: Rule) -> Event {
     }
 }
 
-/// Builds a `Cause` that holds every input value used by any explanation.
+/// Builds a `Cause` with sample input values, so that explanations use the wording that quotes them.
 pub(super) fn rich(rule: Rule) -> Cause {
     let follower = |follower| Quantity::FollowerLeo {
         leader: B1,

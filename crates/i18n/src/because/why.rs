@@ -78,7 +78,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a produce response with the reason that the broker had for sending it.
+    /// Explains a produce response by explaining the broker's event that completed or rejected the request.
     fn why_broker_responded(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {

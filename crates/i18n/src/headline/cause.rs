@@ -15,7 +15,8 @@ pub fn clause(text: &Text, found: &WaitCause) -> String {
     }
 }
 
-/// Names a timeout with its value, and with whatever makes the wait differ from that value.
+/// Formats a timeout's name and value. Adds why the actual wait can differ: the timeout counts from the last heartbeat,
+/// or is checked only periodically.
 pub fn limit(text: &Text, limit: &Limit) -> String {
     let (setting, value) = (
         kafka_names::name(text, limit.setting),
