@@ -14,7 +14,7 @@ const DRAFT_KEY: &str = "highwater.import.draft";
 const FAILED_FRAGMENT: &str = "#paste-again";
 
 /// If `text` is Kafka tool output or a config file, opens it in "My cluster" and returns true.
-pub fn offer(text: &str, locale: Locale) -> bool {
+pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
     if !highwater_import::looks_like_kafka_text(text) {
         return false;
     }
@@ -29,7 +29,7 @@ pub fn offer(text: &str, locale: Locale) -> bool {
 }
 
 /// Removes and returns the text that the lab stored.
-pub fn take() -> Option<String> {
+pub fn take_text() -> Option<String> {
     remove(TEXT_KEY)
 }
 
@@ -44,7 +44,7 @@ pub fn take_draft() -> Option<String> {
 }
 
 /// Whether the lab opened this page but could not store the text.
-pub fn failed() -> bool {
+pub fn has_failed() -> bool {
     location().hash().is_ok_and(|hash| hash == FAILED_FRAGMENT)
 }
 

@@ -37,7 +37,7 @@ const HALF_COLUMNS: u64 = 5;
 
 /// The names and buttons that a lesson or a challenge sets on a [`ClusterView`]. Provide it as context.
 #[derive(Clone, Default)]
-pub struct Additions {
+pub struct ClusterOverrides {
     /// Replaces the names of runs A and B.
     pub run_names: Option<[String; 2]>,
     /// Replaces the producer's name.
@@ -124,7 +124,7 @@ fn setting_label(text: &Text, name: &str, value: &str) -> String {
 #[component]
 fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let names = use_context::<Additions>().and_then(|additions| additions.run_names);
+    let names = use_context::<ClusterOverrides>().and_then(|overrides| overrides.run_names);
     let name = names.map(|[a, b]| if is_b { b } else { a });
     let letter = if is_b { 'B' } else { 'A' };
     let heading = move || {
@@ -143,13 +143,13 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
         Row::Node(node) => view! { <Card board node /> }.into_any(),
         Row::Zone(index) => view! { <ZoneBox board index /> }.into_any(),
     };
-    let wired = move || board.parts.get().has(FigurePart::Messages);
+    let shows_network = move || board.parts.get().has(FigurePart::Messages);
     view! {
         <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
             {heading}
-            <div class="cl-grid" class:cl-wired=wired>
+            <div class="cl-grid" class:cl-wired=shows_network>
                 <For each=move || board.rows_in(None) key=|row| *row children=row />
-                <Show when=wired><Network board /></Show>
+                <Show when=shows_network><Network board /></Show>
             </div>
         </div>
     }

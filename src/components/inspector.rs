@@ -9,7 +9,7 @@ use highwater_core::sim::Instant;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::segmented::two_way;
+use super::segmented::bool_switch;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 use operator::OperatorView;
@@ -28,9 +28,9 @@ pub fn Inspector() -> impl IntoView {
     view! {
         <div class="inspector">
             <div class="inspector-tools">
-                {two_way(say!(text, InspectorView), views, operator)}
+                {bool_switch(say!(text, InspectorView), views, operator)}
                 <Show when=move || lab.run_b.read().is_some()>
-                    {two_way(say!(text, InspectorRun), ["A", "B"].map(String::from), in_b)}
+                    {bool_switch(say!(text, InspectorRun), ["A", "B"].map(String::from), in_b)}
                 </Show>
                 <h2>{move || say!(text, InspectorAt, at = instant.get().at)}</h2>
             </div>

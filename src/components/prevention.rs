@@ -22,7 +22,7 @@ pub fn PreventedBy() -> impl IntoView {
     let has_harm = Memo::new(move |_| Harm::of(lab.run.read().answer()).is_some());
     let is_shown = Memo::new(move |_| is_allowed.get() && has_harm.get());
     let progress = lab.select(Session::progress);
-    let found = search(lab, is_shown);
+    let found = use_prevention_search(lab, is_shown);
     let items = move || {
         let found = found.get()?;
         let shortfall = prevention::shortfall(text, &found);
@@ -45,7 +45,7 @@ pub fn PreventedBy() -> impl IntoView {
 
 /// Searches for settings that prevent the run's [`Harm`]. The search starts after the run is painted, and tries one
 /// change per task to keep the page responsive. The result is `None` until it ends.
-fn search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
+fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     let search = RwSignal::new(None::<PreventionSearch>);
     let is_painted = RwSignal::new(false);
     Effect::new(move || {

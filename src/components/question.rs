@@ -12,7 +12,7 @@ const LIVE: bool = cfg!(target_arch = "wasm32");
 
 /// The playback that shows what really happens after the reader answers. The feedback appears when it ends.
 #[derive(Clone, Copy)]
-pub struct Outcome {
+pub struct OutcomePlayback {
     /// Whether playback is still running towards the result.
     pub playing: Signal<bool>,
     /// Jumps to the result.
@@ -27,20 +27,20 @@ struct QuestionForm {
     /// Whether the reader submitted without choosing an answer.
     incomplete: RwSignal<bool>,
     status: NodeRef<html::Div>,
-    outcome: Option<Outcome>,
+    outcome: Option<OutcomePlayback>,
 }
 
 impl QuestionForm {
-    fn answered(self) -> bool {
+    fn is_answered(self) -> bool {
         self.response.read().is_some()
     }
 
-    fn playing(self) -> bool {
+    fn is_playing(self) -> bool {
         self.outcome.is_some_and(|outcome| outcome.playing.get())
     }
 
-    fn graded(self) -> bool {
-        self.answered() && !self.playing()
+    fn is_graded(self) -> bool {
+        self.is_answered() && !self.is_playing()
     }
 
     fn submit(self) {
@@ -90,7 +90,7 @@ pub fn Question(
     hint: Option<String>,
     /// Delays the feedback until this playback ends.
     #[prop(optional)]
-    outcome: Option<Outcome>,
+    outcome: Option<OutcomePlayback>,
     /// Replaces the label of the button that submits the answer.
     #[prop(optional_no_strip)]
     action: Option<String>,
@@ -112,7 +112,7 @@ pub fn Question(
         status: NodeRef::new(),
         outcome,
     };
-    let graded = Memo::new(move |_| form.graded());
+    let graded = Memo::new(move |_| form.is_graded());
     let reveal = move |graded: &bool, _: Option<&bool>, _| {
         if *graded {
             scroll::reveal(form.status);
@@ -144,7 +144,7 @@ pub fn Question(
     };
     view! {
         <div class="question" class:question-graded=graded class:question-scriptless=!LIVE id=id>
-            <fieldset id=choices_id node_ref=fieldset tabindex="-1" disabled=move || form.answered()>
+            <fieldset id=choices_id node_ref=fieldset tabindex="-1" disabled=move || form.is_answered()>
                 <legend>{prompt.run()}</legend>
                 <p class="quiet question-hint">{hint}</p>
                 {choices}
@@ -176,7 +176,7 @@ fn Choices(form: QuestionForm, name: String) -> impl IntoView {
         let is_correct = solution.contains(&index);
         let is_picked = move || form.picks.read().contains(&index);
         view! {
-            <label class:question-picked=is_picked class:question-solution=move || is_correct && form.graded()>
+            <label class:question-picked=is_picked class:question-solution=move || is_correct && form.is_graded()>
                 <input
                     type=if mode == Mode::Many { "checkbox" } else { "radio" }
                     name=name.clone()
@@ -281,16 +281,16 @@ fn Actions(
         }
     };
     view! {
-        <div class="question-actions" hidden=move || form.answered()>
+        <div class="question-actions" hidden=move || form.is_answered()>
             <button class="btn main" on:click=move |_| form.submit()>{check}</button>
             <button class="btn plain" on:click=move |_| form.respond(Response::Revealed)>
                 {say!(text, QuestionReveal)}
             </button>
         </div>
-        <div class="question-actions" hidden=move || !form.playing()>
+        <div class="question-actions" hidden=move || !form.is_playing()>
             <button class="btn" on:click=skip>{say!(text, QuestionSkip)}</button>
         </div>
-        <div class="question-actions" hidden=move || !form.graded()>
+        <div class="question-actions" hidden=move || !form.is_graded()>
             <button class="btn plain" on:click=retry>{say!(text, QuestionRetry)}</button>
         </div>
     }
@@ -305,7 +305,7 @@ fn Status(form: QuestionForm) -> impl IntoView {
             .get()
             .then(|| say!(text, QuestionIncomplete))
             .into_any(),
-        Some(_) if form.playing() => say!(text, QuestionPlaying).into_any(),
+        Some(_) if form.is_playing() => say!(text, QuestionPlaying).into_any(),
         Some(Response::Revealed) => view! { <Solution form /> }.into_any(),
         Some(Response::Picked(picks)) => {
             let question = form.question.get_value();

@@ -17,9 +17,9 @@ pub fn RunWarnings(
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     move || {
-        let of = |result: &RunResult| script_warnings(text, &result.script, &result.run);
-        let mut all = of(&lab.run.read());
-        for mut warning in lab.run_b.get().iter().flat_map(|b| of(&b.result)) {
+        let warnings_of = |result: &RunResult| script_warnings(text, &result.script, &result.run);
+        let mut all = warnings_of(&lab.run.read());
+        for mut warning in lab.run_b.get().iter().flat_map(|b| warnings_of(&b.result)) {
             if all.iter().all(|known| known.text != warning.text) {
                 warning.text = say!(text, InRun, run = "B", text = warning.text);
                 all.push(warning);

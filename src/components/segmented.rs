@@ -47,7 +47,7 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
 }
 
 /// A [`Segmented`] that switches `value` between `false` and `true`, whose labels are given in that order.
-pub fn two_way(label: String, [off, on]: [String; 2], value: RwSignal<bool>) -> impl IntoView {
+pub fn bool_switch(label: String, [off, on]: [String; 2], value: RwSignal<bool>) -> impl IntoView {
     let options = Signal::stored(vec![(false, off), (true, on)]);
     let on_change = Callback::new(move |on| value.set(on));
     view! { <Segmented label options value=value.into() on_change /> }

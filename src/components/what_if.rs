@@ -11,7 +11,7 @@ use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
 
 use self::advice::AdviceList;
-use self::row::{FailureRow, ZoneOffer};
+use self::row::{FailureRow, AddZonesRow};
 use super::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
@@ -100,7 +100,7 @@ pub fn WhatIfTable(
     let row = move |(incident, runs)| {
         match runs {
             true => view! { <FailureRow incident cluster report=report.read_only() row_texts=row_texts.read_only() /> }.into_any(),
-            false => view! { <ZoneOffer incident cluster on_apply /> }.into_any(),
+            false => view! { <AddZonesRow incident cluster on_apply /> }.into_any(),
         }
     };
     let has_durations =

@@ -54,7 +54,7 @@ pub fn EmbedPage(
         },
     );
     Effect::new(move || document().set_title(&format!("{} · Highwater", title.get())));
-    let [wide, narrow] = widget.heights();
+    let [wide, narrow] = widget.collapsed_heights();
     let content = move || {
         let body = if is_table {
             view! { <Table widget /> }.into_any()

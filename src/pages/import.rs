@@ -38,11 +38,11 @@ pub fn ImportPage() -> impl IntoView {
     Effect::new(move || {
         // The worker starts early, so that it has loaded by the time the user pastes.
         worker::start();
-        match import_handover::take() {
+        match import_handover::take_text() {
             Some(content) => draft.add(say!(text, ImportPasted), &content),
             None => {
-                draft.resume();
-                if import_handover::failed() {
+                draft.load_saved();
+                if import_handover::has_failed() {
                     draft.error.set(Some(say!(text, ImportHandoverFailed)));
                 }
             }
@@ -72,8 +72,8 @@ pub fn ImportPage() -> impl IntoView {
             };
             if let Err(error) = &result {
                 draft.error.set(Some(words::error(text, error)));
-            } else if draft.take_reveal() {
-                request_animation_frame(move || reveal(answer));
+            } else if draft.take_scroll_request() {
+                request_animation_frame(move || scroll_to_answer(answer));
             }
             report.set(result.ok().map(Arc::from));
         },
@@ -123,7 +123,7 @@ pub fn ImportPage() -> impl IntoView {
 }
 
 /// Scrolls the answer into view, because on a phone it is below the input.
-fn reveal(answer: NodeRef<html::Div>) {
+fn scroll_to_answer(answer: NodeRef<html::Div>) {
     if let Some(answer) = answer.get_untracked() {
         let options = web_sys::ScrollIntoViewOptions::new();
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);

@@ -62,7 +62,7 @@ pub fn LabPage() -> impl IntoView {
         };
         document().set_title(&format!("{title} · Highwater"));
     });
-    address::play_if_asked(page);
+    address::autoplay_if_requested(page);
     address::synchronize(page);
     files::load_recordings(page);
     files::accept_drop_and_paste(page);

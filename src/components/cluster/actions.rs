@@ -9,7 +9,7 @@ use highwater_lab::session::Command;
 use leptos::prelude::*;
 use leptos::{ev, html};
 
-use super::Additions;
+use super::ClusterOverrides;
 use crate::browser::{focus, popover};
 use crate::i18n::use_text;
 use crate::store::use_lab;
@@ -38,7 +38,7 @@ pub fn Actions(
             </button>
         }
     };
-    let added = use_context::<Additions>().unwrap_or_default().buttons;
+    let added = use_context::<ClusterOverrides>().unwrap_or_default().buttons;
     view! {
         <div class="cl-actions">
             {added.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}

@@ -6,7 +6,7 @@ use highwater_diagram::cluster::labels::{self, Label};
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
-use super::Additions;
+use super::ClusterOverrides;
 use super::actions::Actions;
 use super::board::Board;
 use super::log::Log;
@@ -20,9 +20,9 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let status = board.select(move |snapshot, parts| labels::status(text, snapshot, node, parts));
     let offer = board.select(move |snapshot, _| board.controls.get().offer(text, snapshot, node));
     let is_broker = matches!(node, Node::Broker(_));
-    let additions = use_context::<Additions>().unwrap_or_default();
-    let has_added_button = additions.buttons.iter().any(|(owner, _)| *owner == node);
-    let name = (additions.producer_name)
+    let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
+    let has_added_button = overrides.buttons.iter().any(|(owner, _)| *owner == node);
+    let name = (overrides.producer_name)
         .filter(|_| node == Node::Producer)
         .unwrap_or_else(|| labels::name(text, node));
     let has_status_line = move || match node {
@@ -30,11 +30,11 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         Node::Consumer => false,
         _ => board.controls.get() != Controls::NONE || (is_broker && has_added_button),
     };
-    let leads =
+    let is_leader =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
     // Only the leader's and the non-broker nodes' role badges take the focus. The followers' would repeat the same
     // glossary terms.
-    let focusable = Signal::derive(move || leads.get() || !is_broker);
+    let focusable = Signal::derive(move || is_leader.get() || !is_broker);
     view! {
         <div
             class="cl-card"
@@ -49,7 +49,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles focusable />
             </div>
-            {is_broker.then(|| view! { <div class="cl-body"><Log board node leads /><Countdown board node /></div> })}
+            {is_broker.then(|| view! { <div class="cl-body"><Log board node is_leader /><Countdown board node /></div> })}
             <div class="cl-status">
                 <Badges labels=status focusable=is_broker />
                 {(node == Node::Controller).then(|| view! { <Countdown board node /> })}

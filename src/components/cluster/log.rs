@@ -30,7 +30,7 @@ fn marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
 }
 
 #[component]
-pub fn Log(board: Board, node: Node, leads: Memo<bool>) -> impl IntoView {
+pub fn Log(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let cells = board.select(move |snapshot, parts| {
         snapshot.replica(node).map_or_else(Vec::new, |replica| {
@@ -81,9 +81,9 @@ pub fn Log(board: Board, node: Node, leads: Memo<bool>) -> impl IntoView {
                 >
                     {row}
                 </div>
-                {move || marks.get().map(|marks| marks_view(marks, leads.get()))}
+                {move || marks.get().map(|marks| marks_view(marks, is_leader.get()))}
             </div>
-            {board.hw_guess.map(|on_guess| view! { <Show when=move || leads.get()><HwGuess board node on_guess /></Show> })}
+            {board.hw_guess.map(|on_guess| view! { <Show when=move || is_leader.get()><HwGuess board node on_guess /></Show> })}
         </div>
     }
 }

@@ -15,15 +15,15 @@ pub fn Network(board: Board) -> impl IntoView {
     let links = board.select(|snapshot, _| snapshot.links.clone());
     let flights = board.select(|snapshot, _| snapshot.flights.clone());
     let wire = move |link: Link| {
-        let style = route(board, link.from, link.to)?;
+        let style = wire_style(board, link.from, link.to)?;
         let class = format!("cl-wire cl-link {}", labels::link_class(link.state));
         Some(
             view! { <div class=class style=style aria-hidden="true"><span>{labels::link(text, &link)}</span></div> },
         )
     };
     let message = move |flight: Flight| {
-        let route = route(board, flight.message.from, flight.message.to)?;
-        Some(view! { <Message board flight route /> })
+        let wire_style = wire_style(board, flight.message.from, flight.message.to)?;
+        Some(view! { <Message board flight wire_style /> })
     };
     (
         move || flights.get().into_iter().filter_map(message).collect_view(),
@@ -32,14 +32,14 @@ pub fn Network(board: Board) -> impl IntoView {
 }
 
 /// The style of a wire between two nodes, if both are shown.
-fn route(board: Board, from: Node, to: Node) -> Option<String> {
+fn wire_style(board: Board, from: Node, to: Node) -> Option<String> {
     let (from, to) = (board.row(Row::Node(from))?, board.row(Row::Node(to))?);
     let (top, span, upwards) = (from.min(to), from.abs_diff(to), u8::from(to < from));
     Some(format!("grid-row:{top}/span {span};--up:{upwards}"))
 }
 
 #[component]
-fn Message(board: Board, flight: Flight, route: String) -> impl IntoView {
+fn Message(board: Board, flight: Flight, wire_style: String) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let label = labels::flight(text, &flight, board.parts.get_untracked());
     let (from, to) = (flight.message.from, flight.message.to);
@@ -51,7 +51,7 @@ fn Message(board: Board, flight: Flight, route: String) -> impl IntoView {
         );
         let visibility = if moving > 1.0 { "hidden" } else { "inherit" };
         format!(
-            "{route};--moving:{:.3};--still:{still:.3};visibility:{visibility}",
+            "{wire_style};--moving:{:.3};--still:{still:.3};visibility:{visibility}",
             moving.min(1.0)
         )
     };

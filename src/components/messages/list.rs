@@ -68,15 +68,15 @@ fn MessagePages(state: MessagesState) -> impl IntoView {
         );
         say!(text, MessageListRange, first, last, total = total())
     };
-    let turn = move |label: String, by: isize| {
+    let page_button = move |label: String, by: isize| {
         let target = move || page.get().saturating_add_signed(by).min(last_page());
         let at_end = move || (target() == page.get()).to_string();
         view! { <button type="button" class="btn" aria-disabled=at_end on:click=move |_| page.set(target())>{label}</button> }
     };
     view! {
         <p class="message-pages">
-            {turn(say!(text, MessageListEarlier), -1)}
-            {turn(say!(text, MessageListLater), 1)}
+            {page_button(say!(text, MessageListEarlier), -1)}
+            {page_button(say!(text, MessageListLater), 1)}
             <span class="quiet">{range}</span>
         </p>
         <ol aria-label=say!(text, MessageList)>

@@ -3,11 +3,11 @@
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use crate::components::segmented::two_way;
+use crate::components::segmented::bool_switch;
 use crate::i18n::use_text;
 
 #[component]
 pub fn RunChoice(shows_b: RwSignal<bool>) -> impl IntoView {
     let letters = ["A", "B"].map(String::from);
-    two_way(say!(use_text(), TimelineRun), letters, shows_b)
+    bool_switch(say!(use_text(), TimelineRun), letters, shows_b)
 }

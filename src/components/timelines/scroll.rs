@@ -27,7 +27,7 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
 /// Scrolls the page until the first match of a selector is above the playback bar. Call it after [`reveal`].
 ///
 /// Does nothing on a page without that bar, or while the focus is in the cluster view.
-pub fn page_to(scroller: NodeRef<Div>, selector: &'static str) {
+pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str) {
     request_animation_frame(move || {
         let find = |selector| document().query_selector(selector).ok().flatten();
         if let Some(bar) = find(".lab-playback > *")

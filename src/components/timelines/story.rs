@@ -155,7 +155,7 @@ fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
             scroll::reveal(scroller, row);
             // Do not scroll the page on the effect's first run, so that a newly loaded page stays at its top.
             if playing || was_playing.is_some() {
-                scroll::page_to(scroller, row);
+                scroll::reveal_above_playback_bar(scroller, row);
             }
         }
         playing

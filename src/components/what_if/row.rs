@@ -78,7 +78,7 @@ pub fn FailureRow(
 
 /// The row of a zone failure in a cluster without racks. It offers to spread the brokers over zones.
 #[component]
-pub fn ZoneOffer(
+pub fn AddZonesRow(
     incident: Incident,
     cluster: Memo<Script>,
     on_apply: Callback<Query>,

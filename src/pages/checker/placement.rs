@@ -48,9 +48,9 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
     // If no client is set, the producer uses the Java client's defaults, or the lab's if the URL has `defaults=lab`.
     let clients = Signal::derive(move || {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
-        let names_java = is_lab || cluster.read().client() == Some(Client::Java);
+        let needs_java_id = is_lab || cluster.read().client() == Some(Client::Java);
         let option = |client: &Client| match client {
-            Client::Java if !names_java => (NONE.to_owned(), client.name().to_owned()),
+            Client::Java if !needs_java_id => (NONE.to_owned(), client.name().to_owned()),
             _ => (client.id().to_owned(), client.name().to_owned()),
         };
         let lab = is_lab.then(|| (NONE.to_owned(), say!(text, WhatIfLabClient)));

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 
 use super::more::{More, SceneCaption};
 use super::prose::{Fold, NextLink, Prose, Title, inline};
-use crate::components::cluster::{Additions, ClusterView};
+use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::copy_button::CopyButton;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
@@ -36,19 +36,19 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
     let mut moves = AllowedMove::by_node(game, parts);
-    let elsewhere = moves.remove(&None).map(|moves| {
+    let buttons_without_node = moves.remove(&None).map(|moves| {
         view! { <div class="lesson-buttons"><ActionButtons game moves /></div> }
     });
     let buttons = moves.into_iter().filter_map(|(node, moves)| {
         let buttons = move || view! { <ActionButtons game moves=moves.clone() /> };
         Some((node?, ViewFn::from(buttons)))
     });
-    let additions = Additions {
+    let overrides = ClusterOverrides {
         buttons: buttons.collect(),
-        ..Additions::default()
+        ..ClusterOverrides::default()
     };
-    let solved = Signal::derive(move || game.solved());
-    let prompt = Signal::derive(move || match (game.shows_present(), game.solved()) {
+    let solved = Signal::derive(move || game.is_solved());
+    let prompt = Signal::derive(move || match (game.is_at_end_of_move(), game.is_solved()) {
         (false, _) => None,
         (true, false) => Some(say!(text, ChallengeYourTurn)),
         (true, true) => Some(String::new()),
@@ -87,10 +87,10 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                 <div class="lesson-column lesson-stage">
                     <Settings game />
                     <div class="lesson-picture">
-                        <Provider value=additions><ClusterView parts /></Provider>
+                        <Provider value=overrides><ClusterView parts /></Provider>
                         <SceneCaption note=prompt />
                     </div>
-                    {elsewhere}
+                    {buttons_without_node}
                     <History game />
                     <More><Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold></More>
                 </div>

@@ -87,7 +87,7 @@ fn CorePath(entries: Vec<Entry>) -> impl IntoView {
     let minutes: usize = entries.iter().map(|entry| entry.minutes).sum();
     let links = entries.into_iter().map(|entry| {
         let href = format!("{}/", entry.slug);
-        view! { <li><a href=href>{inline(&entry.title)}</a>" "<Done entry /></li> }
+        view! { <li><a href=href>{inline(&entry.title)}</a>" "<DoneBadge entry /></li> }
     });
     view! {
         <section class="course-core">
@@ -115,7 +115,7 @@ fn Card(entry: Entry) -> impl IntoView {
             <p class="course-meta">
                 {tag.map(|tag| view! { <b class="course-tag">{tag}</b> })}
                 {say!(text, CourseMinutes, n = entry.minutes)}
-                <Done entry />
+                <DoneBadge entry />
             </p>
         </li>
     }
@@ -128,7 +128,7 @@ fn RecapLink(scope: Scope) -> impl IntoView {
 
 /// Marks a solved challenge, or a finished lesson with its score.
 #[component]
-pub fn Done(entry: Entry) -> impl IntoView {
+pub fn DoneBadge(entry: Entry) -> impl IntoView {
     let (text, progress) = (use_text(), use_progress());
     move || {
         let (done, n) =

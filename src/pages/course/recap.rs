@@ -5,7 +5,7 @@ use highwater_lessons::address::{Retry, with_step};
 use highwater_lessons::content::{Card, Entry, Recap, Scope, Solution};
 use leptos::prelude::*;
 
-use super::index::Done;
+use super::index::DoneBadge;
 use super::progress::use_progress;
 use super::prose::{NextLink, Prose, inline};
 use crate::i18n::use_text;
@@ -23,7 +23,7 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
     let entries: Vec<Entry> = lessons.iter().map(|(entry, _)| entry.clone()).collect();
     let takeaways = lessons.into_iter().map(|(entry, takeaway)| {
         let href = format!("../{}/", entry.slug);
-        view! { <li><a href=href>{inline(&entry.title)}</a>" "<Done entry /><p>{inline(&takeaway)}</p></li> }
+        view! { <li><a href=href>{inline(&entry.title)}</a>" "<DoneBadge entry /><p>{inline(&takeaway)}</p></li> }
     });
     view! {
         <main id="main" class="course recap" class:recap-printable=has_card>
@@ -55,7 +55,7 @@ fn Results(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
             .count();
         let missed = entries.iter().flat_map(|entry| {
             let questions = progress.to_retry(entry).into_iter();
-            questions.map(|solution| view! { <Missed scope entry=entry.clone() solution /> })
+            questions.map(|solution| view! { <MissedQuestion scope entry=entry.clone() solution /> })
         });
         let missed: Vec<_> = missed.collect();
         view! {
@@ -70,7 +70,7 @@ fn Results(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
 }
 
 #[component]
-fn Missed(scope: Scope, entry: Entry, solution: Solution) -> impl IntoView {
+fn MissedQuestion(scope: Scope, entry: Entry, solution: Solution) -> impl IntoView {
     let (progress, slug, step) = (use_progress(), entry.slug, solution.step);
     let href = format!(
         "../{slug}/{}",

@@ -18,7 +18,7 @@ pub fn classes(widget: Widget) -> Memo<String> {
     let has_all_toggles = options.figure.controls.len() == Toggle::ALL.len();
     let has_timelines = !is_table && parts.has_any(&[PartView::Timelines]);
     let has_cluster = !is_table && parts.has(FigurePart::Cluster);
-    let has_two = has_cluster && options.figure.has_diagram();
+    let has_two_diagrams = has_cluster && options.figure.has_diagram();
     let style = lab.select(move |session| has_timelines.then(|| query::style(session)));
     let is_tree =
         lab.select(move |session| has_cluster && query::cluster_parts(session, parts).tree);
@@ -54,7 +54,7 @@ pub fn classes(widget: Widget) -> Memo<String> {
             ("widget-opened", is_opened),
             ("widget-charts", is_charts),
             ("widget-tree", is_tree.get()),
-            ("widget-two-diagrams", has_two),
+            ("widget-two-diagrams", has_two_diagrams),
             ("widget-pair", compared.is_some()),
             ("widget-differs", differs),
             // Hide the caption where Charts or Story already shows the state at the playhead.

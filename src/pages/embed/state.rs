@@ -66,12 +66,12 @@ impl Widget {
         if options.autoplay && !root::prefers_reduced_motion() {
             lab.play_from_start();
         }
-        self.follow_answer();
+        self.play_outcome_on_answer();
     }
 
     /// The widget's collapsed heights in px, as `[wide, narrow]`. Without a height option, each is at least the height
     /// of the iframe, so that the widget fills it.
-    pub(super) fn heights(self) -> [u32; 2] {
+    pub(super) fn collapsed_heights(self) -> [u32; 2] {
         let options = self.options.read_value();
         let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);
         let fill = |height: u32| height.max(frame.unwrap_or(0));
@@ -88,7 +88,7 @@ impl Widget {
         self.open_run.set(opens.then_some(index));
     }
 
-    fn follow_answer(self) {
+    fn play_outcome_on_answer(self) {
         let lab = self.lab;
         let unanswered = StoredValue::new(None);
         Effect::new(move || {

@@ -17,12 +17,12 @@ pub fn Brokers(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let total = report.get_value().brokers.len();
     // One column is enough if a clean shutdown and a crash have the same effect for every broker.
-    let all_agree = report
+    let all_outages_agree = report
         .get_value()
         .brokers
         .iter()
         .all(BrokerReport::outages_agree);
-    let headings = if all_agree {
+    let headings = if all_outages_agree {
         vec![say!(text, ImportIfDown)]
     } else {
         vec![say!(text, ImportIfStopped), say!(text, ImportIfCrashed)]
@@ -43,7 +43,7 @@ pub fn Brokers(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
             <tr>
                 <th scope="row">{id}</th>
                 {(!agree).then(|| view! { <td>{cell(Outage::Stop, stop)}</td> })}
-                <td colspan=(agree && !all_agree).then_some("2")>{cell(Outage::Crash, crash)}</td>
+                <td colspan=(agree && !all_outages_agree).then_some("2")>{cell(Outage::Crash, crash)}</td>
             </tr>
         }
     };

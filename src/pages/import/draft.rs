@@ -19,8 +19,8 @@ pub struct Draft {
     pub error: RwSignal<Option<String>>,
     /// The user's own input, while an example or "Clear" has replaced it.
     pub backup: RwSignal<Option<Backup>>,
-    is_own: StoredValue<bool>,
-    reveal: StoredValue<bool>,
+    is_user_input: StoredValue<bool>,
+    scroll_requested: StoredValue<bool>,
     text: &'static Text,
 }
 
@@ -35,8 +35,8 @@ impl Draft {
             edits: RwSignal::default(),
             error: RwSignal::default(),
             backup: RwSignal::default(),
-            is_own: StoredValue::new(false),
-            reveal: StoredValue::new(false),
+            is_user_input: StoredValue::new(false),
+            scroll_requested: StoredValue::new(false),
             text,
         }
     }
@@ -57,30 +57,30 @@ impl Draft {
 
     /// Stores the input for the next load of the page in this tab. Returns false if the user's input would be lost.
     pub fn save(self) -> bool {
-        let (is_own, backup) = (self.is_own.get_value(), self.backup.get_untracked());
-        let saved = serde_json::to_string(&(self.snapshot(), is_own, &backup));
-        saved.is_ok_and(|json| import_handover::store_draft(&json)) || (!is_own && backup.is_none())
+        let (is_user_input, backup) = (self.is_user_input.get_value(), self.backup.get_untracked());
+        let saved = serde_json::to_string(&(self.snapshot(), is_user_input, &backup));
+        saved.is_ok_and(|json| import_handover::store_draft(&json)) || (!is_user_input && backup.is_none())
     }
 
     /// Restores the input that [`Draft::save`] stored.
-    pub fn resume(self) {
+    pub fn load_saved(self) {
         let saved = import_handover::take_draft().and_then(|json| serde_json::from_str(&json).ok());
-        if let Some((current, is_own, backup)) = saved {
+        if let Some((current, is_user_input, backup)) = saved {
             self.load(current);
-            self.is_own.set_value(is_own);
+            self.is_user_input.set_value(is_user_input);
             self.backup.set(backup);
         }
     }
 
     pub fn type_text(self, content: String) {
-        self.is_own.set_value(true);
+        self.is_user_input.set_value(true);
         self.error.set(None);
         self.content.set(content);
     }
 
     /// Adds a text to the user's input. An example is removed first, so that it cannot affect the findings.
     pub fn add(self, name: String, added: &str) {
-        if added.is_empty() || !self.has_room(added.len() as u64) {
+        if added.is_empty() || !self.check_size_limit(added.len() as u64) {
             return;
         }
         self.drop_example();
@@ -95,11 +95,11 @@ impl Draft {
             content += &normalize::line_ends(added);
         }
         self.type_text(content);
-        self.request_reveal();
+        self.request_scroll();
     }
 
     pub async fn add_files(self, files: gloo_file::FileList) {
-        for file in files.iter().take_while(|file| self.has_room(file.size())) {
+        for file in files.iter().take_while(|file| self.check_size_limit(file.size())) {
             match gloo_file::futures::read_as_bytes(file).await {
                 Ok(bytes) => self.add(file.name(), &normalize::decode(&bytes)),
                 Err(_) => {
@@ -120,43 +120,43 @@ impl Draft {
 
     /// Replaces everything with an example, or with nothing.
     pub fn replace(self, content: &str) {
-        if self.is_own.get_value() {
+        if self.is_user_input.get_value() {
             self.backup.set(Some(self.snapshot()));
         }
         self.load(Backup(content.to_owned(), Vec::new(), Vec::new()));
-        self.is_own.set_value(false);
+        self.is_user_input.set_value(false);
     }
 
-    pub fn restore(self) {
+    pub fn restore_backup(self) {
         if let Some(backup) = self.backup.write().take() {
             self.load(backup);
         }
     }
 
     /// Asks for the next result to be scrolled into view. Pasting calls this, but typing does not.
-    pub fn request_reveal(self) {
-        self.reveal.set_value(true);
+    pub fn request_scroll(self) {
+        self.scroll_requested.set_value(true);
     }
 
-    pub fn take_reveal(self) -> bool {
-        std::mem::take(&mut self.reveal.write_value())
+    pub fn take_scroll_request(self) -> bool {
+        std::mem::take(&mut self.scroll_requested.write_value())
     }
 
     fn drop_example(self) {
-        if !self.is_own.get_value() {
+        if !self.is_user_input.get_value() {
             self.replace("");
         }
     }
 
     fn load(self, Backup(content, attachments, edits): Backup) {
-        self.reveal.set_value(!content.is_empty());
+        self.scroll_requested.set_value(!content.is_empty());
         self.type_text(content);
         self.attachments.set(attachments);
         self.edits.set(edits);
     }
 
     /// Returns whether `bytes` more fit within the size limit. If not, it also sets `error`.
-    fn has_room(self, bytes: u64) -> bool {
+    fn check_size_limit(self, bytes: u64) -> bool {
         let used: usize = self
             .attachments
             .read_untracked()

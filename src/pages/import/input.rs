@@ -47,7 +47,7 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
                 <FilePicker draft />
                 <button class="btn plain" on:click=move |_| draft.replace("")>{say!(text, ImportClear)}</button>
                 <Show when=move || draft.backup.read().is_some()>
-                    <button class="btn plain" on:click=move |_| draft.restore()>{say!(text, ImportRestore)}</button>
+                    <button class="btn plain" on:click=move |_| draft.restore_backup()>{say!(text, ImportRestore)}</button>
                 </Show>
             </div>
         </div>
@@ -124,7 +124,7 @@ fn accept_paste_and_drop(draft: Draft) {
             }
             draft.add(say!(text, ImportPasted), &content);
         } else if target == "TEXTAREA" {
-            draft.request_reveal();
+            draft.request_scroll();
         }
     };
     on_window(ev::paste, move |event| {

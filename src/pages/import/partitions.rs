@@ -11,7 +11,7 @@ use crate::components::script_link::ScriptLink;
 use crate::i18n::use_text;
 
 /// The filter box is shown if there are at least this many partitions.
-const MIN_FILTERED: usize = 20;
+const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
 /// The few partitions that the summary shows.
 #[component]
@@ -53,7 +53,7 @@ pub fn Partitions(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
         });
         groups
     });
-    let search = (report.get_value().findings.len() >= MIN_FILTERED).then(|| {
+    let search = (report.get_value().findings.len() >= MIN_PARTITIONS_FOR_FILTER).then(|| {
         let label = move || say!(text, ImportFilter);
         view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
     });

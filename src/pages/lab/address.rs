@@ -39,7 +39,7 @@ fn history_key(session: &Session) -> Option<(u64, bool)> {
 }
 
 /// Plays the run from its start if the URL ends in [`PLAY_FRAGMENT`], unless the user prefers reduced motion.
-pub fn play_if_asked(page: Page) {
+pub fn autoplay_if_requested(page: Page) {
     Effect::new(move || {
         if location().hash().is_ok_and(|hash| hash == PLAY_FRAGMENT) && !prefers_reduced_motion() {
             untrack(|| page.lab.play_from_start());

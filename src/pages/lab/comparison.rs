@@ -19,7 +19,7 @@ pub fn compare(page: Page, settings: Vec<(String, String)>) {
     page.lab.dispatch(Command::Compare(settings));
     page.modal.set(None);
     if page.tab.get_untracked() != Tab::Messages {
-        page.select(Tab::Timelines);
+        page.select_tab(Tab::Timelines);
     }
 }
 
@@ -91,7 +91,7 @@ fn CommandButton(command: Command, label: Key) -> impl IntoView {
         match command {
             Command::CloseB => focus::after_render(Modal::Compare.button_id()),
             Command::FirstDifference | Command::NextDifference => {
-                page.show(Tab::Timelines);
+                page.show_tab(Tab::Timelines);
                 focus::after_render(Tab::Timelines.id());
             }
             _ => {}

@@ -27,7 +27,7 @@ pub fn accept_drop_and_paste(page: Page) {
         }
     });
     on_window(ev::drop, move |event| {
-        if offer_import(page, &event, event.data_transfer()) {
+        if redirect_to_import(page, &event, event.data_transfer()) {
             return;
         }
         if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
@@ -36,7 +36,7 @@ pub fn accept_drop_and_paste(page: Page) {
         }
     });
     on_window(ev::paste, move |event| {
-        if offer_import(page, &event, event.clipboard_data()) {
+        if redirect_to_import(page, &event, event.clipboard_data()) {
             return;
         }
         let Some(data) = event.clipboard_data().filter(|_| !is_typing(&event)) else {
@@ -47,7 +47,7 @@ pub fn accept_drop_and_paste(page: Page) {
         if let Some(file) = data.files().and_then(|files| files.get(0)) {
             open(page, file);
         } else if !pasted.trim().is_empty() {
-            show_opened(
+            apply_open_result(
                 page,
                 &say!(page.text(), Pasted),
                 pasted.as_bytes(),
@@ -67,7 +67,7 @@ pub fn load_recordings(page: Page) {
             spawn_local(async move {
                 if let Err(error) = recordings::load_requested(page.lab).await {
                     page.lab.dispatch(Command::CloseLink);
-                    page.report(Some(error.message(page.text())));
+                    page.set_error(Some(error.message(page.text())));
                 }
             });
         }
@@ -75,12 +75,12 @@ pub fn load_recordings(page: Page) {
 }
 
 /// Opens pasted or dropped Kafka tool output in "My cluster", even from the script editor. Returns whether it did.
-fn offer_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTransfer>) -> bool {
+fn redirect_to_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTransfer>) -> bool {
     let text = data
         .and_then(|data| data.get_data("text/plain").ok())
         .unwrap_or_default();
     let is_input = event_target::<web_sys::Node>(event).node_name() == "INPUT";
-    let accepted = !is_input && import_handover::offer(&text, page.text().locale());
+    let accepted = !is_input && import_handover::open_if_kafka_text(&text, page.text().locale());
     if accepted {
         event.prevent_default();
     }
@@ -90,31 +90,31 @@ fn offer_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTr
 fn open(page: Page, file: web_sys::File) {
     let file = gloo_file::File::from(file);
     spawn_local(async move {
-        let fail = |error| show_opened(page, &file.name(), &[], Err(error));
+        let fail = |error| apply_open_result(page, &file.name(), &[], Err(error));
         if file.size() > MAX_FILE_BYTES as u64 {
             return fail(OpenError::TooLarge {
                 max: MAX_FILE_BYTES,
             });
         }
         match gloo_file::futures::read_as_bytes(&file).await {
-            Ok(bytes) => show_opened(page, &file.name(), &bytes, open_file::file(&bytes)),
+            Ok(bytes) => apply_open_result(page, &file.name(), &bytes, open_file::file(&bytes)),
             Err(_) => fail(OpenError::Unreadable),
         }
     });
 }
 
-fn show_opened(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
-    if import_handover::offer(&normalize::decode(content), page.text().locale()) {
+fn apply_open_result(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
+    if import_handover::open_if_kafka_text(&normalize::decode(content), page.text().locale()) {
         return;
     }
     page.modal.set(None);
     match opened {
         Ok(command) => page.lab.dispatch(command),
-        Err(error) => return page.report(Some(error.message(page.text(), name))),
+        Err(error) => return page.set_error(Some(error.message(page.text(), name))),
     }
-    page.report(open_file::warning(page.text(), content));
+    page.set_error(open_file::warning(page.text(), content));
     if page.lab.peek(|session| !session.errors().is_empty()) {
-        page.show(Tab::Script);
+        page.show_tab(Tab::Script);
     }
 }
 

@@ -50,7 +50,7 @@ pub fn Notices() -> impl IntoView {
         page.error().map(|message| view! {
             <div class="lab-error lab-row" role="alert">
                 <span>{message}</span>
-                <button type="button" class="btn" on:click=move |_| page.report(None)>{say!(text, Close)}</button>
+                <button type="button" class="btn" on:click=move |_| page.set_error(None)>{say!(text, Close)}</button>
             </div>
         })
     };

@@ -135,7 +135,7 @@ impl Page {
     }
 
     /// Shows a message until it is replaced or the script changes.
-    pub fn report(self, message: Option<String>) {
+    pub fn set_error(self, message: Option<String>) {
         self.error
             .set(message.map(|message| (message, self.lab.script.get_untracked())));
     }
@@ -147,13 +147,13 @@ impl Page {
     }
 
     /// Opens a tab and scrolls to it.
-    pub fn show(self, tab: Tab) {
-        self.select(tab);
+    pub fn show_tab(self, tab: Tab) {
+        self.select_tab(tab);
         scroll::down_to(".lab-views");
     }
 
     /// Opens a tab without scrolling.
-    pub fn select(self, tab: Tab) {
+    pub fn select_tab(self, tab: Tab) {
         self.chosen_tab.set(tab);
         self.lab
             .dispatch(Command::ShowMessages(tab == Tab::Messages));

@@ -20,7 +20,7 @@ pub fn Toolbar() -> impl IntoView {
     });
     let new = move |_| {
         lab.dispatch(Command::New);
-        page.select(Tab::Timelines);
+        page.select_tab(Tab::Timelines);
     };
     view! {
         <div class="lab-toolbar">

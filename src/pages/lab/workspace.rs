@@ -84,7 +84,7 @@ fn Tabs() -> impl IntoView {
         };
         event.prevent_default();
         let (tab, _) = tabs[next % tabs.len()];
-        page.show(tab);
+        page.show_tab(tab);
         focus::after_render(tab.id());
     };
     let button = move |(tab, label)| {
@@ -96,7 +96,7 @@ fn Tabs() -> impl IntoView {
                 id=tab.id()
                 aria-selected=move || selected().to_string()
                 tabindex=move || if selected() { 0 } else { -1 }
-                on:click=move |_| page.show(tab)
+                on:click=move |_| page.show_tab(tab)
             >
                 {text.fill(label, &[])}
             </button>

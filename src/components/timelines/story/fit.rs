@@ -36,7 +36,7 @@ impl Folding {
                 return;
             }
             attempt.update_value(|attempt| *attempt += 1);
-            let own = attempt.get_value();
+            let this_attempt = attempt.get_value();
             count.set(0);
             if !compact.get() {
                 return;
@@ -51,7 +51,7 @@ impl Folding {
                         return;
                     };
                     let excess = element.scroll_height() - element.client_height() - 1;
-                    if excess <= 0 || attempt.try_get_value() != Some(own) {
+                    if excess <= 0 || attempt.try_get_value() != Some(this_attempt) {
                         return;
                     }
                     folded = match folded {
@@ -76,7 +76,7 @@ impl Folding {
         }))
     }
 
-    pub fn hides(self, index: usize) -> bool {
+    pub fn is_folded(self, index: usize) -> bool {
         self.0.read().get(index) == Some(&true)
     }
 

@@ -75,7 +75,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     view! {
         <FoldedRows state index row />
-        <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || state.folding.hides(index) on:click=toggle>
+        <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || state.folding.is_folded(index) on:click=toggle>
             <div class="st-title" role="rowheader">
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=move_focus>{words}</button>
             </div>
@@ -102,7 +102,7 @@ fn FoldedRows(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl
     let text = use_text();
     let count = Memo::new(move |_| state.folding.folded_before(index) + row.read().omitted);
     move || {
-        let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.hides(index))?;
+        let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.is_folded(index))?;
         Some(
             view! { <div class="st-more" role="row"><div role="cell">{say!(text, StoryMore, n)}</div></div> },
         )

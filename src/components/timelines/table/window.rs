@@ -97,16 +97,16 @@ impl StepsState {
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
             // While the user drags the slider, shift the rendered rows a little at each move. Jumping by a page would
             // render too many in one frame.
-            let slides = previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
+            let is_scrubbing = previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
-            if self.is_long() && (slides || !(from..to).contains(&index)) {
+            if self.is_long() && (is_scrubbing || !(from..to).contains(&index)) {
                 self.render_from(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
             if was_clicked {
                 // Do not scroll, so that the clicked row stays under the pointer.
             } else if fork.is_some() && fork == current {
                 scroll::to_top(self.scroller, ".tl-pair");
-            } else if self.is_long() && slides {
+            } else if self.is_long() && is_scrubbing {
                 scroll::align(self.scroller, ".tl-current");
             } else {
                 scroll::reveal(self.scroller, ".tl-current");

@@ -96,7 +96,7 @@ pub fn ActionButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
         let current = move || offered.read().iter().nth_back(slot).cloned();
         let act = move |_| {
             if let Some(current) = current().filter(|_| !game.is_out_of_moves()) {
-                game.act(current.script);
+                game.play_move(current.script);
             }
         };
         view! {

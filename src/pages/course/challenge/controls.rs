@@ -41,7 +41,7 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
             .unwrap_or_default()
     });
     let on_change = Callback::new(move |value: String| {
-        game.change(|attempt| attempt.set(&name.read_value(), &value))
+        game.edit_attempt(|attempt| attempt.set(&name.read_value(), &value))
     });
     view! { <div><span class="quiet">{label.clone()}</span><Segmented label options value on_change /></div> }
 }
@@ -52,8 +52,8 @@ pub fn History(game: Game) -> impl IntoView {
     let (text, rules) = (use_text(), &game.challenge.read_value().rules);
     let (max, has_actions) = (rules.max_moves, !rules.actions.is_empty());
     let used = move || game.attempt.read().moves.len();
-    let reset = move |_| game.change(|attempt| *attempt = Attempt::default());
-    let undo = move |_| game.change(|attempt| drop(attempt.moves.pop()));
+    let reset = move |_| game.edit_attempt(|attempt| *attempt = Attempt::default());
+    let undo = move |_| game.edit_attempt(|attempt| drop(attempt.moves.pop()));
     view! {
         <fieldset class="lesson-buttons" disabled=!LIVE>
             <span class="quiet" hidden=!has_actions>{move || say!(text, ChallengeActions, n = used(), max)}</span>
@@ -61,7 +61,7 @@ pub fn History(game: Game) -> impl IntoView {
                 {say!(text, ChallengeUndo)}
             </button>
             <button class="btn plain" on:click=reset>{say!(text, LessonReset)}</button>
-            <button class="btn plain" hidden=move || !game.watching.get() on:click=move |_| game.skip()>
+            <button class="btn plain" hidden=move || !game.is_playing_move.get() on:click=move |_| game.skip()>
                 {say!(text, QuestionSkip)}
             </button>
         </fieldset>

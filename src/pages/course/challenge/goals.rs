@@ -40,7 +40,7 @@ pub fn Report(game: Game, children: Children) -> impl IntoView {
     let status = move || {
         let goals = game.goals.get();
         match goals.iter().filter(|goal| goal.is_none()).count() {
-            _ if game.watching.get() => say!(text, QuestionPlaying),
+            _ if game.is_playing_move.get() => say!(text, QuestionPlaying),
             n if n == goals.len() => say!(text, ChallengeSolved),
             n => say!(text, ChallengeProgress, n = n, all = goals.len()),
         }
@@ -49,7 +49,7 @@ pub fn Report(game: Game, children: Children) -> impl IntoView {
         let (challenge, goals) = (game.challenge.read_value(), game.goals.get());
         let failed = goals.iter().flatten().any(|shortfall| shortfall.failed);
         let relevant =
-            !game.watching.get() && (failed || *game.attempt.read() != Attempt::default());
+            !game.is_playing_move.get() && (failed || *game.attempt.read() != Attempt::default());
         let items = challenge.goals.iter().zip(goals).filter_map(|(label, shortfall)| {
             // Once a goal has failed, the open ones no longer matter.
             let shortfall = shortfall.filter(|shortfall| relevant && shortfall.failed == failed)?;
@@ -63,13 +63,13 @@ pub fn Report(game: Game, children: Children) -> impl IntoView {
         items.collect_view()
     };
     let out_of_moves = move || {
-        (game.is_out_of_moves() && !game.watching.get() && !game.solved())
+        (game.is_out_of_moves() && !game.is_playing_move.get() && !game.is_solved())
             .then(|| say!(text, ChallengeNoMoves))
     };
     // Scroll to the report only after a move has played, so that the cluster stays in view until then.
     let settled = move || {
         game.attempt.track();
-        !game.watching.get()
+        !game.is_playing_move.get()
     };
     let reveal = move |settled: &bool, _: Option<&bool>, _| {
         if *settled {

@@ -24,7 +24,7 @@ pub struct Game {
     /// playhead reaches the change.
     pub goals: Memo<Vec<Option<Shortfall>>>,
     /// Whether playback is still running towards the result of the latest move.
-    pub watching: RwSignal<bool>,
+    pub is_playing_move: RwSignal<bool>,
     pub errors: RwSignal<Vec<Mismatch>>,
     progress: SavedProgress,
 }
@@ -35,7 +35,7 @@ impl Game {
         let search = cfg!(target_arch = "wasm32").then(|| location().search().unwrap_or_default());
         let (attempt, errors) = challenge.rules.read_attempt(&search.unwrap_or_default());
         let (challenge, lab) = (StoredValue::new(challenge), Lab::new(Session::default()));
-        let (text, current, watching) = (
+        let (text, current, is_playing_move) = (
             use_text(),
             RwSignal::<Attempt>::default(),
             RwSignal::new(false),
@@ -45,8 +45,8 @@ impl Game {
             rules.shortfalls(&current.read(), &lab.run.get(), text)
         });
         let goals = Memo::new(move |shown: Option<&Vec<Option<Shortfall>>>| {
-            let Some(shown) = shown.filter(|_| watching.get()) else {
-                watching.track();
+            let Some(shown) = shown.filter(|_| is_playing_move.get()) else {
+                is_playing_move.track();
                 return at_end.get();
             };
             let (rules, result, now) = (
@@ -67,21 +67,21 @@ impl Game {
             attempt: current,
             lab,
             goals,
-            watching,
+            is_playing_move,
             errors: RwSignal::new(errors),
             progress: use_progress(),
         };
-        game.run(attempt);
+        game.simulate(attempt);
         Effect::new(move || {
-            let won = || game.solved() && at_end.read().iter().all(Option::is_none);
-            if watching.get() && (game.shows_present() || won()) {
-                watching.set(false);
+            let won = || game.is_solved() && at_end.read().iter().all(Option::is_none);
+            if is_playing_move.get() && (game.is_at_end_of_move() || won()) {
+                is_playing_move.set(false);
             }
         });
         game
     }
 
-    pub fn solved(self) -> bool {
+    pub fn is_solved(self) -> bool {
         self.goals.read().iter().all(Option::is_none)
     }
 
@@ -90,15 +90,15 @@ impl Game {
     }
 
     /// Whether the playhead has reached the end of the latest move.
-    pub fn shows_present(self) -> bool {
+    pub fn is_at_end_of_move(self) -> bool {
         self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
 
     /// Edits the attempt and jumps to the end of its run. Saves the challenge as solved if every goal is met.
-    pub fn change(self, change: impl FnOnce(&mut Attempt)) {
+    pub fn edit_attempt(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);
-        self.open(attempt);
+        self.open_attempt(attempt);
         let met = self
             .challenge
             .read_value()
@@ -111,15 +111,15 @@ impl Game {
     }
 
     /// Adds a move and plays its consequences.
-    pub fn act(self, action: String) {
+    pub fn play_move(self, action: String) {
         let from = present(&self.lab.run.get_untracked());
-        self.change(|attempt| attempt.moves.push(action));
+        self.edit_attempt(|attempt| attempt.moves.push(action));
         self.play(from, 1);
     }
 
     /// Plays the reference solution, which does not count as solving the challenge.
     pub fn show_solution(self) {
-        self.open(
+        self.open_attempt(
             self.challenge
                 .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution).0),
         );
@@ -131,7 +131,7 @@ impl Game {
 
     /// Jumps to the result of the move that is playing.
     pub fn skip(self) {
-        if self.watching.get_untracked() {
+        if self.is_playing_move.get_untracked() {
             self.lab.dispatch(Command::Last);
         }
     }
@@ -145,7 +145,7 @@ impl Game {
                 });
                 session.hurry(OUTCOME_TIME * moves.max(1) as f64);
             });
-            self.watching.set(true);
+            self.is_playing_move.set(true);
         }
     }
 
@@ -159,9 +159,9 @@ impl Game {
         )
     }
 
-    fn open(self, attempt: Attempt) {
+    fn open_attempt(self, attempt: Attempt) {
         self.errors.set(Vec::new());
-        self.run(attempt);
+        self.simulate(attempt);
         if root::attribute("data-embed").is_none() {
             // If the browser refuses, only the address bar is out of date.
             let _ = window().history().and_then(|history| {
@@ -170,7 +170,7 @@ impl Game {
         }
     }
 
-    fn run(self, attempt: Attempt) {
+    fn simulate(self, attempt: Attempt) {
         let script = match self.challenge.read_value().rules.script_of(&attempt) {
             Ok(script) => script,
             Err(error) => return self.errors.write().push(error),

@@ -55,7 +55,7 @@ impl Navigator {
         self.address.read().error.clone()
     }
 
-    pub fn retry(self) -> Option<Retry> {
+    pub fn return_page(self) -> Option<Retry> {
         self.address.read().retry
     }
 

@@ -31,7 +31,7 @@ pub fn Pager(
         let href = format!("#step-{step}");
         (Link { label, href }, Some(step))
     };
-    let (next, next_step) = match untrack(|| navigator.retry()) {
+    let (next, next_step) = match untrack(|| navigator.return_page()) {
         Some(Retry::Recap(scope)) => {
             let (label, href) = (say!(text, RecapBack), format!("../{}/", scope.slug()));
             (Link { label, href }, None)

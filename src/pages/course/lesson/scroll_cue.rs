@@ -64,17 +64,17 @@ pub fn ScrollCue(
     on_window(ev::resize, move |_| measure());
     on_window(ev::scroll, move |_| on_scroll());
 
-    let asks = move || target.get() == Some(CueTarget::Question);
+    let targets_question = move || target.get() == Some(CueTarget::Question);
     let press = move |_| {
         scroll::down_by(distance().unwrap_or_default());
-        let successor = match untrack(asks) {
+        let successor = match untrack(targets_question) {
             true => format!("question-{number}-choices"),
             false => format!("next-{number}"),
         };
         // The scroll event, which hides this button, fires before the next frame.
         request_animation_frame(move || focus::without_scrolling(&successor));
     };
-    let label = move || match asks() {
+    let label = move || match targets_question() {
         true => say!(text, LessonToQuestion),
         false => say!(text, LessonReadOn),
     };

@@ -13,7 +13,7 @@ use super::metrics::Metrics;
 use super::player::StepPlayer;
 use super::views::{ClipView, FoldedView, StepFigure};
 use crate::browser::{focus, scroll};
-use crate::components::cluster::{Additions, ClusterView};
+use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::playback::Playback;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
@@ -29,29 +29,29 @@ const LIVE: bool = cfg!(target_arch = "wasm32");
 pub fn Stage(
     figure: StepFigure,
     player: StepPlayer,
-    additions: Additions,
+    overrides: ClusterOverrides,
     children: ChildrenFn,
 ) -> impl IntoView {
-    let (text, experimenting) = (use_text(), RwSignal::new(false));
+    let (text, in_sandbox) = (use_text(), RwSignal::new(false));
     Effect::watch(
         move || player.waiting.get(),
         move |_, _, _| {
-            if experimenting.get_untracked() {
-                experimenting.set(false);
+            if in_sandbox.get_untracked() {
+                in_sandbox.set(false);
             }
         },
         false,
     );
     // Open "More" when the reader returns from the sandbox, because the focus returns to a button in it.
-    let returning = StoredValue::new(false);
+    let was_in_sandbox = StoredValue::new(false);
     let authored = move || {
-        let (additions, children) = (additions.clone(), children.clone());
+        let (overrides, children) = (overrides.clone(), children.clone());
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=additions><Picture figure player /></Provider>
-                <More open=returning.get_value()>
-                    {LIVE.then(|| view! { <ModeButton experimenting label=say!(text, LessonTry) /> })}
+                <Provider value=overrides><Picture figure player /></Provider>
+                <More open=was_in_sandbox.get_value()>
+                    {LIVE.then(|| view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> })}
                     {children()}
                     {folded.into_iter().map(|kind| view! { <FoldedView figure kind /> }).collect_view()}
                 </More>
@@ -59,9 +59,9 @@ pub fn Stage(
         }
     };
     let content = move || {
-        if experimenting.get() {
-            returning.set_value(true);
-            view! { <Sandbox figure experimenting /> }.into_any()
+        if in_sandbox.get() {
+            was_in_sandbox.set_value(true);
+            view! { <Sandbox figure in_sandbox /> }.into_any()
         } else {
             untrack(&authored).into_any()
         }
@@ -81,14 +81,14 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let outcome =
         (!LIVE && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
-    let rest = match clip.pause == clip.outcome {
+    let stop_instant = match clip.pause == clip.outcome {
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
     };
     let shown = clip.outcome.into();
     let compares = clip.scripts.len() == 2;
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
-    let captioned = move || narrate && !player.waiting.get() && player.lab.playhead.get() != rest;
+    let captioned = move || narrate && !player.waiting.get() && player.lab.playhead.get() != stop_instant;
     view! {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
             <ClipView figure kind />
@@ -113,7 +113,7 @@ fn StaticOutcome(figure: StepFigure) -> impl IntoView {
 
 /// "Try it yourself". It has its own store, so nothing here affects the question.
 #[component]
-fn Sandbox(figure: StepFigure, experimenting: RwSignal<bool>) -> impl IntoView {
+fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
     let (text, root) = (use_text(), use_route().root());
     let fresh = move || figure.clip.read_value().sandbox();
     let lab = Lab::new(fresh());
@@ -127,7 +127,7 @@ fn Sandbox(figure: StepFigure, experimenting: RwSignal<bool>) -> impl IntoView {
         <Provider value=lab>
             <div class="lesson-sandbox">
                 <div class="lesson-buttons">
-                    <ModeButton experimenting label=say!(text, LessonTryClose) />
+                    <SandboxToggle in_sandbox label=say!(text, LessonTryClose) />
                     <button class="btn" on:click=reset>{say!(text, LessonReset)}</button>
                     <a href=href target="_blank">{say!(text, LessonOpenLab)}</a>
                 </div>
@@ -144,10 +144,10 @@ fn Sandbox(figure: StepFigure, experimenting: RwSignal<bool>) -> impl IntoView {
 
 /// Switches between the authored run and the sandbox, then focuses the button that switches back.
 #[component]
-fn ModeButton(experimenting: RwSignal<bool>, label: String) -> impl IntoView {
+fn SandboxToggle(in_sandbox: RwSignal<bool>, label: String) -> impl IntoView {
     const ID: &str = "switch-run";
     let switch = move |_| {
-        experimenting.update(|on| *on = !*on);
+        in_sandbox.update(|on| *on = !*on);
         focus::after_render(ID);
     };
     view! { <button class="btn" id=ID on:click=switch>{label}</button> }

@@ -15,8 +15,8 @@ use super::share::Share;
 use super::stage::Stage;
 use super::views::StepFigure;
 use super::watch::{Afterword, WatchButton};
-use crate::components::cluster::Additions;
-use crate::components::question::{Outcome, Question};
+use crate::components::cluster::ClusterOverrides;
+use crate::components::question::{OutcomePlayback, Question};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Prose, Trace, inline};
 
@@ -44,13 +44,13 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let unanswered =
         Memo::new(move |_| answer.is_some_and(|answer| answer.response.read().is_none()));
     let watch_label = action.clone().filter(|_| asked.is_none());
-    let watches = watch_label.is_some();
-    let started = RwSignal::new(!watches);
-    let is_still_comparison = comparison.is_some() && !watches;
-    let additions = Additions {
+    let has_watch_button = watch_label.is_some();
+    let started = RwSignal::new(!has_watch_button);
+    let is_still_comparison = comparison.is_some() && !has_watch_button;
+    let overrides = ClusterOverrides {
         run_names: comparison.map(|names| names.map(|name| name.replace('`', ""))),
         producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
-        ..Additions::default()
+        ..ClusterOverrides::default()
     };
     let clip = StoredValue::new(clip);
     let figure = StepFigure {
@@ -72,7 +72,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             .is_some_and(|(prediction, _)| prediction.optional);
     let cue = Signal::derive(move || match answer {
         Some(_) => unanswered.get().then_some(CueTarget::Question),
-        None => (!watches).then_some(CueTarget::Content),
+        None => (!has_watch_button).then_some(CueTarget::Content),
     });
     let ending = (number == lesson.steps.len()).then(|| view! { <Ending navigator finished /> });
     view! {
@@ -80,7 +80,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             class="lesson-step"
             class:lesson-asking=move || answer.is_some() && !finished.get()
             class:lesson-comparison=is_still_comparison
-            class:lesson-watch=watches
+            class:lesson-watch=has_watch_button
             id=format!("step-{number}")
             aria-labelledby=format!("heading-{number}")
         >
@@ -90,14 +90,14 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                     <h2 id=format!("heading-{number}") tabindex="-1">{inline(&heading)}</h2>
                     <Prose html=body_html />
                 </div>
-                {asked.map(|(prediction, answer)| view! { <Ask prediction answer action player number /> })}
-                {watches.then(|| view! { <Afterword html=after_html player /> })}
+                {asked.map(|(prediction, answer)| view! { <StepQuestion prediction answer action player number /> })}
+                {has_watch_button.then(|| view! { <Afterword html=after_html player /> })}
                 {ending}
                 <Pager navigator current=number finished can_skip cue>
                     {watch_label.map(|label| view! { <WatchButton label started player /> })}
                 </Pager>
             </div>
-            <Stage figure player additions>
+            <Stage figure player overrides>
                 {LIVE.then(|| view! { " "<Share navigator /> })}
                 {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
                 {LIVE.then(|| view! { <Reference navigator /> })}
@@ -108,7 +108,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
 }
 
 #[component]
-fn Ask(
+fn StepQuestion(
     prediction: Prediction,
     answer: StepAnswer,
     action: Option<String>,
@@ -125,7 +125,7 @@ fn Ask(
         trace,
     } = prediction;
     let hint = (LIVE && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
-    let outcome = Outcome {
+    let outcome = OutcomePlayback {
         playing: player.playing_outcome,
         skip: Callback::new(move |()| player.skip()),
     };
