@@ -160,7 +160,7 @@ impl Consumer {
         let Some(broker) =
             to.filter(|broker| to == self.connected_to || self.reachability.responds(*broker))
         else {
-            if self.reachability.awaits_connection(to, context) {
+            if self.reachability.poll_connection_attempt(to, context) {
                 self.poll_later(context, sink);
             } else {
                 self.find_leader(context, sink);

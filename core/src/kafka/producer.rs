@@ -232,7 +232,7 @@ impl Producer {
         if !self.is_ready(index, context, lookup.cached_up) {
             if self
                 .reachability
-                .awaits_connection(self.known_leader, context)
+                .poll_connection_attempt(self.known_leader, context)
             {
                 return None;
             }
@@ -241,7 +241,7 @@ impl Producer {
             if !self.is_ready(index, context, accepts) {
                 // The refreshed metadata may name the same blackholed leader, which starts another connection attempt.
                 self.reachability
-                    .awaits_connection(self.known_leader, context);
+                    .poll_connection_attempt(self.known_leader, context);
                 return None;
             }
         }

@@ -6,7 +6,7 @@
 
 use super::check::check;
 use super::placement::Placement;
-use super::quorum::{Host, Quorum, subject};
+use super::quorum::{Host, Quorum, affected_broker};
 use super::shorthand::leaves_down;
 use super::step_line::{StepLine, Target};
 use super::value::{Action, Scenario, Step, When};
@@ -30,9 +30,9 @@ pub(super) struct Expander {
     /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller does not prevent them.
     writes_to_zookeeper: bool,
     /// Whether the script itself, rather than a lost majority, has stopped the controller.
-    killed: bool,
+    is_killed_by_script: bool,
     /// The brokers that the script itself has cut off from the controller.
-    detached: BrokerSet,
+    cut_by_script: BrokerSet,
     /// Whether the actions so far leave the simulator's controller stopped.
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
@@ -41,8 +41,8 @@ pub(super) struct Expander {
     unconfirmed: BrokerSet,
     /// The previous active controller, if it still runs but is silent or cut off. It may return before the election
     /// ends.
-    missing: Option<Host>,
-    simulations: u32,
+    previous_active: Option<Host>,
+    simulation_count: u32,
     actions: Vec<Action>,
 }
 
@@ -71,7 +71,7 @@ impl Expander {
 
     /// Returns the actions that stop or cut off the controller if some voters are down in the script's initial state.
     pub fn initial_actions(&mut self) -> Vec<Action> {
-        self.follow_quorum();
+        self.sync_controller_with_quorum();
         std::mem::take(&mut self.actions)
     }
 
@@ -101,9 +101,9 @@ impl Expander {
         if line
             .targets
             .iter()
-            .any(|target| subject(target.action()).is_some())
+            .any(|target| affected_broker(target.action()).is_some())
         {
-            self.confirm(line.when, scenario);
+            self.confirm_voter_states(line.when, scenario);
         }
         for target in &line.targets {
             if line.restarts {
@@ -114,8 +114,8 @@ impl Expander {
                 Target::Zone { name, action, each } => self.perform_in_zone(name, action, each),
             }
         }
-        self.reinstate(line.when, scenario);
-        self.follow_quorum();
+        self.reinstate_previous_controller(line.when, scenario);
+        self.sync_controller_with_quorum();
         if self.actions.is_empty() {
             // A line without an effect still needs a step, because an `after` on the next line is timed from it.
             self.actions.push(Action::Wait(Millis(0)));
@@ -126,7 +126,7 @@ impl Expander {
     /// Stops the target's running hosts, as the first half of a `restart`.
     fn stop(&mut self, target: &Target, scenario: &Scenario) {
         let running = |actions: &[Action]| {
-            let brokers = actions.iter().filter_map(subject);
+            let brokers = actions.iter().filter_map(affected_broker);
             Vec::from_iter(
                 brokers
                     .filter(|broker| !leaves_down(scenario, *broker))
@@ -141,7 +141,7 @@ impl Expander {
             }
             Target::Zone { name, each, .. } => {
                 self.perform_in_zone(name, &Action::Stop(BrokerId::default()), &running(each));
-                self.follow_quorum();
+                self.sync_controller_with_quorum();
             }
         }
     }
@@ -219,7 +219,7 @@ impl Expander {
 
     /// Applies one action to the quorum's state, and adds the simulator actions that it results in.
     fn perform(&mut self, mut action: Action) {
-        if let Some(broker) = subject(&action) {
+        if let Some(broker) = affected_broker(&action) {
             self.quorum.apply(&action, Host::Broker(broker));
         } else if action == Action::HealAll {
             self.quorum.heal_all();
@@ -228,13 +228,13 @@ impl Expander {
             return self.actions.push(action);
         }
         match &mut action {
-            // `follow_quorum` turns these into actions, if the voters allow it.
-            Action::KillController => return self.killed = true,
-            Action::StartController => return self.killed = false,
+            // `sync_controller_with_quorum` turns these into actions, if the voters allow it.
+            Action::KillController => return self.is_killed_by_script = true,
+            Action::StartController => return self.is_killed_by_script = false,
             Action::CutController(broker)
             | Action::Cut(Node::Broker(broker), Node::Controller)
             | Action::Cut(Node::Controller, Node::Broker(broker)) => {
-                self.detached.insert(*broker);
+                self.cut_by_script.insert(*broker);
                 if self.controller_cuts.insert(*broker) {
                     self.actions.push(action);
                 }
@@ -243,19 +243,19 @@ impl Expander {
             Action::HealController(broker)
             | Action::HealLink(Node::Broker(broker), Node::Controller)
             | Action::HealLink(Node::Controller, Node::Broker(broker)) => {
-                return self.attach(*broker);
+                return self.heal_controller_link(*broker);
             }
             Action::Isolate(broker) => {
                 self.controller_cuts.insert(*broker);
             }
             Action::Heal(broker) => {
                 self.controller_cuts.remove(*broker);
-                self.detached.remove(*broker);
+                self.cut_by_script.remove(*broker);
             }
-            Action::HealAll => (self.controller_cuts, self.detached) = Default::default(),
+            Action::HealAll => (self.controller_cuts, self.cut_by_script) = Default::default(),
             Action::Start { broker, wait, .. } => {
                 self.unconfirmed.insert(*broker);
-                self.follow_quorum();
+                self.sync_controller_with_quorum();
                 // Do not wait for the broker to be unfenced while the controller is down: the next step may be the one
                 // that restores the majority.
                 *wait &= !self.controller_down;
@@ -263,7 +263,7 @@ impl Expander {
             Action::Stop(broker) => {
                 let host = Host::Broker(*broker);
                 let was_running =
-                    self.unconfirmed.insert(*broker) && self.quorum.resigned.contains(&host);
+                    self.unconfirmed.insert(*broker) && self.quorum.stopped_cleanly.contains(&host);
                 // A controlled shutdown cannot finish without a controller, so a restart's `start` will have no effect.
                 if was_running
                     && self.controller_down
@@ -273,7 +273,7 @@ impl Expander {
                     self.quorum.stopping.insert(host);
                 }
                 self.actions.push(action);
-                return self.follow_quorum();
+                return self.sync_controller_with_quorum();
             }
             _ => {}
         }
@@ -282,8 +282,8 @@ impl Expander {
 
     /// Undoes the script's cut between a broker and the controller, including the broker's links to dedicated
     /// controllers.
-    fn attach(&mut self, broker: BrokerId) {
-        self.detached.remove(broker);
+    fn heal_controller_link(&mut self, broker: BrokerId) {
+        self.cut_by_script.remove(broker);
         for voter in self.quorum.voters().to_vec() {
             if matches!(voter, Host::Controller(_)) {
                 self.quorum.set_cut(Host::Broker(broker), voter, false);
@@ -292,7 +292,7 @@ impl Expander {
     }
 
     /// Adds the actions that make the controller and its links match the state of the voters.
-    fn follow_quorum(&mut self) {
+    fn sync_controller_with_quorum(&mut self) {
         if self.quorum.voters().is_empty() {
             return;
         }
@@ -300,7 +300,7 @@ impl Expander {
         let lost = self.quorum.replace_active(&majority);
         if !majority.is_empty() || self.writes_to_zookeeper {
             for &broker in &self.placement.brokers {
-                if self.detached.contains(broker) || !self.quorum.reaches(broker, &majority) {
+                if self.cut_by_script.contains(broker) || !self.quorum.reaches(broker, &majority) {
                     if self.controller_cuts.insert(broker) {
                         self.actions.push(Action::CutController(broker));
                     }
@@ -309,7 +309,7 @@ impl Expander {
                 }
             }
         }
-        let is_down = majority.is_empty() || self.killed;
+        let is_down = majority.is_empty() || self.is_killed_by_script;
         if std::mem::replace(&mut self.controller_down, is_down) != is_down {
             self.actions.push(if is_down {
                 Action::KillController
@@ -317,20 +317,20 @@ impl Expander {
                 Action::StartController
             });
         } else if let Some(lost) = lost.filter(|_| !is_down) {
-            self.missing = Some(lost);
+            self.previous_active = Some(lost);
             self.actions.push(Action::CONTROLLER_FAILOVER);
             // A controller that stops cleanly resigns, so the voters elect at once.
-            if self.quorum.resigned.contains(&lost) {
+            if self.quorum.stopped_cleanly.contains(&lost) {
                 self.actions.push(Action::StartController);
             }
         }
     }
 
     /// Makes the previous controller active again if it rejoins the majority before its successor is elected.
-    fn reinstate(&mut self, when: When, scenario: &Scenario) {
-        self.missing.take_if(|host| self.quorum.down.contains(host));
+    fn reinstate_previous_controller(&mut self, when: When, scenario: &Scenario) {
+        self.previous_active.take_if(|host| self.quorum.down.contains(host));
         let is_back = |host: &mut Host| self.quorum.majority().contains(host);
-        if let Some(host) = self.missing.take_if(is_back)
+        if let Some(host) = self.previous_active.take_if(is_back)
             && let Some(state) = self.simulate(when, scenario)
             && state
                 .simulation
@@ -345,10 +345,10 @@ impl Expander {
     /// Simulates the steps of `scenario` and returns the state at `when`. Returns `None` if the steps are invalid, the
     /// run ends earlier, or [`MAX_SIMULATIONS`] is used up.
     fn simulate(&mut self, when: When, scenario: &Scenario) -> Option<State> {
-        if self.simulations == MAX_SIMULATIONS {
+        if self.simulation_count == MAX_SIMULATIONS {
             return None;
         }
-        self.simulations += 1;
+        self.simulation_count += 1;
         let mut probe = scenario.clone();
         probe.steps.push(Step {
             when,
@@ -359,7 +359,7 @@ impl Expander {
         }
         let run = sim::run(&probe);
         let Some(at) = run.steps.last().and_then(|step| step.began) else {
-            self.simulations = MAX_SIMULATIONS;
+            self.simulation_count = MAX_SIMULATIONS;
             return None;
         };
         Some(run.at(Instant {
@@ -370,7 +370,7 @@ impl Expander {
 
     /// Simulates the script up to `when`, to learn which voters run. A `start` can fail: a node exits if it cannot
     /// register within a minute, and cannot start while it is shutting down.
-    fn confirm(&mut self, when: When, scenario: &Scenario) {
+    fn confirm_voter_states(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
         let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));
         if voters.is_empty() || !self.is_kraft {

@@ -199,7 +199,7 @@ struct Parser {
     /// The expander, which is created at the first step because it needs the start section.
     expander: Option<Expander>,
     statements: Vec<Statement>,
-    names_zones: bool,
+    mentions_zones: bool,
     marks: Vec<(Place, Mark)>,
     has_title: bool,
     /// Whether the parser has seen a line with a script step, even an invalid one.
@@ -328,8 +328,8 @@ impl Parser {
         }
         self.parsed.scenario.start = Some(Start::default());
         self.marks.push((Place::Start(""), first.mark));
-        self.names_zones |= rest.iter().any(|token| token.value.contains(ZONE));
-        let rest = shorthand::spell_out_lists(&START, rest, &self.setup.placement)?;
+        self.mentions_zones |= rest.iter().any(|token| token.value.contains(ZONE));
+        let rest = shorthand::expand_zones_in_lists(&START, rest, &self.setup.placement)?;
         let (form, marks) = arguments(&START, &rest, end)?;
         for (name, mark) in marks {
             self.marks.push((Place::Start(name), mark));
@@ -403,7 +403,7 @@ impl Parser {
         self.expander = Some(expander);
         let first = self.parsed.scenario.steps.len();
         self.push_steps(line.when, actions, line, token)?;
-        self.names_zones |= line.text.contains(ZONE);
+        self.mentions_zones |= line.text.contains(ZONE);
         self.statements.push(Statement {
             when: line.when,
             action: Arc::clone(&line.text),
@@ -415,7 +415,7 @@ impl Parser {
                 Target::Zone { action, .. } => Some(action.clone()),
                 Target::Single(_) => None,
             },
-            on_controller: is_on_controller(line.targets[0].action()),
+            targets_controller: is_on_controller(line.targets[0].action()),
         });
         Ok(())
     }
@@ -490,7 +490,7 @@ impl Parser {
                 setup: self.setup,
                 parsed: self.parsed,
                 statements: self.statements,
-                names_zones: self.names_zones,
+                mentions_zones: self.mentions_zones,
             });
         }
         self.errors.sort_by_key(|error| (error.line, error.column));

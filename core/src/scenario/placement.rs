@@ -126,9 +126,9 @@ impl Placement {
 
     /// Checks that every voter that is a broker belongs to the cluster.
     pub(super) fn check(&self) -> Result<(), SettingError> {
-        let is_stranger =
+        let is_unknown_broker =
             |voter: &&Voter| matches!(voter, Voter::Broker(id) if !self.brokers.contains(id));
-        match self.voters().iter().find(is_stranger) {
+        match self.voters().iter().find(is_unknown_broker) {
             Some(voter) => Err(SettingError::new(
                 &voter.to_string(),
                 Expected::BrokerOf(self.brokers.clone()),
@@ -162,7 +162,7 @@ impl Placement {
     }
 
     /// Replaces each zone in a comma-separated list by its brokers.
-    pub(super) fn spell_out(&self, list: &str) -> Result<String, SettingError> {
+    pub(super) fn expand_zones(&self, list: &str) -> Result<String, SettingError> {
         let mut items = Vec::new();
         for item in list.split(',') {
             match self.read_zone(item)? {

@@ -24,7 +24,7 @@ pub(super) struct Quorum {
     /// The hosts that are still shutting down, so that `start` has no effect on them.
     pub stopping: Set<Host>,
     /// The hosts that are down after a clean stop.
-    pub resigned: Set<Host>,
+    pub stopped_cleanly: Set<Host>,
     /// The active controller, if the script names one.
     pub active: Option<Host>,
     frozen: Set<Host>,
@@ -67,7 +67,7 @@ impl Quorum {
             Action::Stop(_) if self.frozen.contains(&host) => {}
             Action::Stop(_) => {
                 if self.is_live(host) {
-                    self.resigned.insert(host);
+                    self.stopped_cleanly.insert(host);
                 }
                 self.down.insert(host);
             }
@@ -78,7 +78,7 @@ impl Quorum {
             }
             Action::Start { .. } if !self.stopping.contains(&host) => {
                 self.down.remove(&host);
-                self.resigned.remove(&host);
+                self.stopped_cleanly.remove(&host);
             }
             Action::Freeze(_) if !self.down.contains(&host) => {
                 self.frozen.insert(host);
@@ -135,17 +135,17 @@ impl Quorum {
         let mut live = self.voters.clone();
         live.retain(|voter| self.is_live(*voter));
         let needed = self.voters.len() / 2 + 1;
-        let is_member = |voter: &Host| self.completes(*voter, &live, needed);
+        let is_member = |voter: &Host| self.has_connected_group(*voter, &live, needed);
         live.iter().copied().filter(is_member).collect()
     }
 
     /// Whether `voter` and some of the `candidates` form a group of `size` hosts that are all connected to each other.
-    fn completes(&self, voter: Host, candidates: &[Host], size: usize) -> bool {
+    fn has_connected_group(&self, voter: Host, candidates: &[Host], size: usize) -> bool {
         let mut peers = candidates.to_vec();
         peers.retain(|peer| *peer != voter && !self.is_cut(voter, *peer));
         size <= 1
             || (0..peers.len())
-                .any(|place| self.completes(peers[place], &peers[place + 1..], size - 1))
+                .any(|place| self.has_connected_group(peers[place], &peers[place + 1..], size - 1))
     }
 
     /// Replaces an active controller that is outside the majority by the next voter that is inside it. Returns the
@@ -169,7 +169,7 @@ impl Quorum {
 }
 
 /// The broker whose process or links an action changes.
-pub(super) fn subject(action: &Action) -> Option<BrokerId> {
+pub(super) fn affected_broker(action: &Action) -> Option<BrokerId> {
     match *action {
         Action::Stop(broker)
         | Action::Kill(broker)

@@ -9,7 +9,7 @@ use super::names;
 use super::parser::{self, Parsed};
 use super::placement::Placement;
 use super::printer::{print, print_header, print_when};
-use super::setup::{Setup, placing_pair};
+use super::setup::{Setup, placement_pair_index};
 use super::value::{Action, Scenario, When};
 use crate::clients::Client;
 use crate::kafka::message::Node;
@@ -33,7 +33,7 @@ pub struct Script {
     pub(super) setup: Setup,
     pub(super) parsed: Parsed,
     pub(super) statements: Vec<Statement>,
-    pub(super) names_zones: bool,
+    pub(super) mentions_zones: bool,
 }
 
 /// One step as it was written. A `repeat` line has one for each repetition.
@@ -53,7 +53,7 @@ pub struct Statement {
     /// The statement's action, if its first target is a zone. The broker in it is a placeholder.
     pub(super) on_zone: Option<Action>,
     /// Whether the statement itself names an action on the controller or on a link to it.
-    pub(super) on_controller: bool,
+    pub(super) targets_controller: bool,
 }
 
 /// The reason that a step is part of a script's expanded scenario.
@@ -167,7 +167,7 @@ impl Script {
     /// ```
     pub fn origin_of(&self, step: usize) -> Option<StepOrigin<'_>> {
         let statement = &self.statements[self.statement_of(step)?];
-        let is_written = statement.on_controller && statement.steps.contains(&step);
+        let is_written = statement.targets_controller && statement.steps.contains(&step);
         let action = &self.scenario().steps.get(step)?.action;
         if !self.placement().voters().is_empty() && is_on_controller(action) && !is_written {
             return Some(StepOrigin::Quorum);
@@ -177,7 +177,7 @@ impl Script {
 
     /// Whether the steps depend on the zones or the voters, so that printing the scenario would lose information.
     pub fn depends_on_placement(&self) -> bool {
-        self.names_zones || !self.placement().voters().is_empty()
+        self.mentions_zones || !self.placement().voters().is_empty()
     }
 
     /// The value of a setting, including `voters` and `client`.
@@ -222,7 +222,7 @@ impl Script {
                 ..
             } = errors.swap_remove(0);
             vec![(
-                placing_pair(pairs),
+                placement_pair_index(pairs),
                 SettingError {
                     found,
                     expected,
@@ -254,7 +254,7 @@ impl From<Scenario> for Script {
                 failed_voters: 0,
                 active_voter: None,
                 on_zone: None,
-                on_controller: is_on_controller(&step.action),
+                targets_controller: is_on_controller(&step.action),
             })
             .collect();
         Script {
@@ -265,7 +265,7 @@ impl From<Scenario> for Script {
                 scenario,
             },
             statements,
-            names_zones: false,
+            mentions_zones: false,
         }
     }
 }

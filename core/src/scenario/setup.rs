@@ -68,7 +68,7 @@ impl Setup {
         self.placement = Placement::new(&self.settings, voters);
         if let (true, Err(error)) = (errors.is_empty(), self.placement.check()) {
             let place = of_voters.first().copied();
-            errors.push((place.unwrap_or_else(|| placing_pair(pairs)), error));
+            errors.push((place.unwrap_or_else(|| placement_pair_index(pairs)), error));
         }
 
         for &(name, value) in pairs {
@@ -109,7 +109,7 @@ impl Setup {
 
 /// Returns the index of the `(name, value)` pair to blame when new settings remove a broker or zone that the script
 /// uses.
-pub(super) fn placing_pair(pairs: &[(&str, &str)]) -> usize {
+pub(super) fn placement_pair_index(pairs: &[(&str, &str)]) -> usize {
     let position = |wanted| {
         let canonical = |name| names::find(name).map_or(name, |setting| setting.name);
         pairs.iter().position(|pair| canonical(pair.0) == wanted)

@@ -44,7 +44,7 @@ pub(super) fn items<'a>(
         return Ok(None);
     }
     let all = placement
-        .spell_out(&first.value)
+        .expand_zones(&first.value)
         .map_err(|error| locate(first, error))?;
     if read_brokers(&all).is_none() {
         let (min, max) = (1, MAX_BROKERS);
@@ -64,24 +64,24 @@ pub(super) fn items<'a>(
 }
 
 /// Replaces each zone with its brokers in the arguments that take a list of brokers, such as that of `await-isr`.
-pub(super) fn spell_out_lists<'a>(
+pub(super) fn expand_zones_in_lists<'a>(
     verb: &Verb,
     arguments: &[Token<'a>],
     placement: &Placement,
 ) -> Result<Vec<Token<'a>>, ScriptError> {
-    let spell_out = |token: &Token<'a>| {
+    let expand_zones = |token: &Token<'a>| {
         let param = match token.key {
             Some(key) => verb.params.iter().find(|param| param.name == key),
             None => verb.params.first(),
         };
         let mut token = token.clone();
         if param.is_some_and(|param| param.kind == Kind::Brokers) && token.value.contains(ZONE) {
-            let brokers = placement.spell_out(&token.value);
+            let brokers = placement.expand_zones(&token.value);
             token.value = brokers.map_err(|error| locate(&token, error))?.into();
         }
         Ok(token)
     };
-    arguments.iter().map(spell_out).collect()
+    arguments.iter().map(expand_zones).collect()
 }
 
 /// Converts an error to a script error that is positioned at the offending list item.

@@ -66,7 +66,7 @@ impl StepLine {
         let verb = verbs::find_in_script(word.text).ok_or_else(|| unknown_action(word))?;
         let restarts = verb.word == RESTART.word;
         let name = if restarts { "start" } else { verb.word };
-        let mut tokens = shorthand::spell_out_lists(verb, rest, placement)?;
+        let mut tokens = shorthand::expand_zones_in_lists(verb, rest, placement)?;
         let mut marks = Vec::new();
         // Reads the action, with `broker` in place of the list.
         let mut action = |broker: Option<BrokerId>| {

@@ -153,7 +153,7 @@ impl Simulation {
         if matches!(action, Action::Elect(_) | Action::SetConfig(_)) && self.admin_call_fails() {
             return StepOutcome::Impossible(NO_BROKER_RUNNING);
         }
-        if self.is_zookeeper_alone()
+        if self.is_controller_vacant()
             && let Some(outcome) = self.perform_without_controller(action, event, recorder)
         {
             return outcome;

@@ -305,7 +305,7 @@ impl<'a> Judge<'a> {
         if self.run.scenario.settings.isolation == Isolation::ReadUncommitted {
             return;
         }
-        let aborted = self.aborted_from(broker, from);
+        let aborted = self.aborted_records_from(broker, from);
         for number in self.records_between(broker, from, to) {
             if aborted.contains(&number) {
                 continue;
@@ -318,7 +318,7 @@ impl<'a> Judge<'a> {
 
     /// Returns the aborted records in a broker's log, starting at offset `from`. A record is aborted if its producer's
     /// next marker in that log is an abort marker, even one from a later transaction.
-    fn aborted_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
+    fn aborted_records_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
         let log = self
             .logs
             .get(&broker)

@@ -45,7 +45,7 @@ pub struct Simulation {
     pub controller_found_at: Millis,
     pub(crate) failover: Option<Failover>,
     /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller must handle them.
-    pub(super) unhandled_failures: bool,
+    pub(super) has_missed_failures: bool,
     pub(super) stalls: Stalls,
     /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.
     pub(super) new_disks: BrokerSet,
@@ -151,7 +151,7 @@ impl Simulation {
             now: Millis(0),
             controller_found_at: Millis(0),
             failover: None,
-            unhandled_failures: false,
+            has_missed_failures: false,
         };
         if let Some(identity) = simulation.progress.transaction {
             simulation.track_transaction(identity, None);
@@ -290,7 +290,7 @@ impl Simulation {
             Due::Timer {
                 timer: timer @ (Timer::SessionCheck | Timer::LeaderRebalance),
                 ..
-            } if self.is_zookeeper_alone() => self.fire_without_controller(timer, recorder),
+            } if self.is_controller_vacant() => self.fire_without_controller(timer, recorder),
             Due::Timer { timer, set_by } => self.input(recorder, set_by, &Input::Timer(timer)),
         }
     }

@@ -192,7 +192,7 @@ impl Simulation {
             previous.ending.is_some() || !matches!(previous.phase, Phase::Empty | Phase::Complete)
         });
         if !blocked {
-            self.continue_producer(index);
+            self.reuse_previous_producer_id(index);
         }
         let producer = &mut self.cluster.producer;
         let released = producer.set_blocked(identity, blocked) && !blocked;
@@ -223,7 +223,7 @@ impl Simulation {
     }
 
     /// Gives a transaction the producer id of its predecessor, once that has completed.
-    fn continue_producer(&mut self, index: usize) {
+    fn reuse_previous_producer_id(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {
             return;
@@ -232,7 +232,7 @@ impl Simulation {
             let is_fenced = previous.timed_out || self.cluster.settings.rules.transaction_v2;
             self.cluster
                 .producer
-                .succeed(previous.identity, all[index].identity, is_fenced);
+                .inherit_producer_id(previous.identity, all[index].identity, is_fenced);
         }
     }
 

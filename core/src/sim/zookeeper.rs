@@ -14,7 +14,7 @@ use crate::scenario::value::{Action, ConfigChange, StepOutcome};
 
 impl Simulation {
     /// Whether ZooKeeper works, but no broker can act as the controller.
-    pub(super) fn is_zookeeper_alone(&self) -> bool {
+    pub(super) fn is_controller_vacant(&self) -> bool {
         let controller = &self.cluster.controller;
         let can_control = |broker: &Broker| {
             matches!(broker.process, Process::Running | Process::ShuttingDown)
@@ -33,7 +33,7 @@ impl Simulation {
     pub(super) fn fire_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
         if timer == Timer::SessionCheck {
             self.with_outputs(recorder, None, |simulation, outputs| {
-                simulation.unhandled_failures |= simulation
+                simulation.has_missed_failures |= simulation
                     .cluster
                     .with_controller(simulation.now, |zookeeper, context| {
                         zookeeper.expire_without_controller(context, outputs)
@@ -58,7 +58,7 @@ impl Simulation {
                 return Some(StepOutcome::Error(KafkaError::RequestTimedOut));
             }
             Action::Fence(broker) => {
-                self.unhandled_failures = true;
+                self.has_missed_failures = true;
                 self.on_controller(event, recorder, |zookeeper, context, out| {
                     zookeeper.fence_without_controller(context, broker, out)
                 });
@@ -75,9 +75,9 @@ impl Simulation {
 
     /// Once a broker can act as the controller again, handles the sessions that ended while there was none.
     pub(super) fn handle_missed_failures(&mut self, recorder: &mut Recorder) {
-        if self.unhandled_failures && self.cluster.controller.running && !self.is_zookeeper_alone()
+        if self.has_missed_failures && self.cluster.controller.running && !self.is_controller_vacant()
         {
-            self.unhandled_failures = false;
+            self.has_missed_failures = false;
             let trigger = recorder.trigger();
             self.with_outputs(recorder, trigger, |simulation, outputs| {
                 simulation

@@ -111,7 +111,7 @@ pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = part(text, answer, of);
     match of {
         Part::Copies => say!(text, AnswerShortCopies, value = words.value),
-        Part::Writes if leads_with_failure(answer) => words.value,
+        Part::Writes if has_failures_without_delay(answer) => words.value,
         Part::Writes if answer.writes.delay().0 == 0 => String::new(),
         _ => say!(text, AnswerLine, name = words.name, value = words.value),
     }
@@ -224,18 +224,18 @@ fn copies(text: &Text, answer: &Answer) -> ValueAndNotes {
 }
 
 /// Whether sends failed although writes never stopped or waited. The failures then come first in the Writes part.
-fn leads_with_failure(answer: &Answer) -> bool {
+fn has_failures_without_delay(answer: &Answer) -> bool {
     answer.failed > 0 && answer.writes.delay().0 == 0
 }
 
 fn writes(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let late = answer.writes.late().map(|wait| match wait.duration() {
+    let delay = answer.writes.late().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
         None => say!(text, AnswerAcksPending),
     });
-    let (value, mut notes) = availability(text, answer, answer.writes, late);
+    let (value, mut notes) = availability(text, answer, answer.writes, delay);
     match failures(text, answer) {
-        Some(failed) if leads_with_failure(answer) => (failed, vec![value]),
+        Some(failed) if has_failures_without_delay(answer) => (failed, vec![value]),
         failed => {
             notes.extend(failed);
             (value, notes)
@@ -244,11 +244,11 @@ fn writes(text: &Text, answer: &Answer) -> ValueAndNotes {
 }
 
 fn reads(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let late = answer.reads.late().map(|wait| match wait.duration() {
+    let delay = answer.reads.late().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
         None => say!(text, AnswerStillHidden),
     });
-    availability(text, answer, answer.reads, late)
+    availability(text, answer, answer.reads, delay)
 }
 
 /// Formats the outages of writes or of reads. `delay` describes a long wait that no outage accounts for.
@@ -256,11 +256,11 @@ fn availability(
     text: &Text,
     answer: &Answer,
     of: Availability,
-    late: Option<String>,
+    delay: Option<String>,
 ) -> ValueAndNotes {
     let Some(stop) = of.stop else {
-        let value = match late {
-            Some(late) => late,
+        let value = match delay {
+            Some(delay) => delay,
             None if answer.cut_off => say!(text, AnswerNotStoppedYet),
             None => say!(text, AnswerNeverStopped),
         };
@@ -291,7 +291,7 @@ fn availability(
             None,
         ),
     };
-    let mut words: Vec<String> = [Some(value), others, late].into_iter().flatten().collect();
+    let mut words: Vec<String> = [Some(value), others, delay].into_iter().flatten().collect();
     // A delay that outlasts the run matters more than an outage that has ended, so it goes first.
     if of.late().is_some_and(|wait| wait.end.is_none()) {
         words.rotate_right(1);

@@ -6,7 +6,7 @@ use crate::{Text, say};
 
 const ELR: &str = "eligible.leader.replicas";
 /// The prefixes of the settings that only control the simulation.
-const SIMULATOR: [&str; 8] = [
+const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",
     "isr",
     "producer.metadata",
@@ -30,7 +30,7 @@ pub fn name(text: &Text, name: &str) -> String {
         "rule.controller" => say!(text, KafkaNameController),
         "client" => say!(text, ClientDefaults),
         _ if matches!(name, "defaults" | "fetch")
-            || SIMULATOR.iter().any(|prefix| name.starts_with(prefix)) =>
+            || SIMULATOR_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) =>
         {
             say!(text, KafkaNameOfScript, name)
         }

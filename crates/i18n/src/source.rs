@@ -199,8 +199,8 @@ pub fn compare(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
 }
 
 /// Formats a language file as a catalogue: one message per line, in key order, without the keys.
-pub fn messages(english: &LanguageFile) -> String {
-    let entries = english.entries.iter();
+pub fn messages(file: &LanguageFile) -> String {
+    let entries = file.entries.iter();
     entries.flat_map(|entry| [&entry.message, "\n"]).collect()
 }
 

@@ -109,9 +109,9 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
             .clone()
             .any(|place| statement.leaves_voter_failed(place))
     };
-    let names_active = script.placement().active_voter().is_some()
+    let has_active_voter = script.placement().active_voter().is_some()
         && script.settings().rules.controller == ControllerKind::KRaft;
-    if !names_active && script.statements().iter().any(loses_voter) {
+    if !has_active_voter && script.statements().iter().any(loses_voter) {
         all.push(with(WarningSeverity::Note)(say!(text, NoteVotersElection)));
     }
     all.sort_by_key(|warning| warning.severity);

@@ -37,7 +37,7 @@ impl Controller {
             |controller, step| match change {
                 ConfigChange::MinInsyncReplicas(value) => controller.set_min_isr(step, value),
                 ConfigChange::UncleanLeaderElection(value) => {
-                    controller.set_unclean(step, value);
+                    controller.set_unclean_election(step, value);
                     Ok(())
                 }
             },
@@ -45,7 +45,7 @@ impl Controller {
         answered.unwrap_or(Err(KafkaError::RequestTimedOut))
     }
 
-    pub(super) fn set_unclean<S: Sink>(&mut self, step: &mut Step<'_, S>, value: bool) {
+    pub(super) fn set_unclean_election<S: Sink>(&mut self, step: &mut Step<'_, S>, value: bool) {
         let changed = self.config.unclean_leader_election != value;
         self.config.unclean_leader_election = value;
         if changed {

@@ -22,7 +22,7 @@ impl Controller {
     ) {
         while let Some(broker) = self.stale_broker(settings, now) {
             let fenced = self.act(rules, settings, now, sink, |controller, step| {
-                controller.expire(step, broker)
+                controller.expire_session(step, broker)
             });
             if fenced.is_none() {
                 return;
@@ -30,7 +30,7 @@ impl Controller {
         }
     }
 
-    pub(super) fn expire<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
+    pub(super) fn expire_session<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
         let last = self.brokers.get(&broker).map(|r| r.last_contact);
         let cause = Cause::of(Rule::SessionExpired)
             .number(Quantity::LastContact(broker), last)
@@ -61,12 +61,12 @@ impl Controller {
             return Err(KafkaError::BrokerIdNotRegistered);
         }
         self.act(rules, settings, now, sink, |controller, step| {
-            controller.keep_fenced(step, broker)
+            controller.fence_and_keep_fenced(step, broker)
         })
         .ok_or(KafkaError::RequestTimedOut)
     }
 
-    pub(super) fn keep_fenced<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
+    pub(super) fn fence_and_keep_fenced<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
         if let Some(registration) = self.brokers.get_mut(&broker) {
             registration.kept_fenced = true;
         }

@@ -19,7 +19,7 @@ impl Controller {
             .filter(|_| self.running)
         {
             self.act_without_controller(context, sink, |zookeeper, step| {
-                zookeeper.expire(step, broker)
+                zookeeper.expire_session(step, broker)
             });
         }
         self.offset != before
@@ -32,7 +32,7 @@ impl Controller {
         sink: &mut S,
     ) {
         self.act_without_controller(context, sink, |zookeeper, step| {
-            zookeeper.keep_fenced(step, broker)
+            zookeeper.fence_and_keep_fenced(step, broker)
         });
     }
 
@@ -43,7 +43,7 @@ impl Controller {
         sink: &mut S,
     ) {
         self.act_without_controller(context, sink, |zookeeper, step| {
-            zookeeper.set_unclean(step, value)
+            zookeeper.set_unclean_election(step, value)
         });
     }
 

@@ -256,7 +256,7 @@ impl Producer {
     /// Copies the producer id of transaction `previous` to transaction `next`; both index `identities`. Bumps the epoch
     /// if the last marker did (`is_fenced`) or a batch failed (KIP-360). Does nothing if `next` has already sent a
     /// batch under its own id, which can happen with `producer.metadata=fresh`.
-    pub(crate) fn succeed(&mut self, previous: usize, next: usize, is_fenced: bool) {
+    pub(crate) fn inherit_producer_id(&mut self, previous: usize, next: usize, is_fenced: bool) {
         if self.identities[next].next_sequence != 0 {
             return;
         }

@@ -20,13 +20,13 @@ pub(super) fn replay(
     // Run the whole script first, to learn when each step begins and what its final outcome is. A transaction's commit
     // can still fail after later steps have begun.
     let run = run(scenario);
-    let order = best_order(trace, &run);
-    (replay_in(&order, trace, &run, observe, watch), order)
+    let order = best_expiry_order(trace, &run);
+    (replay_with_expiry_order(&order, trace, &run, observe, watch), order)
 }
 
-fn best_order(trace: &Trace, run: &Run) -> Vec<BrokerId> {
+fn best_expiry_order(trace: &Trace, run: &Run) -> Vec<BrokerId> {
     let differing = |order: &[BrokerId]| {
-        let steps = replay_in(order, trace, run, &mut |_, _| {}, &mut |_, _, _| {});
+        let steps = replay_with_expiry_order(order, trace, run, &mut |_, _| {}, &mut |_, _, _| {});
         steps.iter().flat_map(StepReport::differences).count()
     };
     let alternatives = expiry_order::alternatives(run);
@@ -39,7 +39,7 @@ fn best_order(trace: &Trace, run: &Run) -> Vec<BrokerId> {
         .unwrap_or_default()
 }
 
-fn replay_in(
+fn replay_with_expiry_order(
     expiry_order: &[BrokerId],
     trace: &Trace,
     run: &Run,

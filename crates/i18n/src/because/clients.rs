@@ -8,7 +8,7 @@ use super::Narrator;
 use crate::say;
 
 /// Whether the producer decided a send's outcome without a response from the broker.
-pub(super) fn decided_by_client(event: &Event) -> bool {
+pub(super) fn is_decided_by_client(event: &Event) -> bool {
     matches!(
         event.cause.rule,
         Rule::ProducerRequestTimeout | Rule::TransactionUnusable
@@ -26,7 +26,7 @@ impl Narrator<'_> {
             } if event.cause.rule == Rule::ProducerRequestTimeout => {
                 say!(text, ProducerTimedOut, records = self.records(send), error)
             }
-            EventKind::ProduceAnswered { send, .. } if decided_by_client(event) => {
+            EventKind::ProduceAnswered { send, .. } if is_decided_by_client(event) => {
                 say!(text, ProducerDiscarded, records = self.records(send))
             }
             EventKind::ProduceQueued { broker, send } => {

@@ -65,7 +65,7 @@ pub(super) fn event(kind: EventKind, rule: Rule) -> Event {
 }
 
 /// Builds a `Cause` with sample input values, so that explanations use the wording that quotes them.
-pub(super) fn rich(rule: Rule) -> Cause {
+pub(super) fn cause_with_inputs(rule: Rule) -> Cause {
     let follower = |follower| Quantity::FollowerLeo {
         leader: B1,
         follower,
@@ -110,7 +110,7 @@ fn outcomes() -> [Outcome; 8] {
 
 /// Sample events that together produce every distinct caption.
 pub(super) fn kinds() -> Vec<EventKind> {
-    let mut kinds = outside();
+    let mut kinds = scripted_events();
     kinds.extend(messages());
     kinds.extend(producer());
     kinds.extend(logs());
@@ -121,7 +121,7 @@ pub(super) fn kinds() -> Vec<EventKind> {
     kinds
 }
 
-fn outside() -> Vec<EventKind> {
+fn scripted_events() -> Vec<EventKind> {
     let stopped = |how| EventKind::BrokerStopped {
         broker: B1,
         how,

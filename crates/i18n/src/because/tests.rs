@@ -1,4 +1,4 @@
-use super::samples::{batch, event, kinds, rich, run, set};
+use super::samples::{batch, event, kinds, cause_with_inputs, run, set};
 use super::*;
 use crate::every_language;
 use highwater_core::kafka::cause::{Cause, Quantity, Rule};
@@ -25,7 +25,7 @@ fn every_event_by_every_rule_has_a_sentence_in_every_language() {
         for kind in kinds() {
             let mut event = event(kind, Rule::Script);
             for rule in Rule::ALL {
-                for cause in [Cause::of(*rule), rich(*rule)] {
+                for cause in [Cause::of(*rule), cause_with_inputs(*rule)] {
                     event.cause = cause;
                     let said = narrator.because(&event).text;
                     let place = || format!("{:?} {:?}: {said}", text.locale(), event);
@@ -66,7 +66,7 @@ fn every_rule_says_why_for_some_event() {
     for rule in Rule::ALL {
         let told = kinds().into_iter().any(|kind| {
             let mut event = event(kind, *rule);
-            event.cause = rich(*rule);
+            event.cause = cause_with_inputs(*rule);
             narrator.why(&event).is_some()
         });
         assert!(told, "{rule:?}");
@@ -76,7 +76,7 @@ fn every_rule_says_why_for_some_event() {
 #[test]
 fn every_number_has_a_name_in_every_language() {
     let b = BrokerId(1);
-    let cause = rich(Rule::LeaderHw);
+    let cause = cause_with_inputs(Rule::LeaderHw);
     for text in every_language() {
         let run = run();
         for line in Narrator::new(&text, &run).numbers(&cause) {

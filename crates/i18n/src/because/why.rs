@@ -9,7 +9,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::ProducerMetadata;
 
 use super::Narrator;
-use super::clients::decided_by_client;
+use super::clients::is_decided_by_client;
 use super::numbers::find_input;
 use crate::say;
 
@@ -24,7 +24,7 @@ impl Narrator<'_> {
                 send,
                 outcome: Outcome::Ok(_) | Outcome::Refused(_),
                 ..
-            } if !decided_by_client(event) => return self.why_broker_responded(event, send),
+            } if !is_decided_by_client(event) => return self.why_broker_responded(event, send),
             EventKind::PartitionChanged {
                 ref before,
                 ref after,
@@ -60,13 +60,13 @@ impl Narrator<'_> {
             return None;
         }
         Some(match event.cause.rule {
-            Rule::TargetElr if registered_after_crash(&event.kind) => {
+            Rule::TargetElr if is_registration_after_crash(&event.kind) => {
                 say!(self.text, WhyElrUnproven)
             }
             Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
             Rule::LeaderHw => self.why_leader_hw(event),
             Rule::UnstableOffset => self.why_lso(&event.cause),
-            Rule::FetchRead if !asked_by_a_broker(&event.kind) => return None,
+            Rule::FetchRead if !is_requested_by_broker(&event.kind) => return None,
             rule => self
                 .why_zookeeper(rule)
                 .or_else(|| self.why_producer(rule, &event.cause))
@@ -151,7 +151,7 @@ impl Narrator<'_> {
         let Some(Value::Brokers(isr)) = isr else {
             return say!(text, WhyLeaderHwPlain);
         };
-        let others: Vec<BrokerId> = followers_read(cause)
+        let others: Vec<BrokerId> = followers_with_leo_input(cause)
             .filter(|broker| !isr.contains(*broker))
             .collect();
         if !others.is_empty() {
@@ -421,7 +421,7 @@ fn is_clean_shutdown(kind: &EventKind) -> bool {
     )
 }
 
-fn asked_by_a_broker(kind: &EventKind) -> bool {
+fn is_requested_by_broker(kind: &EventKind) -> bool {
     match kind {
         EventKind::FetchServed { by, .. } | EventKind::FetchParked { by, .. } => {
             matches!(by, Node::Broker(_))
@@ -431,7 +431,7 @@ fn asked_by_a_broker(kind: &EventKind) -> bool {
 }
 
 /// The followers whose LEOs the replication rule in `cause` read.
-fn followers_read(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
+fn followers_with_leo_input(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     cause.numbers.iter().filter_map(|n| match n.quantity {
         Quantity::FollowerLeo { follower, .. } => Some(follower),
         _ => None,
@@ -488,7 +488,7 @@ fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
 }
 
 /// Whether a broker leaves the ELR because it registered after a crash, which may have shortened its log.
-fn registered_after_crash(kind: &EventKind) -> bool {
+fn is_registration_after_crash(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::PartitionChanged {

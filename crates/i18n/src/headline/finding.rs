@@ -115,7 +115,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             hypothetical,
             is_longest,
         } => {
-            let statement = stop(text, part, period, hypothetical);
+            let statement = outage_sentence(text, part, period, hypothetical);
             match is_longest {
                 true => statement,
                 false => say!(
@@ -263,7 +263,7 @@ fn data(text: &Text, data: &Data) -> String {
     }
 }
 
-fn stop(text: &Text, part: Part, period: Period, send: Option<HypotheticalSend>) -> String {
+fn outage_sentence(text: &Text, part: Part, period: Period, send: Option<HypotheticalSend>) -> String {
     let at = duration(period.start);
     match (part, period.duration(), send) {
         (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout),
