@@ -38,12 +38,12 @@ pub struct LadderReport {
 }
 
 impl LadderReport {
-    /// The result of one rung.
+    /// The progress or result of the search for `failure`.
     pub fn rung(&self, failure: Failure) -> &SearchReport {
         &self.rungs[failure as usize]
     }
 
-    /// The lowest rung that loses a record.
+    /// The first failure in [`Failure::ALL`] that has been found to lose a record.
     pub fn first_loss(&self) -> Option<Failure> {
         Failure::ALL
             .into_iter()
@@ -73,11 +73,10 @@ struct Task {
 }
 
 impl Task {
-    /// The length of the longest counterexample worth searching for, if there is a limit.
+    /// The maximum counterexample length for this search. Only the confirmation of a loss by a single fault has one.
     ///
-    /// If one fault loses a record whatever the unknown settings are, the counterexample is about as short with their
-    /// other values. A longer search would rarely matter, because the result is "unknown" even if those values are
-    /// safe.
+    /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A
+    /// longer search would rarely matter: the rung is [`Outcome::DependsOn`] whether it gives up or proves them safe.
     fn max_events(&self) -> Option<u32> {
         let Purpose::Confirm(loss) = &self.purpose else {
             return None;
@@ -95,13 +94,16 @@ impl Task {
 
 #[derive(PartialEq)]
 enum Purpose {
+    /// Checks the user's settings.
     Rung,
+    /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
     Confirm(SearchReport),
+    /// Checks whether this change prevents the first loss.
     Fix(Query),
 }
 
 impl Ladder {
-    /// `max_states` limits each search of four or more replicas. Smaller ones always finish.
+    /// Prepares the searches. `max_states` limits those with four or more replicas; smaller ones have no limit on states.
     pub fn new(settings: Settings, max_states: u64) -> Ladder {
         let unacknowledged = settings.acks == Acks::None;
         let candidates = (fix::candidates(&settings).into_iter())
@@ -122,9 +124,10 @@ impl Ladder {
         }
     }
 
-    /// Marks the settings as the least durable of several plausible ones; `changes` gives the most durable.
+    /// For settings that are partly unknown: treats the ladder's own as the least durable plausible values, and those
+    /// with `changes` applied as the most durable.
     ///
-    /// A rung then loses a record only if it does with both, and is [`Outcome::DependsOn`] if only with the first.
+    /// A rung then reports a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
     pub fn or_with(self, changes: Query) -> Ladder {
         Ladder {
             alternative: changes,

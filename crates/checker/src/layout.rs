@@ -1,4 +1,4 @@
-//! The usual placements of replicas and voters, which the form offers and the advice tries.
+//! The common placements of replicas and voters. The settings form offers them, and the advice search tries them.
 
 use std::collections::BTreeMap;
 
@@ -8,11 +8,12 @@ use highwater_core::scenario::{Script, Voter};
 
 use crate::query::Query;
 
-/// The setting that holds the zones.
+/// The name of the setting that assigns brokers to zones.
 pub const RACKS: &str = "broker.rack";
 const ZONES: [&str; 3] = ["a", "b", "c"];
 
-/// Spreads the brokers as evenly as possible over one to three zones. The earlier zones get the larger shares.
+/// Returns a `broker.rack` value that spreads the replicas, then the other brokers, evenly over one to three zones. The
+/// earlier zones get the larger shares.
 fn spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
@@ -41,7 +42,7 @@ pub(crate) fn broker_zones(cluster: &Script) -> Vec<&str> {
     zones
 }
 
-/// Returns the brokers' zones, padded to three with the voters' zones and then with new ones.
+/// Returns all of the brokers' zones. If there are fewer than three, pads them with the voters' zones, then with new ones.
 fn three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
     let mut unused = Vec::from_iter(ZONES.into_iter().filter(|zone| !zones.contains(zone)));
@@ -60,8 +61,8 @@ pub(crate) fn without_rack(cluster: &Script) -> Vec<BrokerId> {
     Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
 }
 
-/// The values of `broker.rack` that the form offers, each with a label such as "2 + 1". The cluster's current value
-/// replaces the usual one that has the same label.
+/// The values of `broker.rack` that the form offers, each with its replicas per zone as a label, such as "2 + 1". The
+/// cluster's current value replaces the generated one with the same label.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
         let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
@@ -166,7 +167,8 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
     change
 }
 
-/// Changes the replication factor, and places the new brokers in as many zones and with as many voters as before.
+/// Sets the replication factor, resets `brokers`, and spreads the replicas over as many zones as before (at most
+/// three). If any voter was a broker, replaces all voters by [`voters_on_brokers`]; otherwise the voters stay.
 pub fn set_replication_factor(query: &mut Query, factor: &str) {
     let (before, _) = query.resolve();
     let zones = replicas_by_zone(&before).len();

@@ -61,7 +61,7 @@ impl Query {
 
     /// Sets or replaces a parameter.
     pub fn set(&mut self, name: &str, value: &str) {
-        // Zero means "no timeout" only under librdkafka's name.
+        // Zero means "no timeout" for librdkafka's `message.timeout.ms`, but not for the setting that it is an alias of.
         if (name, value) == ("message.timeout.ms", "0") {
             return self.set(name, &time::LONGEST.to_string());
         }
@@ -77,17 +77,17 @@ impl Query {
         }
     }
 
-    /// The same parameters, with those of `change` set or replaced.
+    /// Returns a copy in which the parameters of `change` are added or replaced.
     pub fn with(&self, change: &Query) -> Query {
         self.pairs().chain(change.pairs()).collect()
     }
 
-    /// Whether a parameter is given.
+    /// Whether the query sets `name`. Defaults do not count, and aliases are not resolved.
     pub fn has(&self, name: &str) -> bool {
         self.pairs().any(|(other, _)| other == name)
     }
 
-    /// Removes a parameter.
+    /// Removes the parameter `name`, if it is set, so that its default applies. Aliases are not resolved.
     pub fn remove(&mut self, name: &str) {
         self.0.retain(|(other, _)| other != name);
     }
@@ -130,7 +130,7 @@ impl Query {
         error.map_or(Ok(cluster), Err)
     }
 
-    /// The question that a custom search asks.
+    /// The checker's input for a custom search: the settings, faults, bounds and property.
     pub fn question(&self) -> Result<Question, InvalidParameter> {
         let name = self.raw_value("property");
         let known = || Expected::Words(Property::ALL.map(Property::name).into());
@@ -156,8 +156,8 @@ impl Query {
         }
     }
 
-    /// Adds the brokers that only vote or have a rack, as in `rf=2 voters=1,2,3`. Returns `None` if that leaves a gap
-    /// in the ids, which is more likely a mistake.
+    /// Builds the cluster with the brokers that are named only as voters or in racks, as in `rf=2 voters=1,2,3`.
+    /// Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
     fn with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));

@@ -1,7 +1,7 @@
-//! Turns a counterexample into a script that an operator would recognize.
+//! Simplifies a counterexample into a script of ordinary sends and faults.
 //!
-//! The exact replay drives every fetch, ISR change and metadata update by hand. The retold script keeps only the sends
-//! and the faults, lets the cluster run by itself, and is used only if it still loses an acknowledged record.
+//! The exact replay scripts every fetch, ISR change and metadata update. The simplified script keeps only the sends and
+//! the faults, lets the cluster run by itself, and is used only if it still loses an acknowledged record.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::settings::{FetchMode, Settings};
@@ -107,6 +107,7 @@ fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     idle
 }
 
+/// The simplified script under construction, with the brokers that its steps so far have paused or crashed.
 #[derive(Default)]
 struct RetoldScript {
     scenario: Scenario,

@@ -6,7 +6,7 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
-/// The number of states expanded per item.
+/// The number of states that one call to `Search::next` expands.
 const SLICE: u64 = 10_000;
 
 /// The result of a finished search.
@@ -23,7 +23,7 @@ pub enum Outcome {
     },
     /// The search ended early. No counterexample has this many events or fewer.
     Unknown(u32),
-    /// The settings never acknowledge a record, so a property about acknowledged records says nothing.
+    /// No record is ever acknowledged with these settings, so a property about acknowledged records holds trivially.
     NothingAcknowledged,
     /// The checker cannot answer the question, for this reason.
     Unsupported(String),
@@ -31,7 +31,7 @@ pub enum Outcome {
     DependsOn(Vec<String>),
 }
 
-/// The state of the followers that a loss needs besides its faults.
+/// The condition on the followers under which the injected faults lose a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LossCondition {
     /// Running followers fell behind and left the ISR.
@@ -69,7 +69,7 @@ impl LossCondition {
 pub struct SearchReport {
     /// Distinct states found.
     pub states: u64,
-    /// The length of the sequences being explored.
+    /// The number of events in the sequences that are being explored.
     pub depth: u32,
     /// States waiting to be expanded.
     pub queued: u64,
@@ -77,7 +77,7 @@ pub struct SearchReport {
     pub bytes: u64,
     /// The result. Only the last report has one.
     pub outcome: Option<Outcome>,
-    /// The state of the followers that the shortest violation needs besides its faults, if any.
+    /// The condition on the followers in the shortest counterexample, if it has one.
     pub condition: Option<LossCondition>,
 }
 

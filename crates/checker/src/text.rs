@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::ladder::{BOUNDS, LadderReport};
 use crate::search::{LossCondition, Outcome};
 
-/// The name of a rung.
+/// The translated name of the failure that a rung checks.
 pub fn failure(text: &Text, failure: Failure) -> String {
     match failure {
         Failure::OneCrash => say!(text, RungOneCrash),
@@ -17,7 +17,7 @@ pub fn failure(text: &Text, failure: Failure) -> String {
     }
 }
 
-/// The result of a rung.
+/// The translated result of a rung. `outcome` is `None` while its search is running.
 pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     match outcome {
         None => say!(text, LadderChecking),
@@ -33,7 +33,7 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     }
 }
 
-/// Words the condition of a rung's shortest loss, such as "if both followers have already left the ISR".
+/// Describes the condition of a rung's shortest loss, such as "if both followers have already left the ISR".
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
     let rung = report.rung(failure);
     Some(match rung.condition.filter(|_| rung.is_violated())? {
@@ -46,7 +46,7 @@ pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> O
     })
 }
 
-/// Says which failure first loses a record, and under what condition.
+/// The ladder's summary: the first failure that loses a record and under what condition, or else the overall result.
 pub fn headline(text: &Text, report: &LadderReport) -> String {
     let all = |outcome: Outcome| {
         report

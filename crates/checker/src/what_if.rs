@@ -45,7 +45,8 @@ pub struct WhatIfRow {
 }
 
 impl WhatIfRow {
-    /// Runs the variants of a failure. Returns `None` if it cannot happen in this cluster.
+    /// Runs the variants of a failure and keeps the worst. Returns `None` if the failure has no valid script for this
+    /// cluster.
     pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
         let (script, [worst_writes, worst_reads]) =
             simulated::worst(scripts::variants(incident, cluster))?;
@@ -62,7 +63,7 @@ impl WhatIfRow {
         })
     }
 
-    /// The script of the run that is worst for one part, unless that is the row's own.
+    /// The script of the run that is worst for writes or for reads. `None` if that is `script`, or for another part.
     pub fn worst_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
@@ -79,7 +80,7 @@ pub struct WhatIfReport {
     pub rows: Vec<WhatIfRow>,
     /// The results of the searches for a lost record.
     pub ladder: LadderReport,
-    /// The smallest changes that help: one against an outage or an exposed zone, and one against a loss.
+    /// The suggested changes: at most one against a loss, then at most one against an [`AdviceGoal::Outage`].
     pub advice: Vec<Advice>,
     /// Whether this is the last report.
     pub done: bool,
@@ -95,7 +96,8 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
-    /// `max_states` limits each search of four or more replicas. See [`cluster`] for the settings that are not given.
+    /// Prepares the table without running anything. `max_states` limits each search of four or more replicas. See
+    /// [`cluster`] for the default settings.
     pub fn new(query: Query, max_states: u64) -> Result<WhatIf, InvalidParameter> {
         let cluster = cluster(&query)?;
         let ladder = Ladder::new(cluster.settings().clone(), max_states);

@@ -1,4 +1,4 @@
-//! Computes the answer of a run: its effect on data, copies, writes and reads, with the cause and the full verdict.
+//! Computes a run's [`Answer`]: its effect on data, copies, writes and reads, with the causes and the full verdict.
 
 mod copies;
 mod data;
@@ -64,7 +64,7 @@ pub struct Answer {
     pub all_rejected: bool,
     /// The error for the last send that was rejected, if the run ends with writes still stopped for that reason.
     pub rejection: Option<KafkaError>,
-    /// The blocker that held writes back for the longest part of their stop.
+    /// The condition that blocked writes during the longest interval of their longest stop.
     pub writes_blocked_by: Option<Blocker>,
     /// Whether the stop of writes applied only to `acks=all`, while other writes were acknowledged.
     pub only_acks_all: bool,
@@ -72,13 +72,13 @@ pub struct Answer {
     pub cut_off: bool,
     /// Whether the run ends before an open transaction's timeout, which will make the records behind it readable.
     pub(crate) awaits_transaction_timeout: bool,
-    /// The cause of the worst part, and of a stop that outlasts the run.
+    /// The few findings that explain the worst problem, and any service stop that outlasts the run.
     pub reasons: Vec<Finding>,
     /// Every finding about the run.
     pub full: FullVerdict,
 }
 
-/// The parts of an [`Answer`].
+/// The four aspects of a run that an [`Answer`] reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "each names a field of `Answer`")]
 pub enum Part {

@@ -1,4 +1,4 @@
-//! The causes of a stop or a wait, with the settings that decided their length.
+//! The causes of a service stop or of a record's wait, with the timeouts that decided their length.
 
 mod clients;
 mod followers;
@@ -100,9 +100,9 @@ pub enum Cause {
     },
     /// The record was readable, but the broker held the consumer's fetch for its whole wait.
     ConsumerFetchWait,
-    /// Messages were slow.
+    /// The time was spent on network latency.
     Network,
-    /// The batch waited in the producer.
+    /// The batch was queued in the producer, for another reason than a retry back-off.
     ProducerQueue,
 }
 
@@ -117,7 +117,7 @@ pub enum FollowerFault {
     Unreachable,
 }
 
-/// One cause of a stop or a wait.
+/// One cause of a service stop or of a record's wait, with its timeout and its share of the time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
     /// The condition that kept the client waiting.
@@ -206,8 +206,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// Returns the causes of a wait, the most important first. The longest cause is always included, and any other if it
-/// took a second or a quarter of the wait. A wait without an end has only the cause that applies at the end of the run.
+/// Returns the causes of a wait, the most important first: the longest, and others that took a second or a quarter of
+/// the wait. If the first is a client timeout about as long as the wait, it is the only one. A wait without an end has
+/// only the cause that applies at the end of the run.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -234,8 +235,8 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A client's timeout starts while the leader's session is still expiring, so the timeout is ranked by the sum of
-    // both waits.
+    // A client's timeout runs while the leader's session is still expiring, so it is ranked by its own share plus the
+    // session's.
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()
@@ -259,7 +260,7 @@ pub(crate) fn causes_of(
     causes
 }
 
-/// Whether a part of a wait is long enough for a cause of its own.
+/// Whether `time` is at least a second or a quarter of `total`, so that its cause is reported.
 pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }

@@ -8,7 +8,7 @@ use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period};
 use crate::stops::ServiceStop;
 
-/// One record's wait.
+/// One record's wait for its ack, or for the consumer to receive it.
 #[derive(Clone, Copy)]
 pub struct RecordWait<'a> {
     pub record: u64,
@@ -62,7 +62,7 @@ pub fn longest<'a>(
     waits.rev().max_by_key(|wait| wait.period.length())
 }
 
-/// The longest wait that is worth reporting, and that lies mostly outside these stops.
+/// The longest wait of at least `SHORTEST_STALL` of which no list in `stops` covers more than half.
 pub fn longest_outside<'a>(
     waits: &[RecordWait<'a>],
     stops: &[&[ServiceStop]],
@@ -130,6 +130,7 @@ fn why_undelivered(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     }
 }
 
+/// Explains an interval in which an appended record was not yet readable.
 fn why_hidden(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
         Blocker::BelowMinIsr { min, .. } => Some(Cause::HwFrozen { min }.into()),

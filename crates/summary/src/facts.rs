@@ -17,8 +17,8 @@ use crate::interval::Interval;
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
-/// The shortest wait that counts as a stall. It exceeds one default retry back-off, because even a planned leader change
-/// can delay a producer that long.
+/// The shortest wait that is reported as a delay. It exceeds one default retry back-off, because even a planned leader
+/// change can delay a producer that long.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
 /// The inputs from which an answer is computed: a run, its index, its verdict and its impact.
@@ -65,7 +65,7 @@ impl<'a> Facts<'a> {
         &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
     }
 
-    /// The periods in which `blocker` returns a reason for clients to wait.
+    /// The periods in which `blocker` returns `Some` for the cluster's status, each with the returned reason.
     pub fn intervals(self, blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
         let spans = self.index.spans(blocker).into_iter();
         let intervals = spans.map(|span| Interval {
@@ -92,7 +92,7 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
-    /// The most times that one of these duplicated records is in a replica's final log.
+    /// How often the most frequently appended of `records` occurs in one replica's final log. At least 2.
     pub fn most_copies(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();

@@ -1,4 +1,4 @@
-//! The statements of an answer's cause and of its full verdict. Each becomes one sentence.
+//! The statements about a run that make up an answer's reasons and its full verdict. Each becomes one sentence.
 
 use std::ops::Range;
 
@@ -16,10 +16,10 @@ use crate::stops::HypotheticalSend;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// A wait or a stop of at least this length gets a warning.
+/// A record's wait or a service stop of at least this length has [`Severity::Warning`].
 pub const LONG_WAIT: Millis = Millis(1_000);
 
-/// How a part of an answer is coloured. Later variants override earlier ones.
+/// How serious a part of an answer is, which decides its colour. Later variants override earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// Nothing was sent, or nothing was confirmed.
@@ -28,7 +28,7 @@ pub enum Severity {
     Good,
     /// Nothing acknowledged was lost, but something else went wrong.
     Warning,
-    /// Something was lost, or a stop has no end.
+    /// Something was lost, or writes or reads stay stopped until an operator acts.
     Loss,
 }
 
@@ -56,7 +56,7 @@ pub enum Finding {
     LostVisible(Records),
     /// Records that were already committed in the script's `start` section were lost.
     LostInitial(Vec<Range<Offset>>),
-    /// When the unfinished run was stopped, and how many steps never began.
+    /// The simulator reached its limit. The value has the time, and the number of steps that never began.
     CutOff(CutOff),
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
@@ -108,17 +108,17 @@ pub enum Finding {
         hypothetical: Option<HypotheticalSend>,
         is_longest: bool,
     },
-    /// The longest wait of a record that no stop explains: for its ack, or for the consumer.
+    /// The longest wait of a record outside the service stops, either for its ack or for the consumer.
     Waited {
         part: Part,
         record: u64,
         period: Period,
     },
-    /// A cause of the preceding stop or wait.
+    /// A cause of the stop or wait that the preceding finding reports.
     Because(WaitCause),
     /// The cause of a stop that outlasts the run, where the preceding sentence is about something else.
     StillStoppedBecause(Part, WaitCause),
-    /// The part of a stop or wait that the preceding causes do not account for.
+    /// The remaining time of a stop or wait, which the preceding causes do not account for.
     OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.
     LeaderLostContact {
@@ -142,7 +142,7 @@ pub enum Finding {
         expires: Millis,
     },
 
-    /// The application received this failure for these records.
+    /// The sends of these records failed with this outcome.
     Failed { records: Records, outcome: Outcome },
     /// The producer failed these records without sending them, because their transaction was unusable.
     Discarded(Records),
@@ -161,7 +161,7 @@ pub enum Finding {
     Reassigned(Vec<BrokerId>),
     /// A reassignment was cancelled, which left these replicas.
     ReassignmentCancelled(Vec<BrokerId>),
-    /// Leadership moved, but only by clean handovers.
+    /// Leadership moved, but only by planned leader changes.
     NoOutage,
     /// The only planned leader change, with its start and duration.
     Handover {

@@ -9,7 +9,7 @@ pub const FOREVER: Millis = Millis(u64::MAX);
 /// A half-open period of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Period {
-    /// The start of the period.
+    /// The start of the period, in simulated time since the run began.
     pub start: Millis,
     /// The end of the period, or `None` if it outlasts the run.
     pub end: Option<Millis>,
@@ -126,7 +126,7 @@ pub fn flatten(mut intervals: Vec<Interval>) -> Vec<Interval> {
     flat
 }
 
-/// The flattened intervals of several waits.
+/// The intervals of all `waits`, sorted and without overlaps. See [`flatten`].
 pub fn of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
     let holds = waits.flat_map(|wait| &wait.holds);
     flatten(holds.map(Interval::from).collect())
@@ -148,18 +148,18 @@ pub fn outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
     parts
 }
 
-/// Combines two flattened lists. Where they overlap, `first` gives the reason.
+/// Merges two sorted lists without overlaps. Where both cover a time, the interval of `first` is kept.
 pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     let rest = outside(second, &first);
     flatten([first, rest].concat())
 }
 
-/// An unbroken time in which a client was not served. It has at least one interval.
+/// A run of adjacent intervals (at least one) in which a client got no ack or record. A long one becomes a service stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap(Vec<Interval>);
 
 impl Gap {
-    /// Joins adjacent intervals, and breaks them at the sorted times at which the client was `served`.
+    /// Joins adjacent intervals into gaps. A gap also ends at each time in `served`, the sorted times of acks or reads.
     pub fn all(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {

@@ -1,5 +1,5 @@
-//! Decides what to say about a run. The [`RunIndex`] has its faults, roles, ISR and stops, and the [`Answer`] says what
-//! they meant for the application.
+//! Summarizes a run. The [`RunIndex`] has its faults, roles, ISR and service stops (periods without writes or reads).
+//! The [`Answer`] has the outcome for the application, in four [`Part`]s: data, copies, writes and reads.
 //!
 //! The facts come from `highwater-core`, and `highwater-i18n` puts the findings into words.
 

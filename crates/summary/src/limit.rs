@@ -49,7 +49,7 @@ impl Limit {
         }
     }
 
-    /// Whether this timeout can account for an interval, that is, for at least half of its length.
+    /// Whether this timeout is at least half as long as the interval, and so can be its cause.
     pub(crate) fn can_explain(self, interval: &Interval) -> bool {
         interval.length().0 / 2 <= self.value.0
     }

@@ -12,7 +12,7 @@ use crate::facts::{Facts, is_missing};
 /// Lost entries of the log that are not the script's records, and so have no name like m1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnnamedLoss {
-    /// These offsets were committed before the first step (the end is exclusive).
+    /// The records at these offsets (the end is exclusive), which were committed before the script's first step.
     Offsets(Offset, Offset),
     /// The marker that ended a transaction.
     Marker {

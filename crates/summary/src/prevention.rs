@@ -1,4 +1,5 @@
-//! Finds the smallest changes of settings that prevent a run's worst harm, by running them.
+//! Finds the smallest changes of settings that prevent a run's worst lasting damage (its [`Harm`]), by rerunning the
+//! script with each candidate change.
 
 mod candidates;
 mod cost;
@@ -18,9 +19,9 @@ use crate::Answer;
 use crate::trial::SettingsChange;
 use candidates::{Candidate, candidates};
 
-/// The most events in one run of a search. A page cannot respond during a run.
+/// The event limit for one run of a search. The browser page is blocked during a run.
 const MAX_RUN_EVENTS: u32 = 60_000;
-/// The most events in all runs of a search.
+/// The event limit for all runs of a search together.
 const MAX_SEARCH_EVENTS: usize = 600_000;
 
 /// The changes of settings that prevent a run's worst harm.
@@ -34,7 +35,7 @@ pub struct Prevention {
     pub is_complete: bool,
 }
 
-/// A change whose run does not have the harm.
+/// A change of settings that prevented the [`Harm`] when the script was rerun with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     /// The settings that were changed.
@@ -46,7 +47,7 @@ pub struct Remedy {
 }
 
 impl Prevention {
-    /// Runs a whole search. `verdict` and `answer` are those of `script`. Returns `None` if the run did no harm.
+    /// Runs a whole search. `verdict` and `answer` are those of `script`. Returns `None` if the run has no [`Harm`].
     pub fn of(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<Prevention> {
         let mut search = PreventionSearch::new(script, verdict, answer)?;
         while search.result().is_none() {

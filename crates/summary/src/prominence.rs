@@ -17,7 +17,7 @@ pub enum Prominence {
 }
 
 impl Prominence {
-    /// Classifies an event.
+    /// Returns the event's level. Idle polling is always `Routine`.
     pub fn of(event: &Event) -> Prominence {
         use EventKind::*;
         match event.kind {

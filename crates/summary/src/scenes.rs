@@ -1,7 +1,7 @@
 //! Divides a run into scenes, which are groups of consecutive events.
 //!
-//! A scene opens at a step that does something, where a timer changes the cluster, or where a long stop ends. It lasts
-//! until the next one. Story has a row for each scene, and playback moves by scene.
+//! A scene begins at a script step other than a wait, where a timer changes the cluster, or where writes or reads
+//! resume after a long stop. The Story view has a row for each scene, and playback moves by scene.
 
 mod builder;
 mod causes;
@@ -34,7 +34,7 @@ pub const LONG_PAUSE: Millis = Millis(2_000);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenes(Vec<Scene>);
 
-/// A part of a run with one title.
+/// A group of consecutive events that the views show under one title.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
     /// The reason that the scene begins.
@@ -51,7 +51,7 @@ pub struct Scene {
     pub end: Instant,
     /// The time since the previous scene's opening or last step.
     pub pause: Millis,
-    /// The scene's part in the run's answer.
+    /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
     /// The change and the zone's name, if the scene is a step on a whole zone.
     pub zone: Option<(ZoneChange, String)>,
@@ -78,17 +78,18 @@ pub enum Opening {
     Step(u32),
     /// A timer caused this event.
     Timer(EventId),
-    /// A long stop ends without a step or a change of the cluster, as when a client refreshes its metadata.
+    /// Writes or reads resume after a long stop without a step or a cluster change, as when a client refreshes its
+    /// metadata.
     Recovery(Service),
 }
 
-/// A scene's part in the run's answer, from least to most important.
+/// How a scene contributed to the run's loss or delay, from least to most important.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// The scene did not cause the answer.
+    /// The scene caused no reported loss or delay.
     #[default]
     Context,
-    /// The scene is one of the causes.
+    /// The scene is one of the causes of the reported problem.
     Cause,
     /// A record that is lost later is acknowledged here.
     AckOfLost,
@@ -97,7 +98,7 @@ pub enum Role {
 }
 
 impl Scenes {
-    /// Finds the scenes of a script's run, and marks those that caused its answer.
+    /// Finds the scenes of a script's run, and sets the [`Role`] of each.
     pub fn new(
         script: &Script,
         run: &Run,
@@ -148,7 +149,7 @@ impl Scenes {
         })
     }
 
-    /// Ends each scene where the next one begins.
+    /// Ends each scene's event range where the next one begins, and sets its `end` to just after its last visible change.
     fn set_ends(&mut self, run: &Run) {
         let mut next = run.events.len() as u32;
         for scene in self.0.iter_mut().rev() {

@@ -1,4 +1,6 @@
-//! The times in which the application's writes or reads stopped, and why.
+//! Finds the service stops of a run, and their causes. A service stop ("stop" in this crate) is a period in which the
+//! producer can get no ack, or the consumer no committed record. Unlike an outage, it can occur while the partition has
+//! a working leader.
 
 mod reads;
 #[cfg(test)]
@@ -14,7 +16,7 @@ use crate::facts::Facts;
 use crate::finding::LONG_WAIT;
 use crate::interval::{Gap, Interval, Period};
 
-/// The stops of a run, in order of time.
+/// The periods in which writes or reads were interrupted, in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stops {
     /// The periods without an ack. If any send of the run uses `acks=all`, only such sends count.
@@ -32,18 +34,19 @@ pub enum Service {
     Reads,
 }
 
-/// An unbroken time in which a client was not served.
+/// A continuous period in which the producer could get no ack, or the consumer no committed record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServiceStop {
-    /// The start and the end of the stop.
+    /// When service stopped and resumed. It has no end if service had not resumed when the run ended.
     pub period: Period,
     /// Whether the stop outlasts the run, and no timer will end it.
     pub endless: bool,
     /// The result that a send would have had, if this is a stop of writes during which the script sent nothing.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The blocker of the stop's longest interval.
+    /// The condition that blocked the client during the stop's longest interval.
     pub blocker: Option<Blocker>,
-    /// The stop's causes, the deciding one first. A stop without an end has only the cause that applies last.
+    /// The stop's causes, the most important first. A stop without an end has only the cause that applies at the end of
+    /// the run.
     pub causes: Vec<WaitCause>,
 }
 
@@ -66,7 +69,7 @@ impl Stops {
         }
     }
 
-    /// The stops that are long enough for a story to show.
+    /// The stops of `service` that last at least [`LONG_WAIT`].
     pub fn long(&self, service: Service) -> impl Iterator<Item = &ServiceStop> {
         let stops = match service {
             Service::Writes => &self.writes,
@@ -115,7 +118,7 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
         && !status.controller_down
         && (partition.replicas.first())
             .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
-    // Clients keep using a replaced leader for as long as no broker names another.
+    // Clients keep using a replaced leader until some broker's metadata has a new one.
     let has_deposed_leader = matches!(
         facts.verdict.unavailable,
         Some(

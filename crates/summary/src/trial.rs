@@ -61,11 +61,11 @@ impl SettingsChange {
 /// How a part of an answer compares with the same part of an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PartChange {
-    /// The part shows less harm than before.
+    /// The part has improved, for example by fewer lost records or a shorter wait.
     Better,
     /// The part is the same as before. Durations within 10 % of each other count as equal.
     Same,
-    /// The part shows more harm than before.
+    /// The part has got worse, for example by more lost records or a longer wait.
     Worse,
 }
 
@@ -87,7 +87,8 @@ impl PartChange {
         }
     }
 
-    /// Compares the waits and stops of writes or of reads. Of two stops without an end, the earlier is the worse.
+    /// Compares the longest delays of writes or reads, then their longest service stops. If neither stop ends, the one
+    /// that starts earlier is the worse.
     pub fn of_availability(before: Availability, after: Availability) -> PartChange {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.stop, after.stop)
@@ -113,7 +114,7 @@ impl AnswerDiff {
     /// The parts of an answer, the most serious first.
     pub const BY_WEIGHT: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
-    /// Compares `after` with `before`.
+    /// Compares the answers part by part. [`PartChange::Better`] means that `after` is the better one.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
         // A run without an ack cannot have too few copies, so it ranks best.
         let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
@@ -128,7 +129,7 @@ impl AnswerDiff {
         }))
     }
 
-    /// How one part compares.
+    /// Returns whether `part` got better, got worse or stayed the same.
     pub fn of(self, part: Part) -> PartChange {
         self.0[part as usize]
     }
@@ -144,8 +145,8 @@ impl AnswerDiff {
     }
 }
 
-/// Returns a sort key for the outcome: its kind, then the number of records, then their numbers. The brokers that still
-/// have a lost record make no difference.
+/// Returns a key that is greater for a worse outcome: its kind, the count of affected records, their numbers and a
+/// tie-breaker. It ignores which brokers still have a lost record.
 fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {

@@ -1,4 +1,4 @@
-//! The smallest changes that help, and what they cost.
+//! Finds the smallest changes of settings that prevent a loss or an outage, and their costs.
 //!
 //! A change is always tried by setting its pairs on top of the user's, exactly as `--set` or a link would.
 
@@ -79,7 +79,7 @@ fn withstands(cluster: &Script, incident: Incident) -> bool {
         && scripts::variants(incident, cluster).iter().all(resumes)
 }
 
-/// The ladder's candidates, with a broker and a rack for each new replica.
+/// The changes that the ladder tries against a loss, extended with a broker and a rack for each new replica.
 pub(super) fn loss_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
     let placed = |mut change: Query| {
         if change.has("replication.factor") {
@@ -144,8 +144,8 @@ fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec
     all.split_off(1)
 }
 
-/// Rewrites a change to list exactly the settings that differ, and returns it with the resulting cluster. Returns
-/// `None` if that cluster is invalid.
+/// Removes a redundant `brokers` from a change, and adds the main settings that it alters indirectly. Returns it with
+/// the resulting cluster, or `None` if that cluster is invalid.
 fn make_explicit(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;

@@ -14,7 +14,7 @@ pub(super) const MAIN_SETTINGS: [&str; 5] = [
     "eligible.leader.replicas",
 ];
 
-/// The cluster that the table answers for, as a script without steps.
+/// The cluster that the table describes, as a script without steps.
 ///
 /// `acks`, min ISR, the replication factor, unclean election and ELR default to the lab's values, and all other settings
 /// to those of the release and its Java client. An explicit `defaults` or `client` wins.
@@ -30,8 +30,7 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// The release's defaults for those main settings that the user did not give and for which the table uses another
-/// value.
+/// The release's default for each main setting that the user left unset and that the table sets to another value.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let own = Settings::kafka_defaults(settings.release());

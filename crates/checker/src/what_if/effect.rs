@@ -42,7 +42,8 @@ impl RowChange {
     }
 }
 
-/// The changes of the rows that both tables have, ordered by effect. A search without a result counts as unchanged.
+/// Compares the rows that both tables have, and returns the changes sorted by kind. A search without a result counts as
+/// unchanged.
 pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
     for old in &before.rows {
@@ -61,7 +62,8 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
     effects
 }
 
-/// Whether a row's failure can lose a record. `None` if its search has no result, or if no search covers the row.
+/// Whether a row's failure can lose a record. `None` if its search is undecided, or if it has no search and is not a
+/// zone failure.
 fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(Lagging::Lost(_))) {
         return Some(true);

@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
-/// A failure that the table answers for.
+/// A failure that has a row in the What if table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Incident {
@@ -67,9 +67,9 @@ impl Incident {
     }
 
     /// The search that decides whether this failure can lose a record. If several apply, it is the one with the worst
-    /// result.
+    /// result. `None` if no search covers the failure.
     ///
-    /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss says nothing about a
+    /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss proves nothing about a
     /// whole zone, so the result is then `None`.
     pub fn deciding_search(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {

@@ -59,7 +59,7 @@ impl Lagging {
     }
 }
 
-/// The zones that can acknowledge a record alone, each with its replicas.
+/// The zones with enough replicas to acknowledge a record without any other zone, each with its replicas.
 pub(super) fn exposed_zones(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     let settings = cluster.settings();
     let copies = match settings.acks {
@@ -71,7 +71,8 @@ pub(super) fn exposed_zones(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     zones
 }
 
-/// Stalls the followers outside the zone until they have left the ISR, writes a record, and fails the zone.
+/// Returns a script that pauses the followers outside the zone until they leave the ISR, writes a record, and fails the
+/// zone with the action `verb`.
 fn script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId]) -> String {
     let mut outside = cluster.settings().replicas.clone();
     outside.retain(|broker| !inside.contains(broker));

@@ -1,7 +1,7 @@
 //! Writes the scripts that simulate each failure.
 //!
-//! A fault comes soon after a heartbeat, so that it takes long to notice. Three sends are enough to measure a
-//! stop, and too few for their retries to cut a run off. Only a rolling restart brings its brokers back.
+//! Each fault is injected soon after a heartbeat, so that detecting it takes long. Three sends are enough to measure an
+//! interruption, and too few for their retries to reach the event limit. Only a rolling restart restarts its brokers.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::rules::ControllerKind;
@@ -15,7 +15,7 @@ use crate::layout::list;
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
 /// A final step that runs the script past `metadata.max.age.ms`. Until their metadata expires, clients keep using a
-/// leader that does not know that it was replaced.
+/// replaced leader that still acts as leader.
 const METADATA_REFRESH: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
@@ -24,7 +24,7 @@ pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
     scripts.map(activate_failed_voter).collect()
 }
 
-/// The scripts in which a zone goes silent instead of crashing.
+/// The scripts in which a zone is blackholed instead of crashing.
 pub fn silent_zones(cluster: &Script) -> Vec<String> {
     let scripts = zone_failures(cluster, "blackhole").into_iter();
     scripts.map(activate_failed_voter).collect()
@@ -128,7 +128,8 @@ pub fn recovery_time(settings: &Settings) -> Millis {
     Millis((longest.div_ceil(5_000) + 1) * 5_000).min(Millis(3_600_000))
 }
 
-/// Sends a record before the faults, one just after them, and one when the cluster should have recovered.
+/// Returns a script that sends a record before `faults`, one just after them, and one when the cluster should have
+/// recovered. `prelude` has steps to run first.
 pub fn probe_script(cluster: &Script, prelude: &str, faults: &[String]) -> String {
     // The followers must have learned the HW. A consumer that is ahead of its new leader's HW gets empty responses at
     // once, and would use up the run's events.
@@ -177,7 +178,8 @@ fn rolling_restart(cluster: &Script) -> String {
     format!("{cluster}at 0ms produce\n{restarts}then produce\n")
 }
 
-/// Whether a broker leads, holds a replica, votes and serves the consumer. Brokers with the same roles fail alike.
+/// Whether a broker is the preferred leader, a replica, a voter and the consumer's read replica. Failing brokers with
+/// the same roles has the same effect.
 fn roles(cluster: &Script, broker: BrokerId) -> [bool; 4] {
     let settings = cluster.settings();
     [
@@ -209,7 +211,7 @@ fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
     })
 }
 
-/// One pair for each combination of roles, or the only broker.
+/// One pair of brokers for each combination of roles. If only one broker has a role, returns that broker alone.
 fn representative_pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
     let brokers = brokers_with_roles(cluster);
     if brokers.len() == 1 {

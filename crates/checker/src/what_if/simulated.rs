@@ -12,7 +12,7 @@ const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script that has been run.
 pub struct Simulated {
-    /// The script's text.
+    /// The source from which `run` was simulated.
     pub script: String,
     /// The simulator's output for the script.
     pub run: Run,
@@ -51,8 +51,7 @@ impl Simulated {
         match part {
             Part::Writes => self.answer.writes.delay(),
             _ if self.hides_new_records() => stop.max(HIDDEN_RECORDS_DELAY),
-            // While writes stay stopped, an unacknowledged record stays hidden too, which says nothing more about
-            // reads.
+            // While writes stay stopped, the unacknowledged record is unreadable too, which is not a delay of reads.
             _ if self.stays_stopped() => stop,
             _ => reads.delay(),
         }

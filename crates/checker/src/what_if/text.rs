@@ -16,7 +16,7 @@ pub use scope::{caveats, defaults, settings, warnings};
 use super::scripts::RESTART_TIME;
 use super::{Incident, RowChange};
 
-/// The name of a failure.
+/// The translated name of a failure, which labels its row.
 pub fn name(text: &Text, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestart),
@@ -51,7 +51,8 @@ pub fn help(text: &Text, cluster: &Script, incident: Incident) -> String {
     }
 }
 
-/// Says which of `names` differ between two clusters, and how that changed the table. `None` if none differs.
+/// Describes which of the settings in `names` differ between two clusters, and the effects on the table. `None` if none
+/// differs.
 pub fn change<'a>(
     text: &Text,
     names: impl Iterator<Item = &'a str>,
@@ -72,7 +73,7 @@ pub fn change<'a>(
     Some(text.sentences(sentences))
 }
 
-/// Words a setting in Kafka's terms. ELR gets its familiar name as well as that of its feature.
+/// Formats a setting with Kafka's name for it. For ELR, the text has both "ELR" and the feature flag.
 fn setting(text: &Text, name: &str, value: &str) -> String {
     let words = kafka_names::setting(text, name, value);
     match (name, value) {
@@ -82,7 +83,7 @@ fn setting(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// One sentence for each effect, with its rows.
+/// One sentence for each kind of effect, listing the affected rows. `effects` must be sorted by kind.
 fn effect_sentences(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
     let sentence = |rows: &[(RowChange, Incident)]| {
         let quoted =

@@ -101,6 +101,7 @@ fn ack_sent(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     Some(response().map_or(received, |response| response.sent_event))
 }
 
+/// One broker's log, rebuilt from the run's events.
 #[derive(Default)]
 struct ReplayedLog {
     batches: Vec<Batch>,

@@ -18,14 +18,14 @@ pub enum Data {
         initial: u64,
         /// Whether all of `records` had been acknowledged.
         acknowledged: bool,
-        /// The brokers whose log still has some of them at the end.
+        /// The brokers whose final log has the most of the lost records. Empty if no broker has any.
         kept_by: BrokerSet,
-        /// The records that all of those brokers have.
+        /// The lost records that every broker in `kept_by` still has.
         kept: Records,
     },
     /// An election dropped a transaction's commit or abort marker, so the transaction never ends.
     MarkerLost {
-        /// The transaction's number.
+        /// The number that identifies the transaction within the run.
         transaction: u32,
         /// Whether the transaction was committed.
         commit: bool,

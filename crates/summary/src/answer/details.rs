@@ -16,7 +16,7 @@ use crate::stops::ServiceStop;
 /// The full verdict lists at most this many stops of writes, and as many of reads. It keeps the longest.
 const MAX_STOPS: usize = 8;
 
-/// The full verdict of a run.
+/// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FullVerdict {
     /// The headline's findings: whether records were lost and, if none were, the worst other problem.
@@ -135,7 +135,7 @@ fn wait_findings(
     findings.collect()
 }
 
-/// Reports a controller that is down at the end, unless the cause of a stop already does.
+/// Reports a controller that is down at the end, unless that is already a cause of the last stop of writes.
 fn controller_down(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
     let mut causes = writes
         .stops

@@ -1,4 +1,4 @@
-//! Classifies what happened to the records, once for the answer and for its full verdict.
+//! Finds the problems with records, such as losses and duplicates. The answer and its full verdict share the result.
 
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
@@ -8,12 +8,12 @@ use super::{Data, loss};
 use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
 
-/// One kind of harm to records.
+/// One kind of problem with records, such as a loss, duplication or reordering.
 pub struct DataHarm {
     pub data: Data,
-    /// The findings that state this harm in the full verdict. There is at least one.
+    /// The findings that state the problem in the full verdict. There is at least one.
     pub statements: Vec<Finding>,
-    /// The findings that explain this harm, the most important first.
+    /// The findings that explain the problem, the most important first.
     pub causes: Vec<Finding>,
 }
 
@@ -27,7 +27,7 @@ impl DataHarm {
     }
 }
 
-/// Every kind of harm in the run, the worst first.
+/// Every kind of problem with records in the run, the worst first.
 pub fn harms(facts: Facts<'_>) -> Vec<DataHarm> {
     let cut_off = facts.verdict.cut_off;
     let harms = [

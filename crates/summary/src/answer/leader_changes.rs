@@ -52,8 +52,8 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
         && !first_events(facts, outage).iter().any(is_unclean)
 }
 
-/// Reports a leader that the controller replaced while clients could still reach it. That is not an outage, because
-/// the leader kept responding.
+/// Reports a leader whose session expired while clients could still reach it. The leader kept responding, so clients
+/// saw only the brief gap of a leader change.
 pub fn lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut brief = facts
         .impact

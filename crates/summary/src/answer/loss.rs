@@ -10,7 +10,7 @@ use highwater_core::sim::impact::Blocker;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
-/// The causes of all losses. `vanished` are the `acks=0` records that never became readable.
+/// The causes of all losses. `vanished` are the `acks=0` records that are missing and never became readable.
 pub fn causes(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let mut causes = Vec::from_iter(premature_acks(facts));
     causes.extend(committed_loss(facts).into_iter().flatten());

@@ -1,4 +1,4 @@
-//! The findings of the full verdict that belong to no part of the answer.
+//! The full verdict's findings on topics other than data, copies, writes and reads, such as reassignments.
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{ChangeReason, EventKind, QueryAnswer};
@@ -74,6 +74,7 @@ fn finished_reassignment(facts: Facts<'_>) -> Option<Finding> {
         })
 }
 
+/// Reports whether the records sent with `acks=0` are all in the log. `None` if there are no such records.
 pub fn unconfirmed(facts: Facts<'_>) -> Option<Finding> {
     facts.records(&|r| facts.is_unconfirmed(r))?;
     Some(
@@ -157,6 +158,7 @@ pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
     None
 }
 
+/// Reports an ISR below the minimum that did not stop writes, because none used `acks=all`.
 pub fn unenforced_min_isr(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut outages = facts.impact.outages.iter();
     outages

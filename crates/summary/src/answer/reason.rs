@@ -1,4 +1,4 @@
-//! Chooses the few sentences that give the answer's cause.
+//! Chooses the few findings that explain the answer, for `Answer::reasons`.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
@@ -15,11 +15,11 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, LONG_WAIT};
 use crate::interval::Period;
 
-/// The most causes that the answer gives for one harm or one stop. The full verdict has the others.
+/// The maximum number of causes that the answer gives for one problem. The full verdict has the others.
 const MAX_CAUSES: usize = 2;
 
-/// Chooses the causes of the worst harm and of any stop that outlasts the run. If no record was harmed, chooses those
-/// of the longest stop or wait.
+/// Chooses the causes of `harm`, the worst problem with records, and of a service stop that outlasts the run. If there
+/// is no such problem or it has no causes, chooses those of the longest stop or wait.
 pub(super) fn reasons(
     facts: Facts<'_>,
     harm: Option<&DataHarm>,
@@ -127,7 +127,7 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
     causes.chain(rest).collect()
 }
 
-/// Chooses the most informative finding for a run without harm or delay.
+/// Chooses the most informative finding for a run with no damage to records and no delay to explain.
 fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let failure = failures(facts).into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
@@ -142,7 +142,7 @@ fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<F
         .or(facts.has_no_records().then_some(Finding::SendHint))
 }
 
-/// Says which setting let the record with the fewest copies be acknowledged.
+/// Returns the finding that explains why the record with the fewest copies was acknowledged.
 fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
     let WeakestAck { record, copies, .. } = ack;
     match ack.acks {

@@ -12,10 +12,10 @@ use crate::limit::Limit;
 use crate::stops::{self, HypotheticalSend, ServiceStop};
 use crate::trial::PartChange;
 
-/// How well writes or reads were served.
+/// The interruptions and delays of either writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Availability {
-    /// The longest unbroken time without service.
+    /// The longest service stop: a continuous period in which the client could get no ack, or no committed record.
     pub stop: Option<Period>,
     /// Whether that stop outlasts the run, and no timer will end it.
     pub endless: bool,
@@ -35,7 +35,7 @@ impl Availability {
         self.stop.is_some_and(|stop| stop.end.is_none())
     }
 
-    /// The longest wait, if it is long enough to mention and no stop accounts for it.
+    /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest stop.
     pub fn late(self) -> Option<Period> {
         let stop = self.stop.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
@@ -51,7 +51,7 @@ impl Availability {
     }
 }
 
-/// The stops and waits behind one [`Availability`].
+/// The service stops and record waits from which one [`Availability`] is computed.
 pub(super) struct ServiceDelays<'a> {
     pub part: Part,
     pub availability: Availability,

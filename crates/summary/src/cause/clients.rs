@@ -47,13 +47,13 @@ pub fn producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
 }
 
 /// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
-/// from it.
+/// from the leader.
 pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut events = facts.events_during(interval).iter();
     let broker = match interval.by {
         Blocker::Unreachable(broker) => broker,
         Blocker::WrongLeader(broker) => {
-            // The metadata refresh ended the wait only if the broker still did not know that it had been replaced.
+            // The periodic metadata refresh ended the wait only if the broker had not yet learned that it was replaced.
             let refreshes = |end| facts.index.at(end).replaced.contains(broker);
             let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_AGE);
             return Some(Cause::ConsumerAtDeposed(broker).limited_by(limit));
@@ -89,8 +89,8 @@ pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     Some(Cause::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
 }
 
-/// Blames `fetch.max.wait.ms` for the time between a record becoming readable and its delivery, if a fetch waited that
-/// long.
+/// Attributes the time between a record becoming readable and its delivery to `fetch.max.wait.ms`, if a fetch waited
+/// that long.
 pub fn consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let limit = fetch_wait_limit(facts);
     (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))

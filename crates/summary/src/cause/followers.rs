@@ -30,7 +30,7 @@ pub fn holding_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> 
     let shrink = shrink_rule(facts, interval, &brokers);
     let was_due = shrink.is_some()
         || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
-    // ZooKeeper releases write ISR changes without the controller.
+    // Under ZooKeeper, the leader writes ISR changes without the controller.
     if was_due && !facts.uses_zookeeper() && waited_for_controller(facts, interval) {
         return Cause::RemovalNeededController(brokers).into();
     }

@@ -9,6 +9,7 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
 use crate::limit::Limit;
 
+/// Explains an interval in which the leader `broker` was down (if `dead`) or unresponsive.
 pub fn unavailable_leader(
     facts: Facts<'_>,
     interval: &Interval,
@@ -66,6 +67,7 @@ pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
     events.any(|event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if brokers.contains(broker)))
 }
 
+/// Explains an interval in which no replica could be elected. `awaited` are the brokers that would have been eligible.
 pub fn no_candidate(facts: Facts<'_>, interval: &Interval, awaited: &BrokerSet) -> WaitCause {
     let settings = facts.settings();
     let unclean_timer = Cause::UncleanTimer.limited_by(Limit::new(

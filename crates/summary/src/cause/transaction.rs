@@ -21,7 +21,7 @@ pub struct HangingTransaction {
     pub lost_marker: Option<LostMarker>,
 }
 
-/// An election whose winner had a transaction's records, but not the committed marker that ended it.
+/// An election whose winner had a transaction's records but not its commit or abort marker, which was below the HW.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostMarker {
     number: u32,
@@ -117,7 +117,7 @@ fn lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<
                 epoch_start,
                 ..
             } => {
-                // The coordinator writes an uncommitted marker again, so dropping one does no harm.
+                // The coordinator resends a marker that never got below the HW, so dropping such a marker is no loss.
                 let dropped = marker.take_if(|(base, _)| epoch_start <= *base);
                 if let Some((_, commit)) = dropped.filter(|_| is_committed && offset < epoch_start)
                 {

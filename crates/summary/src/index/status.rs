@@ -13,7 +13,7 @@ use highwater_core::sim::Run;
 pub struct ClusterStatus {
     /// The partition according to the controller.
     pub partition: PartitionState,
-    /// The brokers that act as leader. A replaced one does so until it learns otherwise.
+    /// The brokers that act as leader. A replaced leader keeps doing so until it receives the new metadata.
     pub leaders: BrokerSet,
     /// The ISR according to the leader that the controller elected. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
@@ -29,7 +29,7 @@ pub struct ClusterStatus {
     registering: BrokerSet,
     /// The brokers whose process is paused.
     pub frozen: BrokerSet,
-    /// The brokers whose network traffic is stalled.
+    /// The blackholed brokers, whose network traffic is stalled.
     pub silent: BrokerSet,
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
@@ -76,7 +76,7 @@ pub enum BrokerFault {
 }
 
 impl ClusterStatus {
-    /// The role of a broker.
+    /// The broker's role. A broker that is down is [`ReplicaRole::Down`] even while the controller lists it as leader.
     pub fn role_of(&self, broker: BrokerId) -> ReplicaRole {
         let partition = &self.partition;
         match self.leaders.contains(broker) {
@@ -112,7 +112,7 @@ impl ClusterStatus {
         (self.leaders.iter()).filter(|id| self.role_of(*id) == ReplicaRole::Deposed)
     }
 
-    /// Whether a broker is frozen or silent, so that requests to it time out.
+    /// Whether a broker is frozen or blackholed, so that requests to it time out.
     pub(crate) fn is_unresponsive(&self, broker: BrokerId) -> bool {
         self.frozen.contains(broker) || self.silent.contains(broker)
     }
@@ -130,7 +130,7 @@ impl ClusterStatus {
             || self.held.contains(&(broker, client))
     }
 
-    /// Whether a follower is down, unregistered, frozen, silent or cut off from the elected leader.
+    /// Whether a follower is down, unregistered, frozen, blackholed or cut off from the elected leader.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
         let stopped = [&self.down, &self.registering, &self.frozen, &self.silent];
@@ -156,8 +156,8 @@ impl ClusterStatus {
         }
     }
 
-    /// Applies the next event. `action` is the script's latest step, and `replicas` are all that the run ever has.
-    /// Returns false for a kind of event that changes nothing.
+    /// Applies the next event. `action` is the script's latest step, and `replicas` are all brokers that ever hold a
+    /// replica. Returns false if the status is certainly unchanged.
     pub(super) fn apply(
         &mut self,
         kind: &EventKind,
@@ -246,7 +246,7 @@ impl ClusterStatus {
                 };
             }
             EventKind::LinkChanged { from, to, state } => {
-                // Releasing held messages also reports an open link, but restores none.
+                // Releasing held messages also emits `LinkState::Open`, but does not restore a cut link.
                 let is_release = matches!(
                     action,
                     Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))

@@ -17,7 +17,7 @@ pub(super) struct Candidate {
     pub change: SettingsChange,
 }
 
-/// The changes to try, smallest first. Of the values of one setting, the nearest comes first.
+/// The changes to try, smallest first. Among the values of one setting, the closest to the current value is first.
 ///
 /// Every change is tried alone. Only those that work against this kind of harm are combined.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
@@ -96,8 +96,8 @@ fn for_availability(settings: &Settings) -> Vec<SettingsChange> {
     changes
 }
 
-/// The change that enables idempotence, with the prerequisites that these settings lack. `None` if nothing is left to
-/// change, because only the release lacks idempotence.
+/// The change that enables idempotence and any missing prerequisites. `None` if the settings already ask for all of it,
+/// so that only the Kafka release lacks support.
 fn idempotence(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {

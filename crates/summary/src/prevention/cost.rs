@@ -1,4 +1,4 @@
-//! The costs of a change that prevents a harm.
+//! The side effects of a change of settings that prevents a [`Harm`].
 
 use std::cmp::Reverse;
 
@@ -14,13 +14,13 @@ use crate::trial::{AnswerDiff, PartChange};
 /// Something that a change makes worse.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeCost {
-    /// These records escape the harm only because the brokers refuse them.
+    /// These records are no longer lost, duplicated or skipped, but only because the brokers reject them.
     Refused(Records),
-    /// These records escape the harm, but the producer gets no ack for them.
+    /// These records are no longer lost, duplicated or skipped, but the producer gets no ack for them.
     Unacknowledged(Records),
-    /// Records come to another harm. This is the Data part of the new answer.
+    /// Records are lost, duplicated, reordered or skipped in another way. The value is the new [`Answer::data`].
     Data(Data),
-    /// Writes, reads or both are served worse.
+    /// Writes, reads or both are delayed or stopped for longer.
     Slower(Traffic, Slowdown),
     /// A record in the log never becomes readable.
     Hidden,
@@ -43,7 +43,7 @@ pub enum Traffic {
     Both,
 }
 
-/// How writes or reads are served worse.
+/// The way in which a change delays writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slowdown {
     /// Service stays stopped until an operator acts.
@@ -57,7 +57,7 @@ pub enum Slowdown {
         /// The longest stop with it.
         after: Millis,
     },
-    /// Requests take up to this long.
+    /// The longest wait of a record, for its ack or for the consumer, grows to this duration.
     Late(Millis),
 }
 
@@ -167,7 +167,7 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
         || (before.elr_enabled() && !after.elr_enabled())
 }
 
-/// The harmed records that are refused after the change, and the others that get no ack.
+/// Among the `harmed` records, returns those that are rejected after the change, and those that get no ack otherwise.
 fn refused_and_unacknowledged(
     harmed: &[u64],
     [before, after]: [&Verdict; 2],
@@ -189,7 +189,7 @@ fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
     verdict.records.get(index.ok()?)
 }
 
-/// A sort key by which the change with the least serious worst cost comes first.
+/// Returns a key that sorts remedies by their most serious cost, then by the next, with the mildest remedy first.
 pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
         ChangeCost::Data(data) => (7, data.lost().len() as u64),

@@ -1,9 +1,9 @@
-//! The lasting harm of a run.
+//! Classifies the damage that remains when a run ends.
 
 use crate::Records;
 use crate::answer::{Answer, Data};
 
-/// A harm that outlasts the run. The variants are in order from worst to least.
+/// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Harm {
     /// These records are lost. The list is empty if only records of the initial state are.
@@ -46,7 +46,7 @@ impl Harm {
         }
     }
 
-    /// The harmed records that the script sent.
+    /// The numbers of the lost, duplicated or skipped records. Records of the initial state are not included.
     pub fn records(&self) -> &[u64] {
         match self {
             Harm::Loss(records) | Harm::Duplicate(records) | Harm::Skip(records) => records,
@@ -54,8 +54,8 @@ impl Harm {
         }
     }
 
-    /// Whether another run is known not to have this harm. Its Data part names only the worst outcome, so a worse one
-    /// may conceal this harm.
+    /// Whether another run certainly lacks this harm. [`Answer::data`] has only the worst outcome, so the result is
+    /// false if a worse outcome could conceal this harm.
     pub fn is_absent_from(&self, other: &Answer) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,

@@ -22,7 +22,7 @@ struct RemedyJson {
 }
 
 impl PreventionJson {
-    /// `prevention` is `None` for a run that did no harm.
+    /// Combines an answer with its remedies. `prevention` is `None` for a run without lasting damage.
     pub fn new(answer: &Answer, prevention: Option<&Prevention>) -> PreventionJson {
         let remedy = |Remedy { change, answer, .. }: &Remedy| RemedyJson {
             set: Vec::from_iter(change.pairs().map(|(name, to)| format!("{name}={to}"))),

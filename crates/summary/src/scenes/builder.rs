@@ -1,4 +1,4 @@
-//! Decides where each scene opens.
+//! Decides at which event each scene begins.
 
 use std::mem::discriminant;
 
@@ -47,7 +47,7 @@ pub(super) fn only_waits(action: &Action) -> bool {
     )
 }
 
-/// The client that gives up on a request or a send in this event: 0 for the producer, 1 for the consumer.
+/// The index of the client that times out in this event: 0 for the producer, 1 for the consumer.
 fn timed_out_client(event: &Event) -> Option<usize> {
     match (&event.kind, event.cause.rule) {
         (
@@ -68,7 +68,7 @@ fn is_special_send(action: &Action) -> bool {
     matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
 }
 
-/// Whether two steps can share a title. Sends with different `acks` cannot.
+/// Whether two steps are alike enough to share a scene. Sends with different `acks` are not.
 fn is_same_kind(a: &Action, b: &Action) -> bool {
     match (a, b) {
         (Action::Produce(a), Action::Produce(b)) => a.acks == b.acks,
@@ -166,7 +166,8 @@ impl<'a> SceneBuilder<'a> {
         );
     }
 
-    /// Opens a scene where a stop ends, unless the current one is recent. `last` is the last event of that millisecond.
+    /// Opens a scene where writes or reads resume, unless `last_action` is less than `LONG_PAUSE` ago. `last` is the
+    /// last event of the millisecond in which they resume.
     fn open_recovery(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
         // The requests that ended the stop belong to the new scene.
@@ -185,7 +186,7 @@ impl<'a> SceneBuilder<'a> {
         let statement = self.statement(step);
         let zone = statement.and_then(zone_change);
         let is_of_quorum = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
-        // A wait is normally skipped, but it is the only step of an action on a zone that holds just a voter.
+        // Skip waiting steps, except in a zone action: if the zone holds only a voter, a wait is the action's only step.
         if only_waits(action) && zone.is_none() {
             return;
         }
@@ -255,8 +256,8 @@ impl<'a> SceneBuilder<'a> {
                 is_visible && (since >= LONG_PAUSE || is_timed || (shrinks && since > Millis(100)))
             }
             EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,
-            // An expired send is a new error for the application, so it opens a scene even after request timeouts.
-            // Under steady traffic, only the first timeout does.
+            // A delivery timeout is a new error for the application, so it opens a scene even after request timeouts.
+            // Under steady traffic, only the producer's first timeout does.
             EventKind::DeliveryTimedOut { .. } => {
                 since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_traffic)
             }

@@ -1,4 +1,4 @@
-//! Marks the scenes that caused a run's answer.
+//! Sets the [`Role`] of the scenes that caused a run's loss or delay.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, LinkState};
@@ -62,7 +62,7 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, 
     }
 }
 
-/// For each broker that a cause names, the event in which it left the ISR or stopped fetching.
+/// For each broker in `cause`, the last event up to the start of the delay in which it left the ISR or stopped fetching.
 fn origin_events<'a>(
     run: &'a Run,
     answer: &Answer,

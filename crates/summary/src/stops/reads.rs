@@ -94,7 +94,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
                 request.start = at;
                 waits.push(request);
             }
-            // A late response without a fault during the request means an earlier fault, such as held messages.
+            // A slow response without a fault during the request is due to an earlier fault, such as held messages.
             None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
             None if end.is_none() && is_stuck(facts, broker) => waits.push(request),
             None if let Some(replica) = silent_read_replica(facts).filter(|_| end.is_none()) => {
@@ -128,7 +128,7 @@ fn is_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     has_stopped == Some(true) || facts.index.last().is_blocked(Node::Consumer, broker)
 }
 
-/// The replica that the script makes the consumer read from, if it is frozen or silent at the end of the run.
+/// The replica that the script makes the consumer read from, if it is frozen or blackholed at the end of the run.
 fn silent_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     let (status, settings) = (facts.index.last(), facts.settings());
     let replica = settings

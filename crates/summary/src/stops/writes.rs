@@ -1,7 +1,7 @@
 //! Finds the times in which the application could get no ack.
 //!
-//! An outage is only part of such a time. A follower can hold every ack back while the partition has a leader, and a
-//! producer can wait for a silent broker long after it was replaced.
+//! A partition outage is only one cause. A follower can block every ack while the partition has a leader, and a
+//! producer can wait for an unresponsive broker long after it was replaced as leader.
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -55,7 +55,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
     acks.sort();
 
-    // "Queued" and "in transit" explain little, so any fault at the same time takes precedence over them.
+    // Waits in the producer's queue or on the network explain little, so a simultaneous fault takes precedence.
     let waits = of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
@@ -119,7 +119,8 @@ fn uncommitted_after_failure(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interva
     held
 }
 
-/// Whether acks depend on the followers' own fetching. A script that drives every fetch decides when a write completes.
+/// Whether acks wait for followers that fetch automatically. With manual fetching, the script decides when a write
+/// completes.
 fn waits_for_followers(facts: Facts<'_>) -> bool {
     facts.uses_acks_all() && facts.settings().fetch_mode != FetchMode::Manual
 }
@@ -167,9 +168,10 @@ fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
-    // Only a broker that has led since before its replacement counts, not one that took over from outdated metadata.
+    // Count only a broker that was the elected leader until it was replaced, not one that outdated metadata made leader.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
-    // The leader's status is checked too, because a controller outage hides an unresponsive leader among the blockers.
+    // Check the leader's status too: while the controller is down, the blocker is the controller even if the leader is
+    // unresponsive.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
     if has_deposed_leader
         || (first.partition.leader).is_some_and(|id| first.is_unresponsive(id))

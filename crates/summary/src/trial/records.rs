@@ -1,5 +1,5 @@
-//! Compares two runs record by record. An answer names only the worst of each part, so equal answers can hide these
-//! differences.
+//! Compares two runs record by record. An answer reports only the worst outcome and the longest wait, so runs with
+//! equal answers can still differ for single records.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::Wait;
@@ -8,14 +8,14 @@ use highwater_core::sim::{Impact, RecordVerdict, Verdict};
 use super::PartChange;
 use crate::NOTICEABLE;
 
-/// How a record fares differently after a change. Each variant has the record's number first.
+/// A difference in one record after a change of settings. Each variant has the record's number first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordChange {
     /// The record has another outcome. For example, it is acknowledged in only one of the runs.
     Outcome(u64),
-    /// The record's send waits for its result for these times, before and after the change.
+    /// The time from the record's send to its ack or error differs. The array has the times before and after the change.
     Ack(u64, [Millis; 2]),
-    /// The record is hidden from the consumer for these times, before and after the change.
+    /// The time from the record's append until it is readable differs. The array has the times before and after the change.
     Hidden(u64, [Millis; 2]),
 }
 

@@ -1,4 +1,4 @@
-//! Advice as the steps that an operator takes on a real cluster.
+//! Formats advice as the steps that an operator takes on a real cluster.
 
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::names::VOTERS;
@@ -15,7 +15,7 @@ const ELR: &str = "eligible.leader.replicas";
 const MIN_ISR: &str = "min.insync.replicas";
 const UNCLEAN: &str = "unclean.leader.election.enable";
 
-/// A piece of advice in words.
+/// The translated goal, steps and costs of an [`Advice`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceText {
     /// The sentence that says what the change achieves. It introduces the steps.
@@ -33,7 +33,7 @@ impl AdviceText {
     }
 }
 
-/// Words a piece of advice for the table of `query`.
+/// Formats a piece of advice for the table of `query`. Returns `None` if the settings are invalid with or without it.
 pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
@@ -54,7 +54,7 @@ pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText>
     })
 }
 
-/// Says that no change prevents the first loss, if the searches have shown that.
+/// The sentence that no candidate change prevents the first loss. `None` unless the finished searches show that.
 pub fn no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder

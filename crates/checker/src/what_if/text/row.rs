@@ -33,9 +33,9 @@ pub struct CellText {
     pub note: String,
     /// The severity, which decides the cell's colour. `None` while a search is running.
     pub severity: Option<Severity>,
-    /// The untitled script that shows the result, if the row's own does not.
+    /// The untitled script that demonstrates this cell, if it needs a script of its own.
     pub script: Option<String>,
-    /// Whether the time is withheld, because another client library would decide it.
+    /// Whether the cell shows no duration, because it depends on the logic of a client library other than Java's.
     pub depends_on_client: bool,
 }
 
@@ -59,7 +59,7 @@ pub struct NoteText {
     pub script: Option<String>,
 }
 
-/// A row in words.
+/// The translated cells and notes of one row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowText {
     /// The failure that the row is about.
@@ -68,7 +68,7 @@ pub struct RowText {
     pub writes: CellText,
     /// The cell for how long reads stop.
     pub reads: CellText,
-    /// The sentences that name the settings behind the two cells' times. Empty if neither cell has a time.
+    /// The sentences that name the timeouts that decide the durations in `writes` and `reads`. May be empty.
     pub timeouts: String,
     /// Sentences on how the cluster's client library would act differently from Java's in this run.
     pub(super) client: Vec<String>,
@@ -79,7 +79,7 @@ pub struct RowText {
 }
 
 impl RowText {
-    /// Runs a row's scripts and words their answers.
+    /// Runs a row's scripts and formats the results. Returns `None` if the row's script is invalid.
     pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
         let (run, client) = (Simulated::of(&row.script)?, cluster.client());
         let [(writes, of_writes), (reads, of_reads)] = [Part::Writes, Part::Reads].map(|part| {
@@ -149,7 +149,7 @@ impl RowText {
     }
 }
 
-/// Words the Data cell from a run. It names no records, because the table never shows them.
+/// Builds the Data cell from a run. It names no records, because the table never shows them.
 fn data(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
@@ -172,7 +172,7 @@ fn data(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
     }
 }
 
-/// The Writes or Reads cell, and the setting behind its time.
+/// Returns the Writes or Reads cell, and a description of the timeout that decides its duration.
 fn service_cell(
     text: &Text,
     client: Option<Client>,
@@ -226,7 +226,8 @@ fn service_cell(
     (cell, limit.map(|limit| timeout(text, run, limit)))
 }
 
-/// Words a timeout. A new active controller restarts every session, so its election comes first.
+/// Describes a timeout. A new active controller restarts every session, so after a controller failover the text puts
+/// the election time before the session timeout.
 fn timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     let words = headline::limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();

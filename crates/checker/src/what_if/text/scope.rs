@@ -1,4 +1,4 @@
-//! The settings that the table is for, and its assumptions.
+//! The text around the What if table: the settings that it uses, warnings about them, and its assumptions.
 
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Defaults;
@@ -34,7 +34,7 @@ pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
     say!(text, WhatIfSettings, list = all.join(", "))
 }
 
-/// Says where the other settings come from, and which of the main ones are not the release's defaults.
+/// Names the source of the default values, and lists the release's defaults that the table overrides.
 pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     let version = cluster.settings().release_name();
     let others = match (cluster.settings().defaults, cluster.client()) {
@@ -62,7 +62,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     all.chain(no_rack).collect()
 }
 
-/// The known differences of the client library in any of the rows, then the assumptions of the table.
+/// The ways in which the client library would differ from the Java client in any row, then the table's assumptions.
 pub fn caveats(
     text: &Text,
     cluster: &Script,
