@@ -26,7 +26,7 @@ pub struct Control {
     pub command: Command,
 }
 
-/// The buttons and menu items offered for one node of the cluster view.
+/// The buttons and menu items of one node or zone in the cluster view.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Offer {
     /// The common actions, shown as buttons.

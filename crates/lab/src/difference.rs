@@ -14,7 +14,8 @@ use crate::session::comparison::{ComparedRun, reason};
 /// The text that describes how runs A and B differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DifferenceText {
-    /// A heading with the time of the first difference, or saying that there is none.
+    /// A heading with the time of the first difference in outcome. Without one, it summarizes how else the runs
+    /// compare.
     pub title: String,
     /// A sentence that describes the first difference between the runs.
     pub sentence: String,

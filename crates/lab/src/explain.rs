@@ -1,4 +1,5 @@
-//! Remarks on a change of settings: the harm that it prevented, or why the answer stayed the same.
+//! Explains the effect of a changed setting: the loss or outage that it prevented, or why the run's
+//! [answer](RunResult::answer) stayed the same.
 
 use std::mem::discriminant;
 
@@ -15,7 +16,7 @@ use crate::toggle::Toggle;
 /// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The change prevented a loss or an outage. Also holds the results that became worse.
+    /// The change prevented a loss or an outage. The list holds the results that it made worse.
     Prevented(Harm, Vec<ChangeCost>),
     /// The run's answer is the same, but the outcome of one record has changed.
     Record(RecordChange),
@@ -28,11 +29,11 @@ pub enum Remark {
 pub struct NoEffect {
     /// The setting that was changed.
     pub toggle: Toggle,
-    /// The message that explains why the change had no effect.
+    /// The translation key of the reason why the change had no effect.
     pub reason: Key,
 }
 
-/// Returns a remark if the run `after` no longer has the worst harm of the run `before`.
+/// Returns a remark if the most serious loss or outage of the run `before` does not occur in the run `after`.
 pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
     let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {
@@ -47,8 +48,8 @@ pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
     Some(Remark::Prevented(harm, costs))
 }
 
-/// The remark on a change of `toggle` that left the answer as it was. Returns `None` if the answers differ or are
-/// incomplete.
+/// Explains a change of `toggle` that left the answer the same. Returns `None` if the toggle kept its value, a run was
+/// cut off, or the runs differ in their answer or only in why the partition ends unavailable.
 pub fn same_answer(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<Remark> {
     let both = [before, after];
     let [old, new] = both.map(|result| toggle.value(&result.run.scenario.settings));

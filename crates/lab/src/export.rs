@@ -39,11 +39,11 @@ pub struct Export {
 }
 
 impl Export {
-    /// Draws the session's current view.
+    /// Draws the session's current view, or the table of outcomes if `options` has one.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // Draw timelines instead of the Messages view if a timeline is hidden or a question is unanswered. An embedded
-        // widget does the same.
+        // Fall back from the Messages view to timelines, as a widget does, if a question is unanswered or if the figure
+        // selects only some timelines and not the sequence diagram.
         let parts = options.figure.parts;
         let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
         session.messages &=
@@ -139,8 +139,8 @@ fn caption_line(line: &str, width: u32) -> Figure {
     figure
 }
 
-/// Returns the picture's last line, which invites the reader to the lab. It includes the address, because some sites
-/// remove the link around a picture.
+/// Returns the text of the picture's last line, a link to the lab. It includes the address, because some sites remove
+/// the link around a picture.
 fn invitation(text: &Text, page: &str) -> String {
     let words = say!(text, PictureInvitation);
     match page.split_once("://") {
@@ -149,6 +149,7 @@ fn invitation(text: &Text, page: &str) -> String {
     }
 }
 
+/// Appends a colon, unless `name` already ends in a colon or in the punctuation that ends a sentence.
 fn with_colon(name: &str) -> String {
     let has_mark = name.ends_with(['?', '？', '.', '。', '!', ':']);
     format!("{name}{}", if has_mark { "" } else { ":" })
@@ -183,7 +184,7 @@ fn describe(
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }
 
-/// Lists the four main settings, if the Kafka release has them, and then every other setting that differs from its
+/// Lists those of the four main settings that the Kafka release has, and then every other setting that differs from its
 /// default.
 pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = (Toggle::ALL.into_iter())

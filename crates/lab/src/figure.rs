@@ -1,4 +1,4 @@
-//! The description of a figure that widgets, pictures and snippets share.
+//! The options that define a figure's content. Widgets, exported pictures and embed code all use them.
 
 mod entry;
 
@@ -16,7 +16,7 @@ pub struct FigureSpec {
     pub heading: String,
     /// The text below the figure.
     pub caption: String,
-    /// Whether the run's answer is shown.
+    /// Whether to show the run's answer: what happened to data, copies, writes and reads.
     pub answer: bool,
     /// The diagrams to draw, and their visible parts. At least one diagram is always selected.
     pub parts: Parts,

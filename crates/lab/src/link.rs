@@ -44,7 +44,7 @@ pub fn is_bare(query: &str) -> bool {
         .all(|p| is_neutral(&p.name) || tracking::is_tracking(&p.name))
 }
 
-/// Returns `query` unchanged, unless it [is bare](is_bare). Then returns the query of the front page's scenario.
+/// Returns the query of the front page's scenario if `query` [is bare](is_bare), and otherwise `query` itself.
 pub fn or_front(query: &str) -> String {
     if is_bare(query) {
         format!("?scenario={FRONT_SCENARIO}&v=1")
@@ -61,8 +61,8 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Builds a lesson's path, relative to the course index, from a link's `lesson` and `step` parameters. Their values are
-/// taken from `errors`, because the link parser rejects both. Returns `None` if the link has neither.
+/// Builds a lesson's path, relative to the course index, from a link's `lesson` and `step` parameters. The link parser
+/// rejects both, so their values are read from `errors`. Returns `None` if the link has neither.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     errors.iter().find(|error| error.names_a_lesson())?;
     let value = |name| {
@@ -136,7 +136,7 @@ pub struct View {
     pub record: Option<Option<u64>>,
     /// The expanded idle periods, each identified by a time within it, in ms.
     pub open: Vec<u64>,
-    /// Whether the Messages view draws all idle polling.
+    /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
@@ -170,13 +170,13 @@ impl Link {
     }
 }
 
-/// A part of a link that could not be read.
+/// A link parameter or widget attribute that is invalid or cannot be applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid parameter {part:?} at character {place}: {found:?}")]
 pub struct LinkError {
     /// The name of the parameter.
     pub part: String,
-    /// The parameter's 1-based character position in the link.
+    /// The parameter's 1-based character position in the link, or 0 if it has none, as for a widget attribute.
     pub place: usize,
     /// The invalid text, truncated to 40 characters.
     pub found: String,

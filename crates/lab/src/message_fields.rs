@@ -155,6 +155,7 @@ fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
     optional("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
 }
 
+/// Lists the fields of AlterPartition and metadata messages. Delegates any other message to [`broker_session_fields`].
 fn partition_change_fields(body: &Body) -> Vec<Field> {
     match body {
         Body::AlterPartitionRequest(request) => {
@@ -367,7 +368,7 @@ pub fn batch_offsets(batch: &Batch) -> String {
     }
 }
 
-/// The records of a batch, with its leader epoch and producer state.
+/// Formats a batch's records, leader epoch and any producer id, epoch and sequence.
 pub fn batch_content(batch: &Batch) -> String {
     let stamp = batch.producer.map(|stamp| {
         format!(

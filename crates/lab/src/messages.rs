@@ -31,7 +31,7 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
     }
 }
 
-/// One line with the route, content and delivery of a message.
+/// Describes a message in one line: its sender and receiver, its content, and when or whether it arrived.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
     let label = gist(text, &record.message.body, Parts::ALL).text;
     let name = message_fields::name(&record.message.body);

@@ -52,10 +52,10 @@ impl OpenError {
     }
 }
 
-/// The command that opens a file. A script with errors opens too, so that the user can correct it.
+/// Returns the command that opens a file. A script with errors opens too, so that the user can correct it.
 ///
 /// # Errors
-/// Returns why the file is unusable.
+/// Fails if the file is too large, is a picture without a link, has too many steps, or is invalid and not a script.
 pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
     let errors = match open_strictly(bytes) {
         Err(OpenError::Invalid(errors)) => errors,
@@ -76,10 +76,10 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
     }
 }
 
-/// The command that opens pasted text. A paste may be accidental, so only valid content replaces the scenario.
+/// Returns the command that opens pasted text. A paste may be accidental, so a script with errors is rejected.
 ///
 /// # Errors
-/// Returns why the text is unusable.
+/// Fails if the text is too large, or is neither a link nor a valid scenario, trace or exported picture.
 pub fn pasted(text: &str) -> Result<Command, OpenError> {
     let word = text.trim();
     if word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace) {

@@ -1,4 +1,4 @@
-//! The front page's puzzle: save the lost record without making anything else worse.
+//! The front page's puzzle: find settings that prevent the loss of a record without making another result worse.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use highwater_summary::prevention::{ChangeCost, Harm};
 use crate::link;
 use crate::session::{RunResult, Session};
 
-/// The front page's initial run, and the lost record that the reader has to save.
+/// The front page's initial run, and the record loss that the reader has to prevent.
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     start: Arc<RunResult>,
@@ -23,9 +23,9 @@ pub enum PuzzleState {
     Untouched,
     /// The record is still lost.
     StillLost,
-    /// The record is saved, but the listed results have become worse.
+    /// The record is no longer lost, but the listed results have become worse.
     Costly(Vec<ChangeCost>),
-    /// The record is saved, and nothing is worse.
+    /// The record is no longer lost, and no other result is worse.
     Solved,
 }
 

@@ -169,7 +169,7 @@ impl Question {
     }
 }
 
-/// The wording of [`Question::about_run`] when the author gives none.
+/// Returns the text of a [`Question::about_run`] question whose author wrote none.
 pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     match asks {
         PredictionKind::Lost => say!(text, QuestionLost),
@@ -179,8 +179,8 @@ pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     }
 }
 
-/// Returns the instant at which playback pauses to ask the question. This is just after the last script step that is
-/// not a send and runs before any record is lost. If there is no such step, it is after the script's last step.
+/// Returns the instant at which playback pauses to ask the question: just after the last script step that is not a send
+/// and precedes every record loss. If there is no such step, the script's last step is used.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

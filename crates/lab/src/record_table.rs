@@ -7,7 +7,7 @@ use highwater_i18n::arg::millis;
 use highwater_i18n::difference::outcome_words;
 use highwater_i18n::{Key, Text, say};
 
-/// The headings of the cells that [`cells`] returns.
+/// The translation keys of the column headings, in the order of [`cells`].
 pub const COLUMNS: [Key; 7] = [
     Key::ColumnAppended,
     Key::ColumnAcknowledged,
@@ -67,7 +67,7 @@ impl RecordCell {
     }
 }
 
-/// Says whether a record was reordered, skipped or deleted. These outcomes are too rare to have table columns.
+/// Returns a line for each rare outcome of a record that has no table column: reordered, skipped or deleted.
 pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
     let all = [
         (record.reordered, Key::CellReordered),

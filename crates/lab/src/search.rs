@@ -14,8 +14,8 @@ use words::normalize;
 
 /// The most scenarios that a search returns. Lessons have the same limit.
 const MAX_PER_KIND: usize = 6;
-/// The minimum score of a result: as a fraction of the best score of its kind, and of the best score overall. The
-/// second is lower because lessons have more text than scenarios, and so score higher.
+/// The minimum score of a result, as fractions of the best score of its kind and of the best score overall. The second
+/// fraction is lower because lessons have more text than scenarios, and so score higher.
 const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM_WEIGHT: f32 = 0.6;
@@ -28,7 +28,7 @@ pub fn path(locale: Locale) -> String {
     format!("search/{}.json", locale.folder())
 }
 
-/// The kind of page that a document opens.
+/// The kind of page that a search result opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum DocumentKind {
     /// A built-in scenario.
@@ -72,7 +72,7 @@ pub struct Index {
 pub struct Results<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
-    /// Whether some document matches every word as typed. If not, a word was corrected or ignored.
+    /// Whether some document contains every term of the query, and no word had to be corrected or dropped.
     pub exact: bool,
 }
 
@@ -84,7 +84,7 @@ pub struct Search {
     vocabulary: Vocabulary,
 }
 
-/// A document's text after [`normalize`], split by how much a match in it weighs.
+/// A document's text after [`normalize`]. A match scores highest in `title`, which also holds the keywords.
 #[derive(Debug)]
 struct NormalizedText {
     title: String,

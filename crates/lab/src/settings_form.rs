@@ -1,4 +1,4 @@
-//! The structure of the settings form.
+//! The headings of the settings form, and the values that it offers for each setting.
 
 use highwater_core::kafka::rules::Version;
 use highwater_core::kafka::settings::Settings;

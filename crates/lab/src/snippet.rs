@@ -1,4 +1,5 @@
-//! Turns a run or a lesson step into a figure for a post: its URLs, its picture and the code to paste.
+//! Turns a run or a lesson step into a figure for a blog post: its URLs, its picture and the code to paste (the
+//! snippet).
 
 mod code;
 mod fallback;
@@ -24,9 +25,9 @@ use crate::link::{self, query, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
 
-/// The widths in px of a typical blog column and of a phone's column.
+/// The widths in px of a typical blog's text column on a desktop and on a phone.
 pub const COLUMNS: [u32; 2] = [700, 358];
-/// The width in px of a picture for phones. When it shrinks to a phone's column, its 11 px text is still 10 px.
+/// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
 pub const NARROW_PICTURE: u32 = 390;
 /// The extra height in px that a widget needs once its question is answered, for each of [`COLUMNS`].
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
@@ -88,7 +89,7 @@ impl Embed {
         }
     }
 
-    /// Points the snippet and the picture at the author's public address and widget files.
+    /// Makes the snippet's and the picture's URLs use the public address and widget files that `hosting` specifies.
     pub fn hosted(self, hosting: &Hosting) -> Embed {
         let mut addresses = hosting.addresses(&self.local_site);
         addresses.folder.take_if(|_| !self.can_use_files());
@@ -135,7 +136,8 @@ impl Embed {
         self.url_with(self.form.snippet_theme(), self.height())
     }
 
-    /// The URL of a preview inside a page with the given theme. Unless a height is typed, it is as tall as its content.
+    /// The URL of the Share dialog's preview, which uses `page_theme` if the figure's theme is `auto`. The preview is
+    /// as tall as its content, unless the author typed a height.
     pub fn preview_url(&self, page_theme: Option<&str>) -> String {
         let theme = match self.form.snippet_theme() {
             "auto" => page_theme.unwrap_or("auto"),
@@ -159,7 +161,7 @@ impl Embed {
         fallback || (platform.needs_picture() && !self.is_netlify_embed())
     }
 
-    /// The file name of the picture. Its extension is the format.
+    /// The picture's file name: the scenario's name, a hash of the figure's options, and `.svg` or `.png`.
     pub fn picture_file(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
         let url = self.widget_url(self.form.attributes());
@@ -206,7 +208,8 @@ impl Embed {
             page: if hosting::is_loopback(site) { "" } else { site },
             outcomes: outcomes.as_ref(),
         };
-        // Make a PNG light by default. It cannot adapt to the reader's theme, and would otherwise take the author's.
+        // Use the light theme for a PNG by default. It cannot adapt to the reader's theme, and would otherwise get the
+        // author's.
         if export.figure.theme == Theme::Auto && !self.is_svg() {
             export.figure.theme = Theme::Light;
         }
@@ -262,7 +265,7 @@ impl Embed {
         Some((name, self.lesson()?.number.to_string()))
     }
 
-    /// The attributes that say what `<highwater-lab>` shows.
+    /// The attributes that select the content and theme of `<highwater-lab>`.
     fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.form.attributes();
         if let Some(step) = self.lesson() {

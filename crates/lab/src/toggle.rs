@@ -95,7 +95,7 @@ impl Toggle {
     }
 }
 
-/// The label of a toggle's value.
+/// Translates a boolean value as "on" or "off". Any other value is returned unchanged.
 pub fn value_label(text: &Text, value: &str) -> String {
     match value {
         "false" | "off" => say!(text, SettingOff),

@@ -32,7 +32,7 @@ pub(super) fn join(title: &str, caption: &str, sentences: Vec<String>) -> String
     alt
 }
 
-/// Describes a run in sentences: first the offsets that the cluster view shows, then each scene as Story words it.
+/// Describes a run in sentences: first the offsets that the cluster view shows, then each scene with its Story text.
 pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
     // The title of a comparison already states the outcome of both runs.
     if session.compared().is_some() {
@@ -41,8 +41,8 @@ pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec
     let result = session.result();
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
-    // Stop at an open question, which later scenes would give away, or at the playhead if the picture shows only the
-    // cluster.
+    // Omit the scenes after an unanswered question, which would reveal its solution. If the picture shows only the
+    // cluster, omit those after the playhead.
     let moment = (!figure.answer && !figure.has_diagram()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
     let describe = |scene: &Scene| {

@@ -138,7 +138,7 @@ fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Fi
         // Omit the hint to send a record, because a picture has no controls.
         cause.clear();
     } else if session.progress() != Progress::Finished {
-        // Label the cause as the end result, because the cluster view shows an earlier instant.
+        // Prefix the cause with "End result", because the playhead is at an earlier instant.
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();

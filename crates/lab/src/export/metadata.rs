@@ -18,7 +18,7 @@ fn is_svg(bytes: &[u8]) -> bool {
 /// How many bytes to search for `<svg`, which may follow a declaration or a comment.
 const SVG_SEARCH_BYTES: usize = 4096;
 
-/// The link in an exported picture, unless an image optimiser has stripped it.
+/// Returns the link stored in an exported picture, or `None` if it has none. An image optimiser may strip the link.
 pub fn link(bytes: &[u8]) -> Option<String> {
     let link = match is_svg(bytes) {
         true => in_svg(&String::from_utf8_lossy(bytes))?,

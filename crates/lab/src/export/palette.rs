@@ -1,4 +1,5 @@
-//! Reduces a picture to 256 colours. Diagrams have few, and an indexed PNG is several times smaller.
+//! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times smaller than an RGBA
+//! one.
 
 /// Colours that differ by less than this in every channel share an entry.
 const MIN_DISTANCE: u8 = 8;

@@ -16,7 +16,8 @@ pub struct TableEntry {
 }
 
 impl TableEntry {
-    /// Reads one entry. A label ends in a colon and a space, or in the full-width colon of Chinese keyboards.
+    /// Parses one entry. Its optional label ends in a colon and a space, or in the full-width colon of Chinese
+    /// keyboards.
     pub fn parse(written: &str) -> TableEntry {
         let after_plain = written.rfind(": ").map_or(0, |at| at + 1);
         // Search only before `script=`, because a script's title may also contain a full-width colon.
@@ -32,7 +33,7 @@ impl TableEntry {
         }
     }
 
-    /// Reads a `rows` or `columns` attribute.
+    /// Parses a `rows` or `columns` attribute, whose entries are separated by `|`.
     pub fn parse_all(attribute: &str) -> Vec<TableEntry> {
         let written = attribute.split('|').map(str::trim);
         let written = written.filter(|one| !one.is_empty());
@@ -91,13 +92,14 @@ impl TableEntry {
         places.iter().any(|(name, _)| name == "scenario")
     }
 
-    /// Writes rows for [`TableEntry::restore`]. `base` is the run that rows without a scenario change.
+    /// Serializes rows for [`TableEntry::restore`]. `base` is the figure's own run, which a row uses if it names no
+    /// scenario.
     pub fn save(rows: &[TableEntry], base: &TableEntry) -> String {
         format!("{}\n{}", base.run, TableEntry::write_all(rows))
     }
 
-    /// Reads saved rows into a figure whose own run is `base`. A row that was saved with another base gets that run's
-    /// parameters, so its result does not change.
+    /// Parses saved rows for a figure whose own run is `base`. If they were saved with another base, a row that names
+    /// no scenario inherits the old base's parameters, so its result does not change.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);
@@ -114,7 +116,7 @@ impl TableEntry {
     }
 }
 
-/// A link's scenario and settings, as the parameters of an entry.
+/// Writes a link's scenario and settings as space-separated `name=value` parameters.
 fn parameters(view: View) -> String {
     let query = link::write(&View {
         content: view.content,

@@ -1,4 +1,4 @@
-//! A table of the inspector.
+//! The table type in which the inspector shows broker and controller state.
 
 use highwater_i18n::Key;
 

@@ -73,7 +73,8 @@ fn is_trailing_punctuation(c: char) -> bool {
     c.is_whitespace() || ")]}>.,;:'\"!?*…。，、；：！？）」』】》”’".contains(c)
 }
 
-/// Returns a free-text parameter, percent-decoded once and with its trailing punctuation intact.
+/// Returns the value of the free-text parameter `name`, percent-decoded once and with its trailing punctuation intact.
+/// Empty if the parameter is missing.
 pub fn plain(address: &str, name: &str) -> String {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     let mut pairs = query.split('&').filter_map(|part| part.split_once('='));

@@ -29,9 +29,10 @@ const NAMES: &[&str] = &[
 const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
 /// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
-/// The item of the `open` parameter that draws all idle polling.
+/// The `open` parameter lists the times of idle periods to expand. This keyword in that list makes the Messages view
+/// draw all idle polling.
 const OPEN_ALL: &str = "all";
-/// The languages that a link can ask for.
+/// The languages that the `lang` parameter accepts.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
 /// Parses a link or its query. Invalid parameters are reported and skipped.

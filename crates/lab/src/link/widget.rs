@@ -32,11 +32,11 @@ const LOADS: &[&str] = &["near", "touch"];
 pub const LONGEST: usize = 600;
 /// The minimum and maximum of the widget's `height` attribute, in px.
 pub const HEIGHTS: (u32, u32) = (80, 4_000);
-/// A widget with less than this width, in px, has its phone layout. `embed.js` and `widget.css` have the same number.
+/// A widget narrower than this, in px, uses its phone layout. `embed.js` and `widget.css` repeat the number.
 pub const NARROW_BELOW: u32 = 660;
 
-/// The height of a widget with one diagram, in px. `embed.js` has its own copy of this constant, `QUESTION_HEIGHT` and
-/// `SECOND_DIAGRAM_HEIGHT`, to reserve space on the page.
+/// The height of a widget with one diagram, in px. `embed.js` repeats this height and the next two, to reserve space on
+/// the page.
 const BASE_HEIGHT: u32 = 640;
 /// The extra height of a widget that asks the reader a question, in px.
 const QUESTION_HEIGHT: u32 = 160;
@@ -76,7 +76,7 @@ pub enum Height {
     Auto,
     /// A fixed height in px.
     Fixed(u32),
-    /// Two heights in px, for a wide and for a narrow column. They apply until the reader presses "Show all".
+    /// The heights in px in a wide and in a narrow page column. They apply until the reader presses "Show all".
     Fitted([u32; 2]),
     /// The widget is as tall as its content, so a page cannot reserve its space. The Share dialog uses this to measure
     /// a figure.
@@ -103,8 +103,8 @@ pub struct WidgetOptions {
 }
 
 impl WidgetOptions {
-    /// The widget's height in px in a wide and in a narrow column, until the reader presses "Show all". It does not
-    /// depend on the run, so the host page can reserve the space before the widget loads.
+    /// The widget's height in px in a wide and in a narrow page column, until the reader presses "Show all". It does
+    /// not depend on the run, so the host page can reserve the space before the widget loads.
     pub fn collapsed_heights(&self) -> [u32; 2] {
         let two_diagrams = self.figure.parts.has(FigurePart::Cluster) && self.figure.has_diagram();
         let default = BASE_HEIGHT
@@ -279,7 +279,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     }
 }
 
-/// Reads a list of parts, and records an error for each name that none of `views` has.
+/// Parses the list of figure parts in the attribute `name`. Records an error for each part that is not in `views`.
 fn parts(
     options: &mut WidgetOptions,
     name: &str,

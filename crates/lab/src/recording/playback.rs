@@ -17,8 +17,8 @@ impl TraceScript {
     /// Converts a trace to a script. Tries several timings and keeps the first with the fewest differences from the
     /// trace.
     ///
-    /// A script cannot reproduce the exact waits of `replay`, so it may need a different phase of the ISR timer. The
-    /// choice affects only the run that the lab shows, not the reported comparison with the model.
+    /// A script cannot reproduce the exact waits of `replay`, so it may need to run the periodic ISR shrink check at
+    /// other times. This affects only the run that the lab shows, not the reported comparison with the model.
     pub fn of(trace: &Trace) -> TraceScript {
         let period = trace.settings.lag_check_period().0;
         let mut best = script(trace, Millis(0), false);
@@ -48,7 +48,8 @@ impl TraceScript {
         best
     }
 
-    /// Makes simultaneous sessions expire in this order, by delaying the heartbeats of the later brokers by a few ms.
+    /// Makes broker sessions that would expire together expire in `order`, by delaying each later broker's heartbeats
+    /// by a further 1 ms.
     fn order_session_expiries(&mut self, order: &[BrokerId]) {
         let latency = self.scenario.settings.link_latency;
         let delays = order.iter().zip(0..).skip(1).map(|(broker, place)| Step {

@@ -6,7 +6,7 @@ use highwater_core::scenario::nearest;
 
 use super::words::{WritingSystem, join, normalize, split, split_camel_case};
 
-/// The number of characters of a query that are read. The rest is ignored.
+/// The maximum length of a query, in characters. The rest is ignored.
 const MAX_QUERY_CHARS: usize = 200;
 
 /// A word or phrase of a query after [`normalize`], with its synonyms.
@@ -48,7 +48,8 @@ impl Vocabulary {
     pub fn read(&self, query: &str) -> ParsedQuery {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
-        // For each word, the range of words that came from the same piece of the query between spaces.
+        // A chunk is a whitespace-separated piece of the query. For each word, this holds the range of its chunk's
+        // words.
         let mut chunks: Vec<Range<usize>> = Vec::new();
         for chunk in query.split_whitespace() {
             let start = words.len();
@@ -104,8 +105,8 @@ impl Vocabulary {
         }
     }
 
-    /// Splits text that was typed without a space. An unknown Java name such as `NotEnoughReplicasAfterAppend` is
-    /// read word by word, and a known one such as `ZooKeeper` stays whole.
+    /// Splits a chunk of the query into words. An unknown Java name such as `NotEnoughReplicasAfterAppend` is split at
+    /// its capitals, and a known one such as `ZooKeeper` stays whole.
     fn words_of(&self, chunk: &str) -> Vec<(WritingSystem, String)> {
         let words = split(chunk);
         let joined = join(&words);

@@ -41,7 +41,7 @@ pub enum Command {
     ChangeSettings(SettingsChange),
     /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
-    /// Replaces the script. The last valid run is kept while the text is invalid.
+    /// Replaces the script's text. While the text is invalid, the views keep showing the last valid script's run.
     EditText(String),
     /// Opens a healthy, empty cluster.
     New,
@@ -86,7 +86,7 @@ pub enum Command {
     First,
     /// Moves the playhead to the end.
     Last,
-    /// Starts or stops playing; from the end it starts over.
+    /// Starts or pauses playback. At the end of the run, it restarts from the beginning.
     PlayPause,
     /// Advances playback by this many milliseconds of real time.
     Tick(f64),
@@ -101,15 +101,15 @@ pub enum Command {
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes playback stop at each message and change, even in Story. Sent when the user expands or collapses a scene.
+    /// Turns [hop-by-hop](super::hops) playback on or off in Story. Sent when the user expands or collapses a scene.
     ShowHops(bool),
 
     // View
     /// Opens or closes the Messages view.
     ShowMessages(bool),
-    /// Draws or folds the idle polling of the Messages view.
+    /// Shows (`true`) or collapses idle polling in the Messages view.
     ShowIdle(bool),
-    /// Selects a record, or none.
+    /// Highlights the record with this number (1 for m1), or clears the selection.
     Select(Option<u64>),
     /// Expands or collapses the idle period that starts at this time.
     ToggleFold(Millis),

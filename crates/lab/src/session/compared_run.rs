@@ -19,7 +19,7 @@ pub struct ComparedRun {
 
     /// The run of A's script with B's settings.
     pub result: Arc<RunResult>,
-    /// How the two runs differ.
+    /// The differences between the runs, in outcome and in timing.
     pub comparison: Comparison,
 }
 

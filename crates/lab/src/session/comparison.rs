@@ -25,8 +25,8 @@ pub fn toggle_pairs(toggles: Toggles) -> Overrides {
     Vec::from(Toggle::ALL.map(|toggle| (toggle.name().to_owned(), toggle.value(&settings))))
 }
 
-/// Finds the event in `result` that best explains a difference between two runs. `of` identifies the thing that
-/// differs, such as the response to a send.
+/// Finds the event in `result` that best explains a difference between two runs. `of` is the subject that differs, such
+/// as the response to a send, and `moment` is where the difference appears in `result`.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -169,7 +169,7 @@ impl Session {
         }
     }
 
-    /// Applies B's overrides to A. B gets A's previous values.
+    /// Swaps the runs' settings: A takes the values that B overrides, and B takes A's previous values.
     pub(super) fn swap(&mut self) {
         let Some(overrides) = self.overrides().filter(|_| self.errors.is_empty()) else {
             self.error = Some(CommandError::InvalidScript);

@@ -1,4 +1,4 @@
-//! Describes a session in sentences: one row of Steps, or the whole run.
+//! Describes a session in sentences: one row of the Steps view, or the whole run.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{EventId, Millis};
@@ -56,11 +56,10 @@ pub fn explain_row(
 /// The maximum number of records that `in_words` describes individually. It only counts the rest.
 const MAX_DESCRIBED_RECORDS: usize = 12;
 
-/// Describes the run for screen readers. The text starts with `how`, then gives each record's outcome and the final
-/// partition state.
-pub fn in_words(text: &Text, session: &Session, how: String) -> String {
+/// Describes the run for screen readers: `intro`, then each record's outcome and the final partition state.
+pub fn in_words(text: &Text, session: &Session, intro: String) -> String {
     let result = session.result();
-    let mut out = vec![how];
+    let mut out = vec![intro];
     let records = &result.verdict.records;
     out.extend(records.iter().take(MAX_DESCRIBED_RECORDS).map(|record| {
         say!(

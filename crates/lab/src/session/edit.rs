@@ -73,7 +73,8 @@ impl Session {
         self.remark = prevented.or_else(|| same_answer(toggle?, &before, &self.result));
     }
 
-    /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`.
+    /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`. Applies only if
+    /// the user has placed the playhead and playback by scene is not running.
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
         if self.player.playing || !self.player.positioned || !self.plays_scenes() {
             return;

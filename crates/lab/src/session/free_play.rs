@@ -44,8 +44,8 @@ impl Session {
         self.play_new_step(text, |script| script.statements()[index].steps.start);
     }
 
-    /// Runs the script `text` and plays it from the added step, whose index `new_step` returns. An invalid script only
-    /// sets the error.
+    /// Runs the script `text` and plays it from the added step, whose index `new_step` returns. If `text` is invalid,
+    /// records the error and keeps the current script.
     fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
         if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);
@@ -70,13 +70,14 @@ impl Session {
         }
     }
 
+    /// Chooses the simulated time of the step that a user action adds.
     fn action_time(&self, is_send: bool) -> Millis {
         // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches, which tell the
         // leader that its followers are in sync.
         if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
-        // During playback the action waits for the current scene, so it cannot undo an ack that the user has seen.
+        // During playback, add the step after the current scene, so that it cannot undo an ack that the user has seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
         let now = if self.player.playing && (self.plays_scenes() || self.shows_story()) {
             scene_end.max(self.playhead)

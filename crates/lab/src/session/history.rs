@@ -66,7 +66,7 @@ impl History {
         Some(after)
     }
 
-    /// A counter that advances with each undo step recorded, undone or redone.
+    /// A counter that advances with each recorded edit, undo and redo.
     pub fn revision(&self) -> u64 {
         self.revision
     }

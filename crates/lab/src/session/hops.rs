@@ -1,8 +1,8 @@
-//! Condenses a run into hops: the instants that playback shows, each with a caption of its own.
+//! Condenses a run into hops: the instants at which playback stops to show a caption.
 //!
 //! Every major event, such as a fault or an election, is a hop. Any other millisecond with a visible change is one hop,
-//! captioned by its most important event. Idle time has none, so playback skips it. In a run with many sends, a routine
-//! send is one short hop instead of one for each message.
+//! captioned by its most important event. Idle time has no hops, so playback skips it. In a run with many sends, a
+//! routine send is one short hop instead of one for each message.
 
 use std::ops::Range;
 
@@ -94,7 +94,7 @@ impl Hops {
         Hops(hops)
     }
 
-    /// Splits the playback stops into those at or before `instant` and those after it.
+    /// Splits the hops into those at or before `instant` and those after it.
     pub fn split(&self, instant: Instant) -> (&[Hop], &[Hop]) {
         self.0
             .split_at(self.0.partition_point(|hop| hop.instant <= instant))
@@ -121,8 +121,8 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     run.after(last.unwrap_or(event).id)
 }
 
-/// Returns a playback stop at the instant when the message that caused `event` was sent. The user then sees the message
-/// travel before its effect.
+/// Returns a hop at the time when the message that caused `event` was sent, so that the user sees the message travel
+/// before its effect.
 fn departure(run: &Run, event: &Event) -> Option<Hop> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {

@@ -5,7 +5,7 @@ use highwater_i18n::Key;
 
 use super::{lines, rewrite};
 
-/// The script titles of earlier releases, by id. Saved scripts and links still contain them.
+/// The script titles in earlier Highwater releases, by scenario id. Saved scripts and links still contain them.
 const FORMER_TITLES: [(&str, &str); 8] = [
     ("hw-6-4-5", "LEO 6, 4 and 5"),
     ("state-a", "State A: three in the ISR"),
@@ -38,7 +38,7 @@ impl LibraryEntry {
         title.unwrap_or_default().trim()
     }
 
-    /// The title that this scenario's script had in earlier releases, if it has changed.
+    /// The title that this scenario's script had in earlier Highwater releases, if it has changed.
     pub fn former_title(&self) -> Option<&'static str> {
         let (_, title) = FORMER_TITLES.iter().find(|(id, _)| *id == self.id)?;
         Some(title)
@@ -55,7 +55,7 @@ impl LibraryEntry {
     }
 }
 
-/// The scenario that opens when a link does not name one.
+/// The id of the scenario that opens when a link does not name one.
 pub const FIRST: &str = crate::link::frozen::SCENARIO;
 
 /// The scenarios that the picker shows before any search.
@@ -148,7 +148,7 @@ pub fn entries() -> impl Iterator<Item = &'static LibraryEntry> {
     ENTRIES.iter()
 }
 
-/// Finds an entry by its id.
+/// Finds a built-in scenario by the id that links use.
 pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     entries().find(|entry| entry.id == id)
 }

@@ -99,7 +99,7 @@ pub fn without_invalid(mut text: String) -> String {
     String::new()
 }
 
-/// Writes a setting into its `set` line, or into a new one before the first step. The script may be invalid.
+/// Updates a setting in its `set` line, or adds such a line before the first step. `text` need not be a valid script.
 pub fn with_setting(text: &str, name: &str, value: &str) -> String {
     let printed = names::find(name).map_or(name, |setting| setting.name);
     let pair = format!("{printed}={value}");

@@ -41,7 +41,7 @@ impl Session {
         self.opened()?.wanted.as_deref()
     }
 
-    /// The query of a link to the current view.
+    /// Returns the URL query that reopens the current view. With no `language`, the link opens in the reader's own.
     pub fn link(&self, language: Option<&str>) -> String {
         let mut view = self.content();
         let (selected, playhead) = self.default_focus();
@@ -61,8 +61,8 @@ impl Session {
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
         (view.messages, view.idle) = (self.messages, self.idle);
-        // Name the Story view explicitly if the link has a playhead or an expanded period. Without a view, such a link
-        // opens Steps.
+        // Write `view=story` if the link has a playhead or an expanded idle period, because such a link would otherwise
+        // open Steps.
         let style = query::style(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
         view.style = self
@@ -79,7 +79,8 @@ impl Session {
         link::write(&view)
     }
 
-    /// A copy of this session with the view, comparison, playhead and selection of a link. The script stays.
+    /// Returns a copy of this session with the view, comparison, playhead and selection of a link. The link's scenario
+    /// and run A's settings are ignored.
     pub fn with_view(&self, link: &str) -> Session {
         let mut session = self.clone();
         session.opened = None;
@@ -87,8 +88,8 @@ impl Session {
         session
     }
 
-    /// Returns the shortest way for a link to identify the exact script: a recording id, a library id, or the script
-    /// text.
+    /// Returns a view with only its content and settings set. It identifies the exact script in the shortest way: by a
+    /// recording id, a library id, or the script text.
     fn content(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
@@ -149,7 +150,7 @@ impl Session {
         }
     }
 
-    /// Records the errors of a link that no longer waits for its recording.
+    /// Stores a link's errors and clears [`Session::wanted_recording`].
     fn finish_opening(&mut self, opened: &Opened, read: Link) {
         self.opened = Some(Arc::new(Opened {
             original: opened.original.clone(),
@@ -203,6 +204,7 @@ impl Session {
         }
     }
 
+    /// Runs the script without its invalid lines. The editor's text keeps them.
     pub(super) fn run_valid_lines(&mut self) {
         let valid = lines::without_invalid(self.text.to_string());
         self.run(Script::parse(&valid).unwrap_or_default());
@@ -263,8 +265,8 @@ impl Session {
         self.expand_idle_periods(read);
     }
 
-    /// Switches from the default Story view to Steps, which can show an instant inside a scene. An explicitly chosen
-    /// view stays.
+    /// Switches from the default Story view to Steps, which can show an instant inside a scene. Does nothing if the
+    /// view was chosen explicitly.
     pub fn prefer_steps(&mut self) {
         if self.style.is_none() && query::style(self) == Style::Story {
             self.style = Some(Style::Steps);
@@ -315,7 +317,8 @@ fn apply_settings(read: &mut Link, settings: &mut Settings, mut done: impl FnMut
     read.view.settings = wanted;
 }
 
-/// The link's `voters`, if they are valid for a cluster with these settings.
+/// Returns the link's `voters` value if it is valid for a cluster with these settings. Records an error if it is
+/// invalid.
 fn voters(read: &mut Link, settings: &Settings) -> Option<String> {
     let mut wanted = read.view.settings.iter();
     let value = wanted.find(|one| one.name == names::VOTERS)?.value.clone();

@@ -68,10 +68,10 @@ impl Matrix {
     }
 }
 
-/// The text of a matrix cell.
+/// A run's answer, shortened for a cell of the outcome matrix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MatrixCell {
-    /// The main text, which says whether data was lost.
+    /// The cell's main text: whether data was lost.
     pub data: String,
     /// A line for each warning about copies, writes or reads.
     pub warnings: Vec<String>,

@@ -86,7 +86,7 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     format!("{stem}.{extension}")
 }
 
-/// Returns the release's name, such as "Kafka 0.10", or `None` for the newest release.
+/// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is the newest.
 pub fn older_release(settings: &Settings) -> Option<String> {
     (settings.version != Settings::default().version)
         .then(|| format!("Kafka {}", settings.release_name()))

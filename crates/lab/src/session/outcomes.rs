@@ -22,7 +22,7 @@ const MAX_COLUMNS: usize = 3;
 /// The simulated runs of a table of outcomes, with the rows and columns that define them.
 #[derive(Clone, Debug)]
 pub struct Outcomes {
-    /// A session for each run, row by row. Each is ready to show its whole story.
+    /// A session for each run, row by row. Each has the default view, with no time range or comparison.
     pub runs: Vec<Session>,
     rows: Vec<TableVariant>,
     /// The columns of a grid, in which every row is run once for each column. Empty if each row is a single run.
@@ -43,8 +43,8 @@ struct TableVariant {
 }
 
 impl Outcomes {
-    /// Runs a widget's table, unless it has no valid row. Invalid rows and columns are left out and added to the
-    /// options' mistakes.
+    /// Simulates the runs of a widget's table. Invalid rows and columns are skipped and added to `options.mistakes`.
+    /// Returns `None` if no row is valid.
     pub fn new(base: &Session, options: &mut WidgetOptions) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
         let columns = variants(
@@ -65,8 +65,7 @@ impl Outcomes {
             let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(reset_view)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
         });
-        // Report a setting that both a row and a column assign only once, because the conflict usually repeats in every
-        // row.
+        // A conflict between a row's and a column's setting usually repeats in every row, so report it only once.
         mistakes.dedup_by(|a, b| {
             a.expected == Expected::Once && (&a.expected, &a.found) == (&b.expected, &b.found)
         });
@@ -95,8 +94,8 @@ impl Outcomes {
     }
 }
 
-/// Validates and runs one row that the author typed. Returns the row with any link replaced by parameters, and its
-/// label. `place` names the row in an error.
+/// Validates and runs one row that the author typed. Returns the row's entry, with any pasted link converted to
+/// parameters, and the row's label. `place` names the row in an error.
 pub fn check_row(
     text: &Text,
     base: &Session,
@@ -159,7 +158,7 @@ fn combine(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkErr
     result.map_err(|error| prefix_error(&format!("{} {}", row.place, column.place), error))
 }
 
-/// Resets a session's view and ends its comparison, so that it shows the run's whole story.
+/// Resets a session to the default view of the whole run, and ends its comparison.
 fn reset_view(mut session: Session) -> Session {
     session.apply(Command::CloseB);
     (session.messages, session.style) = (false, None);
@@ -170,7 +169,7 @@ fn reset_view(mut session: Session) -> Session {
 }
 
 impl TableVariant {
-    /// Runs an entry as a change to `base`.
+    /// Runs an entry: its own scenario or script if it names one, and otherwise `base` with the entry's settings.
     fn run(base: &Session, place: &str, entry: TableEntry) -> Result<TableVariant, LinkError> {
         let entry = entry.resolved()?;
         let (query, has_content) = (entry.query(), entry.has_content());

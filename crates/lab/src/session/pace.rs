@@ -29,7 +29,7 @@ impl Pace {
         }
     }
 
-    /// The least real time in ms that playback takes from `from` to `to`.
+    /// The minimum real time in ms that playback must take between the simulated times `from` and `to`.
     pub fn minimum(&self, from: Millis, to: Millis) -> f64 {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {

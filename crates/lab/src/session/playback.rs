@@ -38,7 +38,7 @@ pub enum Caption {
     },
 }
 
-/// How far playback has come, which decides how the run's answer is displayed.
+/// The state of playback, which decides how the run's answer is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// Playback is running and has not reached the end, so the answer is not revealed yet.
@@ -60,12 +60,13 @@ impl Session {
         self.player.speed
     }
 
-    /// Whether playback and the step buttons move by scene. Steps, Messages and an opened scene move by hop.
+    /// Whether playback and the Next and Previous buttons move by scene. They move by hop in the Steps and Messages
+    /// views, and while a scene is expanded.
     pub fn plays_scenes(&self) -> bool {
         !self.messages && !self.hop_by_hop && query::style(self) != Style::Steps
     }
 
-    /// Tells whether playback is running, paused midway or finished.
+    /// Returns whether playback is running, paused midway or finished.
     pub fn progress(&self) -> Progress {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
@@ -130,7 +131,7 @@ impl Session {
         )
     }
 
-    /// The next instant that playback shows.
+    /// The next instant that playback shows, called a frame: the next hop or scene end, or the end of playback.
     fn next_frame(&self) -> Instant {
         self.next_hop()
             .min(self.next_stop())
@@ -257,8 +258,8 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. One call never passes the next stop, unless [`Session::hurry`]
-    /// has sped playback up.
+    /// Advances playback by `elapsed` ms of real time. One call never passes [`Session::next_stop`], unless
+    /// [`Session::hurry`] has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
@@ -314,7 +315,7 @@ impl Session {
         times.fold(0.0, f64::max)
     }
 
-    /// The usual real time in ms until the next frame.
+    /// The real time in ms until the next frame, before [`Session::min_frame_ms`] and the user's speed are applied.
     fn usual_frame_ms(&self) -> f64 {
         let time = if self.plays_scenes() {
             self.duration_in_scene()
@@ -339,8 +340,8 @@ impl Session {
         }
     }
 
-    /// The real time in ms until the next frame within a scene. The scene's hops share a fixed total time, however many
-    /// there are.
+    /// The real time in ms until the next frame when playback moves by scene. A scene's hops share at most
+    /// [`MAX_SCENE_MS`].
     fn duration_in_scene(&self) -> f64 {
         let (previous, next) = self.scene_ends();
         if previous == Some(self.playhead) && self.playhead > self.begin() {

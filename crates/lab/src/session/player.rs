@@ -45,7 +45,7 @@ impl Default for Player {
 }
 
 impl Player {
-    /// Stops playback, and keeps the speed.
+    /// Stops playback and clears its state, except for the user's chosen speed.
     pub fn reset(&mut self, positioned: bool) {
         *self = Player {
             speed: self.speed,

@@ -79,7 +79,7 @@ pub fn story(text: &Text, session: &Session) -> Story {
     story_of(text, session, &timelines(session), Parts::ALL)
 }
 
-/// Like [`story`], for a caller that already has the session's [`timelines`].
+/// Builds the Story view with only the given `parts`, from the session's already built [`timelines`].
 pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], parts: Parts) -> Story {
     let runs = sources(text, session, timelines)
         .into_iter()

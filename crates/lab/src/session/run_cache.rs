@@ -1,5 +1,5 @@
-//! Caches recent runs. This avoids simulating again after an undo, and rerunning run B when the user changes a setting
-//! of run A that B overrides.
+//! Caches recent runs, so that an undo needs no new simulation. Run B is also reused when the user changes a setting of
+//! run A that B overrides.
 
 use std::sync::Arc;
 

@@ -38,7 +38,7 @@ pub struct RunResult {
     pub hops: Hops,
     /// The turning points and timeouts that playback shows slowly.
     pub pace: Pace,
-    /// The start time of each step.
+    /// The simulated time at which each script step started.
     pub times: Vec<Millis>,
 }
 

@@ -1,7 +1,7 @@
-//! Adds a step without shifting the others.
+//! Adds a step to a script without changing when the other steps run.
 //!
-//! An `after` or `then` step moves with its predecessor. If it gets a different predecessor, it is pinned to the
-//! time at which it last ran.
+//! An `after` or `then` step is timed relative to the previous step. If a step is inserted before it, it becomes an
+//! `at` step with the time at which it last ran.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Scenario, Step, When};

@@ -27,7 +27,7 @@ use highwater_i18n::{Text, say};
 
 pub use super::origin::Origin;
 
-/// Why the last command was rejected. The next edit clears it.
+/// Why the last command was rejected. The next edit clears the error.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum CommandError {
     /// A setting has an invalid value.
@@ -99,9 +99,10 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
-    /// Whether the Messages view draws idle polling too.
+    /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
-    /// The view that the user chose. With `None`, the number of sends in the run decides.
+    /// The timeline view that the user chose: Story, Steps or Charts. With `None`, the number of sends in the run
+    /// decides.
     pub style: Option<Style>,
 }
 
@@ -157,7 +158,7 @@ impl Session {
         session
     }
 
-    /// Where the open scenario came from.
+    /// The built-in scenario or recording that the open script is based on.
     pub fn origin(&self) -> &Origin {
         &self.origin
     }
@@ -281,9 +282,11 @@ impl Session {
         !self.messages && super::query::style(self) == Style::Story
     }
 
-    /// Returns the initial selection and playhead position. The first lost record is selected. In Story the playhead
-    /// goes to the end. Otherwise it goes to the first that exists of: a difference between runs A and B, an event that
-    /// caused the outcome, the script's only `check` step, and the last event.
+    /// Returns the initial selection and playhead position. Selects the first lost record, preferring acknowledged
+    /// ones.
+    ///
+    /// In Story the playhead is at the end. Other views use the first of these that exists: a difference between runs A
+    /// and B, an event that caused the outcome, the script's only `check` step, or the last significant event.
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();

@@ -1,7 +1,8 @@
 //! Adds a step to a script that uses zones or voters.
 //!
-//! Such a script's statements expand to several steps: `kill zone:a` also stops the zone's controllers, for example.
-//! Writing those steps back would make them expand again, so this module rewrites the statements instead.
+//! In such a script, one statement expands to several steps: `kill zone:a` also stops the zone's controllers, for
+//! example. If those steps were printed, the parser would expand them again, so this module edits the statements
+//! instead.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Script, When, print_when};

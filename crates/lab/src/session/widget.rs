@@ -115,7 +115,7 @@ impl Session {
         self.question.as_ref()
     }
 
-    /// Closes the question and moves the playhead to the events that explain the outcome.
+    /// Closes the question, shows the hidden events, and resets the playhead and selection to their defaults.
     pub fn reveal_outcome(&mut self) {
         if self.question.take().is_some() {
             self.focus_on_outcome();
@@ -174,7 +174,7 @@ impl Session {
         self.settled(self.clock.time(from.saturating_add(scaled)))
     }
 
-    /// The ends of the visible time range on the time axis.
+    /// The positions of the visible time range's start and end on the slider's time scale.
     fn slider_range(&self) -> (Tenths, Tenths) {
         match self.shown() {
             Some((from, to)) => (self.clock.y(from), self.clock.y(to)),

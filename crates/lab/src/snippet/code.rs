@@ -32,7 +32,7 @@ impl Addresses {
         format!(r#"<script async src="{source}"></script>"#)
     }
 
-    /// The URL of one of the widget files, as the value of an attribute.
+    /// Returns the URL of the widget file at `path`, escaped for use in an HTML attribute.
     pub(super) fn file_url(&self, platform: Platform, path: &str) -> String {
         match self.files() {
             FOLDER_URL => platform.own_url(&format!("{FOLDER_URL}{path}")),
@@ -71,7 +71,7 @@ impl Embed {
         }
     }
 
-    /// Tells the author where to paste the code and where to upload the picture.
+    /// Returns the instructions on where to paste the code and where to upload the picture.
     pub fn instructions(&self, text: &Text) -> String {
         let (platform, file) = (self.form.platform, self.picture_file());
         let note = if self.is_netlify_embed() {
@@ -139,7 +139,8 @@ impl Embed {
         widget::read(&self.widget_url(attributes)).collapsed_heights()
     }
 
-    /// A CSS length that switches between the reserved heights with the width of the nearest container.
+    /// A CSS length that equals the wide or the narrow reserved height, depending on the width of the nearest
+    /// container.
     pub(super) fn css_height(&self) -> String {
         match self.reserved_heights() {
             [wide, narrow] if wide == narrow => format!("{wide}px"),

@@ -1,4 +1,4 @@
-//! The content that readers see until the widget has loaded, in print and without scripts.
+//! A snippet's fallback content, which readers see before the widget loads, in print, and if scripts are disabled.
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_i18n::{Locale, Text, answer, say};
@@ -10,7 +10,7 @@ use crate::link::query;
 use crate::link::widget::{NARROW_BELOW, caption_lines};
 use crate::session::Session;
 
-/// The path from the site root of a gallery figure's picture, for a phone or for a blog column.
+/// Returns the path of a gallery figure's picture, relative to the site root. `narrow` selects the version for phones.
 pub fn gallery_picture(id: &str, locale: Locale, narrow: bool) -> String {
     let suffix = if narrow { "-narrow" } else { "" };
     format!("gallery/{}/{id}{suffix}.svg", locale.folder())
@@ -68,7 +68,8 @@ impl Embed {
     /// reserves the widget's height.
     pub(super) fn fallback(&self) -> String {
         let (platform, height, link) = (self.form.platform, self.css_height(), self.run_link());
-        // Make taller content scroll. Otherwise the element would shrink when the widget replaces it.
+        // Make content taller than the reserved height scroll. Otherwise the element would shrink when the widget
+        // loads.
         let reserve = [
             ("display", "block"),
             ("min-height", height.as_str()),
@@ -116,7 +117,7 @@ impl Embed {
         };
         let source =
             format!(r#"<source media="(max-width:{NARROW_BELOW}px)" {srcset}="{narrow}" />"#);
-        // These pictures are about as tall as their widgets, so they shrink a little instead of scrolling.
+        // A gallery picture is about as tall as its widget, so scale it down to fit instead of letting it scroll.
         let style = platform.style(&[
             ("display", "block"),
             ("margin", "auto"),

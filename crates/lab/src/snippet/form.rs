@@ -37,9 +37,9 @@ pub struct EmbedForm {
     pub style: Style,
     /// The playhead position for the cluster view, Steps or a question. With `None`, the widget uses its default.
     pub playhead: Option<Playhead>,
-    /// The simulated time at which the widget starts.
+    /// The `start` attribute: the simulated time at which the diagrams and playback start. May be empty.
     pub start: String,
-    /// The simulated time at which the widget ends.
+    /// The `end` attribute: the simulated time at which the diagrams and playback end. May be empty.
     pub end: String,
     /// The `height` attribute. If empty, the measured heights are used.
     pub height: String,
@@ -91,7 +91,8 @@ impl EmbedForm {
         (session, form)
     }
 
-    /// Lists the kinds of figure on offer: those of the lesson step, if any, and then those of the run.
+    /// Lists the kinds of figure that the author can choose: those of the lesson step, if any, and then those of the
+    /// run.
     pub fn kinds(&self) -> Vec<FigureKind> {
         let of_lesson = self.lesson.iter().flat_map(|step| {
             let question = step.has_question.then_some(FigureKind::Question);

@@ -1,8 +1,8 @@
-//! The addresses from which a post's readers load a figure.
+//! The URLs from which a published figure loads its files, and the validation of those that the author types.
 
 use highwater_i18n::{Text, say};
 
-/// The zip of the widget files, in the site root.
+/// The file name of the ZIP archive of the widget files, which is in the site root.
 pub const ARCHIVE: &str = "highwater-widget.zip";
 /// The name of the top-level folder in [`ARCHIVE`].
 pub const FOLDER: &str = "highwater";
@@ -33,13 +33,13 @@ pub struct Addresses {
 }
 
 impl Addresses {
-    /// The folder of `embed.js` and `embed.html`.
+    /// The URL of the folder that serves `embed.js` and `embed.html`.
     pub(super) fn files(&self) -> &str {
         self.folder.as_ref().unwrap_or(&self.site)
     }
 }
 
-/// An address that readers could not open.
+/// Why a URL that the author typed would not work for readers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AddressError {
     /// The text is not a valid URL. Holds the text and an example of a valid one.
@@ -122,7 +122,8 @@ pub(super) fn host(url: &str) -> Option<&str> {
     (is_http && is_valid).then_some(host)
 }
 
-/// Reads a folder's URL and gives it a trailing slash. A pasted link to a page or script in the folder is accepted too.
+/// Validates a folder's URL and adds a trailing slash. A link to `index.html`, `embed.html` or `embed.js` is reduced to
+/// its folder. `may_be_path` also allows a URL without a host.
 fn folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let url = typed.split(['?', '#']).next().unwrap_or_default();
     let files = ["/index.html", "/embed.html", "/embed.js"];

@@ -1,4 +1,4 @@
-//! The kinds of figure that Share offers, and the choices that each starts with.
+//! The kinds of figure that the Share dialog offers, and the default options of each.
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Instant;
@@ -12,8 +12,8 @@ use crate::link::Playhead;
 use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
-/// The most events of a run that is rerun to find out which toggles matter. A larger run would stall the dialog, so all
-/// its toggles are offered.
+/// The maximum size of a run, in events, that is rerun to find the toggles that change its answer. Rerunning a larger
+/// one would stall the dialog, so all its toggles are offered.
 const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
@@ -39,7 +39,7 @@ pub enum FigureKind {
 }
 
 impl FigureKind {
-    /// The kinds that every run has, in menu order.
+    /// The kinds that are available for every run, in menu order.
     pub const OF_A_RUN: [FigureKind; 5] = [
         FigureKind::Story,
         FigureKind::Cluster,
@@ -124,7 +124,7 @@ pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
     rows.join(" | ")
 }
 
-/// The rows of runs A and B, if they are compared and differ.
+/// Returns a `rows` attribute with a row for run A and one for run B. `None` unless a comparison's settings differ.
 pub(super) fn compared_rows(session: &Session) -> Option<String> {
     let changed = session.compared()?.changed(&session.result().script);
     let row = |side: usize| {

@@ -74,7 +74,7 @@ impl Platform {
             .find(|platform| platform.name() == name)
     }
 
-    /// The message that says where to paste a snippet.
+    /// The translation key of the instructions on where to paste a snippet.
     pub fn note(self) -> Key {
         match self {
             Self::Html => Key::EmbedNoteHtml,
@@ -120,7 +120,7 @@ impl Platform {
         )
     }
 
-    /// A `style` attribute with these declarations. MDX takes an object with camel-case names.
+    /// Writes a `style` attribute with these CSS declarations. For MDX, it is a JSX object with camel-case names.
     pub(super) fn style(self, declarations: &[(&str, &str)]) -> String {
         let write = |(name, value): &(&str, &str)| match (self, name.split_once('-')) {
             (Self::Mdx, Some((first, rest))) => {
@@ -149,7 +149,8 @@ impl Platform {
         }
     }
 
-    /// The URL of a path on the author's site. Jekyll adds the site's base path, as Hugo's shortcode does.
+    /// Returns the URL of a path on the author's site. For Jekyll, this is a Liquid expression that adds the site's
+    /// base path. Hugo's shortcode adds that path itself.
     pub(super) fn own_url(self, path: &str) -> String {
         match self {
             Self::Jekyll => format!("{{{{ '{path}' | relative_url }}}}"),

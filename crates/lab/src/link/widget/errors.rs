@@ -5,7 +5,7 @@ use highwater_i18n::{Text, say};
 
 use crate::link::LinkError;
 
-/// Returns a sentence for each error. If any is in `rows` or `columns`, a last sentence explains their syntax.
+/// Returns a sentence for each error. If `rows` or `columns` has an error, a last sentence explains their syntax.
 pub fn errors(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
     let is_in_table = |error: &LinkError| {
         ["rows", "columns"]

@@ -66,8 +66,8 @@ impl Outcomes {
         }
     }
 
-    /// Builds a grid with a cell for each run. An ISR that is the same throughout each column, or each row, goes in
-    /// their headings instead of the cells.
+    /// Builds a grid with a cell for each run. If the ISR depends only on the column, or only on the row, it goes in
+    /// those headings instead of the cells.
     fn grid(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
         // Start every cell with the same part of the answer: the most serious one in which the runs differ.
         let first = self.runs[0].result.answer();
@@ -154,8 +154,8 @@ fn share(part: Part) -> u32 {
     }
 }
 
-/// Describes a run's ISR from start to end, such as "ISR {1, 2, 3} → {1} → {1, 2}". A smaller ISR in between is
-/// included, because it explains an ack with few copies.
+/// Describes a run's first and last ISR, such as "ISR {1, 2, 3} → {1} → {1, 2}". The smallest ISR is included if it is
+/// smaller than both, because it explains why an acknowledged record has few copies.
 fn isr(text: &Text, session: &Session) -> String {
     let index = session.result.index();
     let (first, last) = (&index.after(0).partition, &index.last().partition);
