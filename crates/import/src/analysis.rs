@@ -1,4 +1,4 @@
-//! Builds the report: groups partitions by their settings and asks the simulator about each.
+//! Builds the report: groups partitions by their settings, and simulates outages for each group.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -164,6 +164,7 @@ fn group_into_profiles(
     Ok((findings, profiles))
 }
 
+/// Warns about partitions whose state is inconsistent, and about checkpoint files that match no single partition.
 fn check_findings(findings: &[PartitionHealth], reading: &mut Reading) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {
@@ -175,6 +176,7 @@ fn check_findings(findings: &[PartitionHealth], reading: &mut Reading) {
     }
 }
 
+/// Sets a partition's status and weakest broker, by simulating its current state and a crash of each ISR member.
 fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     let (partition, profile) = (&finding.partition, finding.profile);
     let mut crash = |brokers: &[u32]| simulator.run(profile, partition, Outage::Crash, brokers);

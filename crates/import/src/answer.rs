@@ -7,7 +7,7 @@ use crate::location::Location;
 use crate::problem::{Problem, UnreadForm};
 use crate::quorum::Majority;
 
-/// The answer to a question, worst first.
+/// Whether the cluster withstands one crash, or the requested shutdown. Ordered worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ImportAnswer {
@@ -19,12 +19,12 @@ pub enum ImportAnswer {
     Safe,
 }
 
-/// The event that costs the controller quorum its majority.
+/// The event after which the controller quorum loses, or may lose, its majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trigger {
     /// No event: the quorum is in this state already.
     Now,
-    /// The stop that was asked about.
+    /// The shutdown of the nodes that the user selected.
     Stop,
     /// The failure of one more node.
     Failure,
@@ -33,7 +33,7 @@ pub enum Trigger {
 /// Why the answer is not "safe".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reason {
-    /// The stop harms this many partitions.
+    /// The shutdown makes this many partitions go offline, fall below min ISR or lose records.
     StopHarms(usize),
     /// The controller quorum loses its majority, or may.
     Quorum(Trigger, Majority),
@@ -43,11 +43,11 @@ pub enum Reason {
     WeakTopics(usize),
     /// One crash or network partition can lose a record.
     LosesRecord,
-    /// The deployment itself is at risk.
+    /// The deployment is at risk whatever the state of its partitions, for example because of ephemeral storage.
     Hazard(Problem),
     /// This line belongs to a chart, wrapper, image or application whose behaviour is not known.
     UnknownSoftware(Location),
-    /// This line of known software has a form whose effect is not known.
+    /// This line configures known software in a way that may not take effect.
     UnreadForm(Location, UnreadForm),
     /// The stop would not be safe if these nodes, whose racks are not known, were in the zone.
     UnknownRacks(Vec<u32>),
@@ -61,14 +61,14 @@ pub enum Reason {
     NoPartitions,
     /// Every topic is ignored.
     AllIgnored,
-    /// The answer depends on this setting.
+    /// The answer depends on this setting, whose value is missing from the input or unreadable.
     UnknownSetting(String),
     /// A partition that could not be simulated, and how many of its replicas stay in sync.
     NotSimulated(String, usize),
 }
 
 impl Reason {
-    /// The answer that this reason alone leads to.
+    /// The answer if this were the only reason: a risk or unknown, never safe.
     pub fn answer(&self) -> ImportAnswer {
         match self {
             Reason::StopHarms(_)
@@ -90,14 +90,14 @@ pub struct Assessment {
 }
 
 impl Assessment {
-    /// The answer that the reasons lead to. A known risk outweighs anything unknown.
+    /// The worst answer of any reason: a known risk outweighs anything unknown.
     pub fn answer(&self) -> ImportAnswer {
         self.reasons
             .first()
             .map_or(ImportAnswer::Safe, Reason::answer)
     }
 
-    /// Adds a reason after the others of its kind, unless it is already there.
+    /// Inserts a reason after those with the same answer, unless it is already present.
     pub fn add(&mut self, reason: Reason) {
         if !self.reasons.contains(&reason) {
             let index = self

@@ -77,8 +77,8 @@ impl Assessment {
         }
     }
 
-    /// Adds the reason that a file's settings may have no effect. An unsupported form is more specific than unknown
-    /// software, so it is preferred.
+    /// Adds the reason why a file's settings may have no effect. An uncertain config is preferred to unknown software,
+    /// because it is more specific.
     fn add_unverified(&mut self, report: &ImportReport, at: Location) {
         let form = report
             .problems
@@ -111,7 +111,7 @@ pub struct PlannedStop {
     pub brokers: Vec<u32>,
     /// The effects on their partitions, worst first.
     pub impacts: Vec<OutageImpact>,
-    /// Whether the stop is safe.
+    /// Whether the shutdown is safe, and the reasons if it is not.
     pub assessment: Assessment,
 }
 
@@ -161,8 +161,8 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
     );
     let majority = report.cluster.quorum.majority_without(brokers);
     assessment.add_quorum(report, Trigger::Stop, majority);
-    // The results are discarded. The calls make the simulator note which unknown settings decide whether a partition is
-    // already unavailable.
+    // The results are discarded. The calls only record which unknown settings decide whether a partition is already
+    // unavailable.
     for (_, finding) in described(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_harm()));

@@ -14,7 +14,7 @@ use crate::reading::{DeploymentId, Pool, Reading};
 use crate::scenario::Outage;
 use crate::setting::Origin;
 
-/// The nodes of the cluster, and how they stop.
+/// The cluster's nodes, racks and controller quorum, and whether controlled shutdown is enabled.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cluster {
     /// Every node id that the input mentions, ascending.
@@ -23,7 +23,7 @@ pub struct Cluster {
     pub quorum: Quorum,
     /// The rack of each node whose rack is known.
     pub racks: BTreeMap<u32, String>,
-    /// The replicas' brokers and the voters whose rack is not known, ascending.
+    /// The nodes that host a replica or vote in the quorum, and whose rack is not known. Ascending.
     pub without_rack: Vec<u32>,
     /// The line of a rack that was read from a file of unknown software, and so may have no effect.
     pub unverified_rack: Option<Location>,
@@ -86,7 +86,7 @@ impl Cluster {
         }
     }
 
-    /// Returns the outage that the other nodes would see. Without controlled shutdown, a stop looks like a crash.
+    /// Returns the outage to simulate. Without controlled shutdown, stopping a broker has the effect of a crash.
     pub(crate) fn effective_outage(&self, outage: Outage) -> Outage {
         if self.stops_abruptly {
             Outage::Crash

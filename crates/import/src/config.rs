@@ -1,4 +1,4 @@
-//! Combines the input's settings with the user's edits, and decides which of the others are defaults or unknown.
+//! Combines the input's settings with the user's edits, and marks each remaining setting as a default or as unknown.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +21,7 @@ use crate::setting::{Edit, Origin, SettingRow, Target};
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
 const DECISIVE: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
-/// The replication factor of the typical topic, and the default for internal ones.
+/// The replication factor assumed for a typical topic. It is also Kafka's default for internal topics.
 pub const TYPICAL_REPLICAS: usize = 3;
 
 #[derive(Default)]
@@ -31,11 +31,11 @@ pub struct Config {
     shared: BTreeMap<String, usize>,
     /// The indexes in `rows` of the settings that each topic overrides.
     topics: BTreeMap<String, Vec<usize>>,
-    /// The lowest value of each min ISR row for which the input has several, by the row's index.
+    /// For each min ISR row on which brokers disagree, the lowest value, by the row's index.
     lowest_min_isr: BTreeMap<usize, u32>,
     /// The indexes of the rows whose values come only from unknown software.
     unverified: BTreeSet<usize>,
-    /// The oldest plausible release, unless the release is stated.
+    /// The oldest Kafka release that fits the input. `None` if the input or the user states the release.
     pub oldest_release: Option<Version>,
     /// The settings that can change the answer, but whose value in the input could not be read.
     pub unread: Vec<String>,
@@ -50,7 +50,7 @@ pub struct TopicSettings<'a> {
     pub unknown_min_isr: bool,
     pub unknown_factor: bool,
     pub unknown_unclean: bool,
-    /// Whether Kafka writes to the topic itself, with another `acks` than the application's.
+    /// Whether this is an internal topic, written with `acks=all`, while the application's `acks` may be weaker.
     pub overrides_acks: bool,
 }
 
@@ -225,6 +225,7 @@ impl Config {
             .is_some_and(|row| row.origin == Origin::Unknown)
     }
 
+    /// Whether the input has a value for this setting that could not be read.
     fn is_unread(&self, name: &str) -> bool {
         self.unread.iter().any(|other| other == name)
     }
@@ -237,7 +238,7 @@ impl Config {
             .find(|index| self.rows[*index].name == name)
     }
 
-    /// The settings of a topic. `is_running` says whether its partitions are in the input.
+    /// The settings of a topic. `is_running` is true if the input describes its partitions.
     pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
         let index = |name| self.own_row(topic, name).unwrap_or(self.shared[name]);
         let shown = reading
@@ -276,7 +277,7 @@ impl Config {
         config
     }
 
-    /// The model's settings for a topic, except the replicas.
+    /// The simulator's settings for a topic, without its replicas.
     pub fn query(&self, topic: &TopicSettings) -> Query {
         let mut query = self.shared_query();
         for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
@@ -326,8 +327,8 @@ impl Config {
         }
     }
 
-    /// Whether an internal topic would tolerate fewer failures than with Kafka's defaults, or need more brokers than
-    /// exist.
+    /// Whether an internal topic has fewer than three replicas, no more replicas than its min ISR, or more replicas
+    /// than there are brokers.
     pub fn is_weak(&self, topic: InternalTopic, reading: &Reading) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
@@ -394,6 +395,7 @@ impl Config {
         self.rows
     }
 
+    /// Adds a cluster-wide value, unless the setting already has one.
     fn assume(&mut self, name: &str, value: &str, origin: Origin) {
         if self.row(name).is_none() {
             self.push(name, value, origin, Target::Cluster);

@@ -1,4 +1,5 @@
-//! Distinguishes Kafka's output and configs from scripts. It uses none of the readers, so that the lab stays small.
+//! Distinguishes Kafka's output and configs from scenario scripts. It calls none of the readers, so that they are not
+//! linked into the lab.
 
 use highwater_core::scenario::{normalize, parse};
 

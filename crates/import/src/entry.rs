@@ -24,7 +24,7 @@ pub enum Scope {
     ServiceDefault,
     /// The default of the image, chart, library or framework that a section configures.
     SoftwareDefault,
-    /// A config file or a client.
+    /// A value that a config file or a client's code states.
     #[default]
     Static,
     /// The dynamic default of all brokers.
@@ -34,11 +34,12 @@ pub enum Scope {
     Topic(Rc<str>),
 }
 
+/// The origin of a value, which decides its precedence over other values of the same setting.
 #[derive(Clone, Debug, Default)]
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// The key as written. It is set only in formats where a later line with the same key replaces this one.
+    /// The key as written, in formats where a later line with the same key replaces this one. For a command, its topic.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,

@@ -26,7 +26,7 @@ pub enum Status {
 }
 
 impl Status {
-    /// Whether the partition is, or may be, in danger.
+    /// Whether the partition is unavailable, is one crash away from an outage or a loss, or could not be assessed.
     pub fn is_risk(self) -> bool {
         self <= Status::NotSimulated
     }
@@ -42,25 +42,25 @@ pub enum OutageEffect {
     Offline,
     /// The ISR ends up below `min.insync.replicas`.
     BelowMinIsr,
-    /// A record that only the leader had is gone, and the producer does not know.
+    /// A record that only the leader had is lost, and the producer receives no error.
     LosesLatest,
     /// See [`Status::Unknown`].
     Unknown,
     /// See [`Status::NotSimulated`].
     NotSimulated,
-    /// Another replica takes over.
+    /// Another replica becomes the leader, and no record is lost.
     LeaderMoves,
-    /// Clients notice no lasting change.
+    /// The outage changes neither the partition's leader nor its availability.
     Unchanged,
 }
 
 impl OutageEffect {
-    /// Whether the outage is known to do harm.
+    /// Whether the partition is known to go offline, fall below min ISR or lose records.
     pub fn is_harm(self) -> bool {
         self <= OutageEffect::LosesLatest
     }
 
-    /// Whether the outage does, or may do, harm.
+    /// Like [`OutageEffect::is_harm`], but also true if the effect is unknown or was not simulated.
     pub fn is_risk(self) -> bool {
         self <= OutageEffect::NotSimulated
     }
@@ -77,7 +77,8 @@ pub struct PartitionHealth {
     pub profile: usize,
     /// The partition's health now.
     pub status: Status,
-    /// The broker whose crash does the most harm, if one would make an unhealthy partition worse.
+    /// The broker whose crash has the worst effect, and that effect. Set only if the partition is one failure away, or
+    /// is below min ISR and can get worse.
     pub weakest: Option<(u32, OutageEffect)>,
 }
 
@@ -96,7 +97,7 @@ pub(crate) fn described(
     all.filter(|(_, finding)| !finding.is_example())
 }
 
-/// The partitions on which an outage has one effect.
+/// A group of partitions on which an outage has the same effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutageImpact {
     /// The effect that all of `partitions` share.

@@ -21,7 +21,7 @@ pub fn impacts<'a>(
         let shrinks_isr = brokers
             .iter()
             .any(|broker| finding.partition.role(*broker) <= ReplicaState::InSync);
-        // A partition that is offline already does not count as harmed by the outage.
+        // A partition that is already offline counts as unchanged by the outage.
         let effect = match finding.status {
             Status::Offline => OutageEffect::Unchanged,
             Status::NotSimulated => OutageEffect::NotSimulated,

@@ -1,4 +1,4 @@
-//! The settings that are imported, under every spelling.
+//! The settings that the import reads, and the spellings of their keys.
 
 use highwater_core::clients::Client;
 use highwater_core::kafka::release::Version;
@@ -75,7 +75,7 @@ pub fn internal_topic(name: &str) -> Option<InternalTopic> {
     INTERNAL_TOPICS.into_iter().find(|topic| topic.name == name)
 }
 
-/// Whether a setting is the min ISR of some topics.
+/// Whether a setting is `min.insync.replicas` or its equivalent for an internal topic.
 pub fn is_min_isr(name: &str) -> bool {
     INTERNAL_TOPICS.iter().any(|topic| topic.min_isr == name)
 }
@@ -214,7 +214,7 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
     }
 }
 
-/// Whether a setting is handled here rather than by the model of a partition.
+/// Whether the import evaluates a setting itself, instead of passing it to the simulator.
 pub fn is_outside_model(name: &str) -> bool {
     matches!(name, CLIENT | CONTROLLED_SHUTDOWN | VOTERS) || INTERNAL_SETTINGS.contains(&name)
 }
@@ -228,7 +228,7 @@ pub fn affects_answer(name: &str) -> bool {
         )
 }
 
-/// The settings in which a client's defaults differ from the Java client's, and always `acks`.
+/// A client's default `acks`, and each other default in which it differs from the Java client.
 pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();

@@ -56,6 +56,7 @@ impl NodeValues {
     }
 }
 
+/// Inserts a node's value, or sets it to `None` if the node already has a different one.
 fn insert_unless_conflicting(
     values: &mut BTreeMap<u32, Option<String>>,
     node: u32,

@@ -25,11 +25,11 @@ pub struct Partition {
     pub offline: Vec<u32>,
     /// Whether a reassignment is in progress.
     pub reassigning: bool,
-    /// Whether `replicas` is only the brokers that log lines mention.
+    /// Whether the state comes from broker logs, so that `replicas` has only the brokers which those lines mention.
     pub from_log: bool,
 }
 
-/// A replica's part in a partition. Partitions with the same roles behave alike.
+/// A replica's role in its partition. Partitions with the same roles and settings share one simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReplicaState {
     Leader,
@@ -51,7 +51,7 @@ impl Partition {
         }
     }
 
-    /// Kafka's notation, `topic-0`.
+    /// The partition's name in Kafka's notation, such as `orders-0`.
     pub fn name(&self) -> String {
         let topic = if self.topic.is_empty() {
             "topic"

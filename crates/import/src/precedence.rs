@@ -11,7 +11,7 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// The least and the most safe of the values in force. They are the same entry if all values agree.
+/// The least safe and the safest of a setting's values in force. The two are equally safe if all values agree.
 pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
@@ -157,7 +157,7 @@ fn keep_last_of_each_key(
 fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, reading: &Reading) {
     let is_decided = reading.profiles.active().is_some();
     let is_default = |entry: &Entry| entry.layer.scope == Scope::SoftwareDefault;
-    // An active profile joins Spring's files and documents into one application.
+    // With an active profile, all of Spring's files and documents count as one application.
     let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
     let application = |entry: &Entry| {
         let is_spring = entry.layer.spring_rank.is_some();

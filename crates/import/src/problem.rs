@@ -9,17 +9,17 @@ use crate::keys::{ACKS, MIN_ISR};
 pub enum UnreadForm {
     /// Settings as a string, a list or a map, where the software expects another of these.
     WrongType,
-    /// One key replaces another.
+    /// A key is repeated or replaces another, so the settings under one of them may be dropped.
     CompetingKeys,
-    /// A key that the chart of the image's release may not have.
+    /// A Helm value that may be newer than the chart, judging by the Kafka release of the image.
     NewerKey,
     /// A resource whose status shows that it has not been applied.
     NotReady,
-    /// A configuration and a cluster that does not use it.
+    /// An MSK configuration that no cluster in the input uses, or a cluster without one while another cluster has one.
     Unattached,
-    /// A cluster that uses a configuration, or a revision of one, which is not in the input.
+    /// An MSK cluster that uses a configuration, or a revision of one, which is not in the input.
     UnseenConfiguration,
-    /// An image that may make every node a quorum of its own.
+    /// An image that may ignore the voters and start every node as a separate single-voter quorum.
     OwnQuorum,
 }
 
@@ -34,7 +34,7 @@ pub enum Problem {
     Unresolved(String),
     /// A container takes its settings from a file that is not in the input.
     MountedConfig,
-    /// Known software is configured in a way whose effect is not known.
+    /// Known software is configured in a way that may not take effect.
     UnreadForm(UnreadForm),
     /// The line seems to be about this setting, but was not understood.
     NotUnderstood(String),
@@ -90,13 +90,14 @@ pub enum Problem {
     TooFewBrokers(usize, usize),
     /// An internal topic, the number of brokers, and the topic's replication factor, which exceeds it.
     TooFewForInternal(String, usize, usize),
-    /// A Compose file has one broker, and a topic needs this many.
+    /// A Compose file has one broker, but a topic needs this many. The others are assumed to run on other hosts.
     OtherBrokersAssumed(usize),
-    /// A component's topic, named as in its settings, has one replica.
+    /// A topic of a component such as Connect has one replica. The string is its key's prefix, such as
+    /// `config.storage`.
     SingleReplica(String),
     /// The controller quorum has no leader.
     NoQuorumLeader,
-    /// The controller quorum has this many voters, and cannot spare one.
+    /// The controller quorum has only this many voters, so losing one loses the majority.
     FragileQuorum(usize),
     /// The brokers have `controlled.shutdown.enable=false`.
     NoControlledShutdown,

@@ -81,14 +81,15 @@ impl Profile {
         }
     }
 
-    /// Whether the input leaves this setting open.
+    /// Whether this setting has several plausible values, because the input does not show it.
     pub fn is_unknown(&self, name: &str) -> bool {
         self.unknown.iter().any(|(other, _)| other == name)
     }
 
-    /// The least durable plausible settings, and the changes that give the most durable ones.
+    /// The input of the checker's failure ladder: the least durable plausible settings, and the changes that give the
+    /// most durable ones.
     ///
-    /// Returns `None` if the replication factor is unknown or beyond the model.
+    /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
     pub fn ladder(&self) -> Option<(Query, Query)> {
         let mut weakest = self.query.clone();
         if self.lowest_min_isr < self.min_isr {
@@ -108,8 +109,8 @@ impl Profile {
             .then(|| (weakest, changes.collect()))
     }
 
-    /// The settings for a link to What if: those of [`Profile::ladder`], with `acks` and ELR stated because What if has
-    /// other defaults for them.
+    /// The settings for a link to the "What if" page: those of [`Profile::ladder`], with `acks` and ELR stated because
+    /// that page has other defaults for them.
     pub fn what_if(&self) -> Option<Query> {
         let (mut query, _) = self.ladder()?;
         for name in [ACKS, ELR] {

@@ -20,11 +20,11 @@ pub const MIN_VOTERS: usize = 3;
 pub enum Majority {
     /// No more than half of the voters run.
     Lost,
-    /// A majority needs a voter that is behind, and may be down.
+    /// There is a majority only with a voter that is behind, and that voter may be down.
     InDoubt,
     /// The majority depends on which brokers vote, and the input does not name them.
     Uncounted,
-    /// Enough voters run, or the input says nothing about the quorum.
+    /// More than half of the voters run, or the input has no information about the quorum.
     Kept,
 }
 
@@ -39,7 +39,8 @@ pub struct QuorumReading {
     /// The quorum's leader in each `--status` output that reports a lagging follower. `None` if the output does not
     /// name it.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
-    /// The longest `controller.quorum.bootstrap.servers`, and its number of addresses.
+    /// The line and the number of addresses of the longest `controller.quorum.bootstrap.servers`. 0 if it is a
+    /// variable.
     pub bootstrap: Option<(Location, usize)>,
     /// The `process.roles` of each node.
     pub roles: NodeValues,
@@ -62,9 +63,9 @@ pub struct Quorum {
     pub suspects: Vec<u32>,
     /// Whether the input shows the voters' lag.
     pub shows_lag: bool,
-    /// The brokers that are down or behind. It is set only if some brokers vote but the input does not say which.
+    /// The brokers that are down or behind. `None` unless some brokers are voters and the input does not show which.
     absent_brokers: Option<Vec<u32>>,
-    /// Whether the voters are not named, and may be too few to spare one.
+    /// Whether the input does not list the voters, and there may be fewer than three.
     may_be_small: bool,
 }
 
@@ -93,7 +94,7 @@ impl Quorum {
             quorum.absent_brokers = Some(down.union(&behind).copied().collect());
             return quorum;
         }
-        // `--replication` names every voter that lags, so the unnamed lag in `--status` then adds no suspect.
+        // `--replication` lists every lagging voter, which explains the lag that `--status` reports without a node id.
         let is_explained = !facts.lagging.is_empty();
         let follows = |id: &u32| {
             let mut leaders = facts.leaders_with_lag.iter();
@@ -133,8 +134,8 @@ impl Quorum {
         }
     }
 
-    /// Judges the majority when the voters are not named. Any broker may be one, and a quorum of three can lose only
-    /// one.
+    /// The majority after `nodes` go down, if the input does not list the voters. Any broker may be a voter, and a
+    /// quorum of three can lose only one.
     fn unnamed_majority_without(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;
@@ -156,7 +157,7 @@ impl Quorum {
         majorities.min().unwrap_or(Majority::Kept)
     }
 
-    /// The number of voters, if the quorum cannot spare one even when all of them run.
+    /// The number of voters if it is one or two, so that losing any of them loses the majority.
     pub(crate) fn too_few_voters(&self) -> Option<usize> {
         Some(self.voters.len()).filter(|count| (1..MIN_VOTERS).contains(count))
     }

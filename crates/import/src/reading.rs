@@ -60,7 +60,7 @@ pub enum ShownConfigs {
 #[derive(Default)]
 pub struct TopicReading {
     pub configs: ShownConfigs,
-    /// The topic's header, and the number of partitions that it announces.
+    /// The line of the topic's header, and the partition count that it states.
     pub partition_count: Option<(Location, usize)>,
     /// Where `kafka-configs.sh` shows that the topic exists.
     pub listed: Option<Location>,
@@ -80,7 +80,8 @@ pub enum DeploymentId {
 }
 
 impl DeploymentId {
-    /// Like a `server.properties`, a Compose file with one broker may be one host's part of a cluster.
+    /// Whether the deployment may be only one host's part of a cluster, which is assumed of a Compose file with one
+    /// broker.
     pub fn may_be_partial(&self, brokers: usize) -> bool {
         matches!(self, DeploymentId::Compose(_)) && brokers == 1
     }
@@ -91,7 +92,8 @@ pub struct MskResource {
     pub at: Location,
     /// The section that has its settings or defaults.
     pub section: Section,
-    /// The name of the configuration, or of the one that the cluster uses. Empty if that cannot be told.
+    /// The configuration's name, or the name of the one that the cluster uses: `None` if it uses none, empty if the
+    /// name is unknown.
     pub configuration: Option<String>,
 }
 
@@ -119,7 +121,7 @@ pub struct Profiles {
 }
 
 impl Profiles {
-    /// The active profiles, if the input decides them.
+    /// The active profiles. `None` if the input activates none, or does so in a way that is not evaluated.
     pub fn active(&self) -> Option<&BTreeSet<String>> {
         (!self.undecided && !self.activated.is_empty()).then_some(&self.activated)
     }
@@ -139,6 +141,7 @@ pub struct Reading {
     pub entries: Vec<Entry>,
     pub checkpoints: Vec<(Location, Vec<(u32, u64)>)>,
     pub problems: Vec<(Location, Problem)>,
+    /// The settings that the input mentions, but whose value could not be read.
     pub unread_settings: BTreeSet<String>,
     pub profiles: Profiles,
     /// The sections that hold a broker's config, so that Kafka's defaults apply to what they omit.
@@ -152,11 +155,12 @@ pub struct Reading {
     pub containers: BTreeMap<Section, Location>,
     /// The sections that configure a controller which is not a broker.
     pub controllers: BTreeMap<Section, Location>,
-    /// The settings that a controller's resource omits although its software's defaults are unknown.
+    /// The settings that a `KRaftController` resource omits. Their values are unknown, because the operator's defaults
+    /// are.
     pub controller_omissions: BTreeMap<&'static str, Location>,
     /// Keys that resemble a broker setting. A broker would ignore them, but another program may read them.
     pub stray_keys: Vec<(Section, Location, &'static str)>,
-    /// The names of the known software in the input, with their sources.
+    /// The name of each known software in the input, with its [`Software::source`].
     pub software: BTreeMap<&'static str, &'static str>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
     pub unknown_software: Option<Location>,
@@ -164,7 +168,7 @@ pub struct Reading {
     pub chart_sources: BTreeSet<usize>,
     pub msk_clusters: Vec<MskResource>,
     pub msk_configurations: Vec<MskResource>,
-    /// The named volumes that nothing fills, in the Compose file that is being read.
+    /// The named volumes of the current Compose file that start empty, and so cannot hold a config file.
     pub empty_volumes: BTreeSet<String>,
     /// Where a container mounts a `server.properties`.
     pub mounted_config: Option<Location>,
@@ -173,6 +177,7 @@ pub struct Reading {
     pub other_stateful_set: Option<Location>,
     /// The first workload without a known image. It may be the program that reads a `server.properties` in a ConfigMap.
     pub other_workload: Option<Location>,
+    /// Whether a ConfigMap or a Secret holds a `server.properties`.
     pub has_config_map: bool,
     pub has_known_image: bool,
     /// Whether a broker's own config file is in the input.
@@ -185,7 +190,7 @@ pub struct Reading {
     /// The line of the first rack that was read from a file of unknown software.
     pub unverified_rack: Option<Location>,
     pub brokers: BTreeSet<u32>,
-    /// The nodes that each deployment asks for, by the name of their pool.
+    /// The node pools that each deployment declares, by their names.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
     pub quorum: QuorumReading,
     /// A line which shows that only some topics or partitions were requested.
@@ -208,13 +213,13 @@ pub struct Reading {
     /// The number of replicas of all partitions so far.
     replica_count: usize,
     last_section: Section,
-    /// The hints that were recorded, each with the index of its source.
+    /// The implied settings that were recorded, each with the index of its source.
     hints: BTreeSet<(usize, Scope, &'static str, String)>,
     warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
 
 impl Reading {
-    /// Whether `count` is within the limit, and no other limit has been exceeded.
+    /// Records `limit` as exceeded if `count` is above it. Returns whether the input is still within every limit.
     pub fn allows(&mut self, limit: InputLimit, count: usize) -> bool {
         if count > limit.max() {
             self.exceeded.get_or_insert(limit);
@@ -330,8 +335,8 @@ impl Reading {
         }
     }
 
-    /// Keeps each state that a tool printed, since any may be the current one. Log lines are history: a later one
-    /// replaces an earlier one, and never a tool's output.
+    /// Adds a partition. Differing states from tools are all kept, since any may be the current one. A state from a log
+    /// line replaces one from an earlier log line, but never one from a tool.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replica_count += partition.replicas.len();

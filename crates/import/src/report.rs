@@ -30,7 +30,7 @@ pub enum Basis {
 /// The effects of one broker going down now. Each list is sorted worst first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrokerReport {
-    /// The broker's id.
+    /// The broker's `node.id` or `broker.id`.
     pub id: u32,
     /// The effects of a controlled shutdown.
     pub stop: Vec<OutageImpact>,
@@ -39,7 +39,7 @@ pub struct BrokerReport {
 }
 
 impl BrokerReport {
-    /// Whether a stop and a crash have the same effects.
+    /// Whether a controlled shutdown and a crash have the same effects.
     pub fn outages_agree(&self) -> bool {
         self.stop == self.crash
     }
@@ -74,7 +74,8 @@ pub struct ImportReport {
     pub unread_settings: Vec<String>,
     /// Whether the answer rests on a running cluster, on files or on both.
     pub basis: Basis,
-    /// The known software in the input, and where its behaviour was read.
+    /// The name of each known software in the input, and the code or documentation in which its behaviour was looked
+    /// up.
     pub software: Vec<(String, String)>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
     pub unknown_software: Option<Location>,
@@ -108,7 +109,7 @@ impl ImportReport {
             .map(|index| self.findings[*index].partition.name())
     }
 
-    /// The partitions with this status, apart from examples.
+    /// The partitions with this status that the input describes, without the invented examples.
     pub fn described_with_status(&self, status: Status) -> impl Iterator<Item = &PartitionHealth> {
         let findings = self.findings.iter();
         findings.filter(move |finding| !finding.is_example() && finding.status == status)
@@ -119,7 +120,8 @@ impl ImportReport {
         described(&self.findings).next().is_some()
     }
 
-    /// The untitled script in which `brokers` go down. With no brokers it shows the partition as it is.
+    /// A scenario script, without a title, in which `brokers` go down. With no brokers it shows the partition as it is.
+    /// `None` if the partition cannot be simulated.
     pub fn script(
         &self,
         finding: &PartitionHealth,
@@ -127,7 +129,7 @@ impl ImportReport {
         brokers: &[u32],
     ) -> Option<String> {
         let settings = self.profiles.get(finding.profile)?.query.settings().ok()?;
-        // A checkpoint file does not name its partition.
+        // A checkpoint file does not name its partition, so it is used only if the input has exactly one.
         let epochs = self
             .epochs
             .as_ref()

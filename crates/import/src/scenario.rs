@@ -23,7 +23,8 @@ pub enum Outage {
     Crash,
 }
 
-/// Takes `brokers` down with a write before and after. `None` if the partition is outside the model's limits.
+/// Builds a scenario that writes a record, takes `brokers` down and writes another. `None` if the partition is
+/// inconsistent or outside the model's limits.
 pub(crate) fn build(
     partition: &Partition,
     settings: &Settings,

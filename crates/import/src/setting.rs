@@ -11,9 +11,9 @@ use crate::location::Location;
 pub enum Target {
     /// The value for brokers and clients. Topics that set their own keep it.
     Cluster,
-    /// The value of every topic whose own value was read as this.
+    /// The override of every topic for which the input has this value.
     Topics(String),
-    /// The cluster-wide value and every topic's own.
+    /// The cluster-wide value and every topic's override.
     Everywhere,
 }
 
@@ -31,7 +31,7 @@ pub struct Edit {
 impl Edit {
     /// Checks the name and the value.
     pub fn validate(&self) -> Result<(), SettingError> {
-        // The input decides these for each partition.
+        // Each partition's replicas and brokers come from the input, so they cannot be edited.
         if ["replicas", "brokers"].contains(&self.canonical_name()) {
             return Err(SettingError::new(
                 &self.name,

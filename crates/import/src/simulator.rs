@@ -39,7 +39,7 @@ pub struct Simulator<'a> {
     /// For each profile, the settings of each variant, if the model supports them.
     settings: Vec<Vec<Option<Settings>>>,
     effects: BTreeMap<OutageShape, Rc<[OutageEffect]>>,
-    /// The results on which the variants of a profile differed.
+    /// Each profile whose variants gave different results, with the result of each variant.
     disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
 
@@ -57,7 +57,7 @@ impl<'a> Simulator<'a> {
         self.effects.values().map(|effects| effects.len()).sum()
     }
 
-    /// The state of the partition after `brokers` have gone down, for each variant of its profile.
+    /// The effect of an outage of `brokers` on the partition, for each variant of its profile.
     pub fn run(
         &mut self,
         profile: usize,
@@ -115,7 +115,8 @@ impl<'a> Simulator<'a> {
         self.common_result(profile, losses)
     }
 
-    /// The result that all variants of a profile share. If there is none, remembers how they differ.
+    /// The result that all variants of a profile share. If they differ, records that for `deciding_settings` and
+    /// returns `None`.
     pub fn common_result(
         &mut self,
         profile: usize,
@@ -230,8 +231,8 @@ fn classify_effect(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     }
 }
 
-/// A verdict reports min ISR only under acks=all. It matters with any acks: the topic may have other producers, and
-/// since Kafka 3.7 the HW stops.
+/// Whether the scenario falls below min ISR when rerun with acks=all, the only case in which a verdict reports that. It
+/// matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing.
 fn rejects_acks_all(scenario: &Scenario) -> bool {
     let mut scenario = scenario.clone();
     scenario.settings.acks = Acks::All;

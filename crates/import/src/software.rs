@@ -63,6 +63,7 @@ pub enum ValueType {
     Map,
 }
 
+/// The empty base that the entries below extend.
 const BLANK: Software = Software {
     name: "",
     source: "",
@@ -118,7 +119,8 @@ pub const OWN_CONFIG: Software = Software {
     ..BLANK
 };
 
-/// A ConfigMap or any other container. It passes files and variables to one of the [`APPLICATIONS`].
+/// A ConfigMap, a Secret, or a container without a known image. It passes files and variables to one of the
+/// [`APPLICATIONS`].
 pub const PLATFORM: Software = BLANK;
 
 // Images
@@ -446,8 +448,8 @@ const SPRING: Software = Software {
     ..BLANK
 };
 
-/// Cloud Stream's default `acks` was 1 up to 5.0.1 and has been `all` since, and its files do not show the version.
-/// A named binder's `environment` is left out, because it says nothing about the other binders.
+/// Cloud Stream's default `acks` was 1 up to 5.0.1 and has been `all` since, and its files do not show the version. A
+/// named binder's `environment` is left out, because it does not apply to the other binders.
 const CLOUD_STREAM: Software = Software {
     name: "Spring Cloud Stream",
     source: "spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties, BindingUtils",
@@ -611,7 +613,7 @@ impl Software {
         matches_any(self.topics, path)
     }
 
-    /// Whether a text may be one of this application's files.
+    /// Whether a text has one of this application's markers. Always true for an application without markers.
     pub fn may_own(&self, text: &str) -> bool {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }

@@ -18,17 +18,17 @@ const MAX_BROKERS: usize = 2;
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommonCause {
-    /// A broker that is down, and the number of partitions that lack it.
+    /// A broker that is down, and the number of partitions with a replica on it that is down or out of sync.
     Down(u32, usize),
     /// A broker, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// These brokers are missing from ISRs, the one that matters most first.
+    /// These brokers are missing from ISRs. The one missing from the most partitions at risk is first.
     ManyBehind(Vec<u32>),
     /// These topics, sorted, have one replica. An empty name stands for new topics.
     SingleReplica(Vec<String>),
     /// These topics, sorted, need every replica for a write.
     NoSpareReplica(Vec<String>),
-    /// The stop takes several in-sync replicas of this many partitions.
+    /// The shutdown takes down more than one in-sync replica of this many partitions.
     StoppedTogether(usize),
     /// Controlled shutdown is disabled.
     AbruptStop,
@@ -48,7 +48,7 @@ pub struct ImportSummary {
 }
 
 impl ImportSummary {
-    /// Summarizes the answer about a stop, or else about any one failure.
+    /// Summarizes the answer about the shutdown `stop`, or without one, about the crash of any one node.
     pub fn new(report: &ImportReport, stop: Option<&PlannedStop>) -> ImportSummary {
         let affected = affected(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
@@ -146,7 +146,7 @@ fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<
     {
         counts.entry(id).or_default().affected += 1;
     }
-    // With nothing at risk, a broker that is behind is still worth knowing about.
+    // If no partition is at risk, every broker that is behind is still reported.
     let mut brokers = Vec::from_iter(counts);
     brokers.retain(|(_, count)| count.affected > 0 || affected.is_empty());
     brokers.sort_by_key(|(_, count)| Reverse((count.affected, count.all)));

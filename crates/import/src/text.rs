@@ -81,7 +81,7 @@ pub fn state(report: &ImportReport, finding: &PartitionHealth) -> String {
     )
 }
 
-/// Describes the threat to a partition and the assumptions about it. May be empty.
+/// Describes a partition's current problem, its worst crash, and the assumptions about it. May be empty.
 pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) -> String {
     let in_sync = finding.partition.isr.len();
     let may_fail_now = report.profiles[finding.profile].is_unknown(keys::MIN_ISR)

@@ -28,13 +28,13 @@ pub struct Zone {
 }
 
 impl Zone {
-    /// Whether the zone's loss would or might stop a partition or the quorum.
+    /// Whether the zone's loss would or might make a partition unavailable, or cost the quorum its majority.
     pub fn stops_anything(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
     }
 
-    /// The impacts that would or might stop partitions. A loss of the latest writes is left out, because one crash
-    /// causes it too.
+    /// The impacts that would or might make partitions unavailable or lose committed records. A loss of the latest
+    /// writes is left out, because a single crash causes it too.
     pub fn outages(&self) -> impl Iterator<Item = &OutageImpact> {
         self.impacts
             .iter()

@@ -8,7 +8,7 @@ use crate::problem::UnreadForm;
 use crate::reading::Reading;
 
 /// Marks the settings of an unmatched configuration or cluster as unverified, and drops their defaults. If the input
-/// has no cluster at all, a configuration counts as written.
+/// has no cluster at all, every configuration is assumed to be in use.
 pub fn check(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
@@ -30,7 +30,8 @@ pub fn check(reading: &mut Reading) {
         reading.add_unread_form(resource.at, form);
         doubtful.insert(resource.section);
     }
-    // Another cluster's configuration would hide the defaults of a cluster that has none.
+    // Settings are merged across clusters, so one cluster's configuration would hide the defaults of a cluster without
+    // one.
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {

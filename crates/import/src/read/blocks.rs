@@ -12,7 +12,7 @@ use crate::reading::{Format, Reading};
 /// The number of words searched for a heading, which follows at most a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
 
-/// The meaning that a heading gives to the lines below it.
+/// The format, scope and owner of the settings below a heading.
 struct ConfigBlock {
     format: Format,
     scope: Scope,

@@ -42,7 +42,7 @@ const SPRING_GROUPS: [&str; 6] = [
     "spring.cloud.stream.kafka.binder.producer.properties.",
 ];
 
-/// The attributes that show the name of a Quarkus channel.
+/// The key suffixes that follow the name of a Quarkus channel, as in `mp.messaging.outgoing.NAME.topic`.
 const CHANNEL_ATTRIBUTES: [&str; 6] = [
     ".connector",
     ".topic",
@@ -52,7 +52,7 @@ const CHANNEL_ATTRIBUTES: [&str; 6] = [
     ".bootstrap.servers",
 ];
 
-/// Adds MirrorMaker's replication factor if the text copies topics without choosing one.
+/// Adds MirrorMaker's default replication factor if the text configures mirroring without setting one.
 pub fn read_mirror_maker(source: &str, lines: &[Line], reading: &mut Reading) {
     let copies_topics = |text: &str| {
         text.contains("MirrorSourceConnector")
@@ -143,7 +143,8 @@ fn skip_unset_acks(lines: &mut [Line]) {
     }
 }
 
-/// Reads `acks` followed by a literal, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Returns whether every use has one.
+/// Reads `acks` followed by a literal, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Returns false if any mention of
+/// `acks` lacks a literal.
 pub fn read_literal_acks(
     code: &str,
     at: Location,
@@ -185,7 +186,7 @@ pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
     )
 }
 
-/// Whether Spring Boot has no such property. Most client settings only work below `properties`.
+/// Whether Spring Boot ignores this key. Most client settings work only below `properties`.
 pub fn spring_ignores(path: &str) -> bool {
     match path.strip_prefix("spring.kafka.producer.") {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
@@ -261,7 +262,7 @@ pub fn read_framework(
             key: None,
             ..layer.clone()
         };
-        // Quarkus's defaults serve Spring Cloud Stream too, which had the same ones up to 5.0.1.
+        // Spring Cloud Stream up to 5.0.1 has the same defaults as Quarkus, so these are used for both.
         for (name, value) in QUARKUS.defaults {
             reading.add_setting(format, at, layer.clone(), name, value);
         }

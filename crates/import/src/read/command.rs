@@ -28,8 +28,8 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
 pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| words(command).skip_while(|word| *word != name).nth(1);
-    // A `docker run` without `KAFKA_` variables probably runs a command-line tool, so its image says nothing about the
-    // brokers.
+    // A `docker run` without `KAFKA_` variables probably runs a command-line tool, so its image need not be the
+    // brokers'.
     if let Some((image, tag)) = words(command).find_map(Image::parse)
         && (command.contains("KAFKA_") || !has("run"))
     {

@@ -33,9 +33,9 @@ const ERROR_PHRASES: [&str; 9] = [
     "Broken pipe",
     "closed by remote host",
 ];
-/// Text with which `kafka-topics.sh --describe` lists only some topics.
+/// Parts of a command line that make `kafka-topics.sh --describe` list only some topics.
 const FILTERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
-/// The programs that keep every line of a pipe. Any other may be a filter.
+/// The programs that pass on every line of their input. Any other program in a pipeline may be a filter.
 const PASS_THROUGH: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
 
 /// Finds the `--describe` commands that list only part of a cluster.

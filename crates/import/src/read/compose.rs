@@ -19,7 +19,7 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
-/// The mount that keeps a broker's logs in memory.
+/// The tmpfs mount that holds a broker's log directory, if there is one.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
     let directories = match variable(service, "LOG_DIRS") {
         Some(list) => Vec::from_iter(list.split(',').map(str::trim)),

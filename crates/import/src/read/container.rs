@@ -80,7 +80,7 @@ pub fn starts_kafka_itself(node: &Node) -> bool {
     commands(node).any(|command| command.contains("kafka-server-start"))
 }
 
-/// Whether a container with variables starts with a script that may not read them.
+/// Whether a container has environment variables, but starts with a custom command that may not read them.
 pub fn has_own_script(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     node.has_any(&["environment", "env"])

@@ -17,7 +17,7 @@ pub struct Context {
     /// The software that this text configures, if it is known. A file is assumed to be Kafka's until it shows
     /// otherwise.
     pub software: Option<&'static Software>,
-    /// The length of the part of a key's path that leads to the software's own document.
+    /// The length in bytes of the path prefix at which the software's own document starts.
     pub root: usize,
     /// If this text is a string inside a document, the string's path from `root`.
     pub prefix: Option<Rc<str>>,
@@ -45,7 +45,7 @@ impl Context {
         self.software.is_some_and(|own| own.name == software.name)
     }
 
-    /// A document's path, from the root of the software's own part.
+    /// Converts a path in the document to one that starts at the software's own document.
     pub fn relative(&self, path: &str) -> String {
         let own = path.get(self.root..).unwrap_or_default();
         join(
@@ -59,8 +59,8 @@ impl Context {
         self.relative(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// The parent path of a key as an application would see it. `None` unless the key is in a plain file or is a
-    /// container's variable.
+    /// A key's parent path within an application's config. `None` unless the key is in a plain file or is an
+    /// environment variable of a container.
     pub fn application_parent<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is(&PLATFORM) {
@@ -89,7 +89,7 @@ impl Context {
             })
     }
 
-    /// Whether a command or a line of code here reaches Kafka as it is written.
+    /// Whether a command or a line of code in this context is passed to Kafka unchanged.
     pub fn is_verbatim(&self) -> bool {
         self.software
             .is_some_and(|software| software.holds_config(&self.relative("")))

@@ -1,6 +1,6 @@
 //! Parts of a document that deploy brokers: containers, operators' resources, Helm values and managed clusters.
 //!
-//! Their risks are reported wherever they are. Their defaults apply only where the software was identified.
+//! Risks such as ephemeral storage are reported for any software. Defaults are applied only for identified software.
 
 mod chart;
 mod msk;
@@ -37,7 +37,7 @@ pub struct Deployment<'a> {
 }
 
 impl Deployment<'_> {
-    /// Reads what a map says about the brokers, and updates the context for its children.
+    /// Reads a map's broker count, storage, release and defaults, and updates the context for its children.
     pub fn read(&mut self, node: &Node) {
         if node.has_any(&["image", "environment", "env", "kind"]) {
             self.context.layer.section = self.reading.new_section();

@@ -1,7 +1,7 @@
 //! `kafka-topics.sh --describe`.
 //!
-//! Whitespace is not trusted: a terminal wraps lines in the middle of a word, and a chat joins them. Wrapped lines are
-//! concatenated, and the result is cut at its labels.
+//! Whitespace is unreliable: terminals wrap lines in the middle of a word, and chat tools join them. Wrapped lines are
+//! therefore concatenated, and the result is split at its labels.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

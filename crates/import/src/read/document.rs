@@ -144,7 +144,7 @@ impl<'a> Visitor<'a> {
         }
     }
 
-    /// The key of the current node, or of the ancestor so many levels up.
+    /// The key of the ancestor `up` levels above the current node. 0 gives the current node's key.
     fn key(&self, up: usize) -> &'a str {
         self.keys.iter().rev().nth(up).copied().unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! Finds the ways of configuring known software whose effect is not known.
+//! Finds config for known software that may not take effect, such as a value of the wrong type.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ const BITNAMI_KEYS: [(&str, Version); 3] = [
     ("overrideConfiguration", Version::V4_0),
 ];
 
-/// The first part of the map at `path` whose effect is not known.
+/// The first node in the map at `path` that may not take effect, and the reason.
 pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Node, UnreadForm)> {
     context.software?;
     if [&KAFKA, &PLATFORM, &TOOLS]
@@ -53,8 +53,8 @@ fn value_type(node: &Node) -> Option<ValueType> {
     }
 }
 
-/// Whether a key may hold settings, ignoring the case of the first letter of "config" and "server". This quick test
-/// avoids building a path for most keys.
+/// Whether a key contains "config" or "server", with either case of the first letter. This quick test avoids building a
+/// path for most keys.
 fn may_hold_config(key: &str) -> bool {
     key.contains("onfig") || key.contains("erver")
 }

@@ -1,7 +1,7 @@
 //! Decides which of the known software a part of a document belongs to.
 //!
-//! Only the top of a file and the places that Compose, Kubernetes and Terraform define count. The same keys anywhere
-//! else belong to an unknown wrapper.
+//! Software is recognized only at the top of a file, or where Compose, Kubernetes and Terraform define it. The same
+//! keys anywhere else belong to an unknown wrapper.
 
 use highwater_core::kafka::release::Version;
 
@@ -35,7 +35,8 @@ impl From<Option<&'static Software>> for MapOwner {
     }
 }
 
-/// `keys` lead from the top of the file to the map. A list's items repeat its key.
+/// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in which a list's items
+/// repeat the list's key.
 pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
     // kubectl wraps several resources in the `items` of a `kind: List`, which is skipped.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
@@ -205,7 +206,8 @@ fn bitnami(node: &Node) -> Option<&'static Software> {
     } else {
         &known::BITNAMI_CHART_23
     };
-    // Since chart 24, `replicaCount` has no effect. If nothing else counts the nodes, this may be another chart.
+    // Since chart 24, a top-level `replicaCount` has no effect. Values that combine it with newer keys may be for
+    // another chart.
     let is_in_doubt = node.has_any(&["replicaCount"])
         && !node.has_any(&["controller", "broker", "image"])
         && node.has_any(&["overrideConfiguration", "extraConfig", "extraConfigYaml"]);

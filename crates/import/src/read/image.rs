@@ -44,7 +44,8 @@ impl Image {
         Some((image, tag))
     }
 
-    /// How the image configures a broker. Strimzi's works only with its operator.
+    /// The rules by which the image configures a broker. `None` for Strimzi's image, which works only with its
+    /// operator.
     pub fn software(self, tag: &str) -> Option<&'static Software> {
         Some(match self {
             Image::Apache => &known::APACHE_IMAGE,
@@ -103,7 +104,8 @@ impl Image {
     }
 }
 
-/// From 3.4, Debezium's image ignores the voters and formats every node with `--standalone`.
+/// Whether Debezium's image uses the configured voters. From 3.4 it ignores them and formats every node with
+/// `--standalone`.
 fn reads_voters(debezium_tag: &str) -> bool {
     let mut numbers = leading_version(debezium_tag).split('.');
     let mut next = || numbers.next()?.parse::<u32>().ok();

@@ -1,4 +1,4 @@
-//! Recognizes text that is about replication, in any language or format, without understanding it.
+//! Detects mentions of replication settings by keyword, in any language or format, without parsing the text.
 
 use crate::keys::{
     self, ACKS, CONTROLLED_SHUTDOWN, IDEMPOTENCE, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VOTERS,
@@ -48,7 +48,7 @@ const TOPIC_BUILDERS: [&str; 12] = [
     ".CreateTopicsAsync(",
 ];
 
-/// Words in the names of real settings that only resemble ours, such as `config.storage.replication.factor`.
+/// Words that mark a key as another component's setting, such as `storage` in `config.storage.replication.factor`.
 const OTHER_COMPONENTS: [&str; 18] = [
     "reporter",
     "confluent",
@@ -70,7 +70,8 @@ const OTHER_COMPONENTS: [&str; 18] = [
     "dfs",
 ];
 
-/// The topics that tiered storage, Connect, MirrorMaker and Schema Registry create, as named before `.replication.factor`.
+/// The key prefixes before `.replication.factor` for the topics of tiered storage, Connect, MirrorMaker and Schema
+/// Registry.
 const COMPONENT_TOPICS: [&str; 10] = [
     "remote.log.metadata.topic",
     "topic.creation.default",
@@ -84,7 +85,7 @@ const COMPONENT_TOPICS: [&str; 10] = [
     "kafkastore.topic",
 ];
 
-/// The component's topic whose replication factor a dotted key sets.
+/// The entry of [`COMPONENT_TOPICS`] whose replication factor a dotted key sets.
 pub fn component_topic(key: &str) -> Option<&'static str> {
     let prefix = key.strip_suffix(".replication.factor")?;
     COMPONENT_TOPICS

@@ -50,7 +50,8 @@ impl Pair<'_> {
         self.context.parent(self.path, self.key)
     }
 
-    /// The key without Quarkus's `%profile.`, or the object before a Go or C# field as in `config.Acks`.
+    /// The key without Quarkus's `%profile.` prefix, and without the object name of a Go or C# field such as
+    /// `config.Acks`.
     fn bare_key(&self) -> &str {
         let profile = self
             .key
@@ -77,7 +78,7 @@ impl Pair<'_> {
         usage
     }
 
-    /// Whether Spring would see this key as one of its own.
+    /// Whether the key is a `spring.*` property, in a place from which Spring reads it.
     fn is_spring(&self) -> bool {
         let parent = self.parent();
         let parent = self.context.application_parent(&parent, self.key);

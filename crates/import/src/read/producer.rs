@@ -36,8 +36,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         }
-        // If there is only one producer, its `acks` may be set before it. If no `acks` is set at all, only Python's
-        // default is in doubt.
+        // A single producer's `acks` may be set before its constructor. If `acks` is set nowhere, only a Python
+        // producer is recorded, because its default depends on the version.
         let hidden = producers.iter().find(|(line, is_set)| {
             if has_acks {
                 !is_set && producers.len() > 1

@@ -93,7 +93,7 @@ impl Nesting {
     }
 }
 
-/// Reads what it can of a command or a line of code, and warns about the rest.
+/// Reads the recognizable settings in a command or a line of code, and warns about others that it mentions.
 fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
@@ -140,7 +140,7 @@ fn is_key_character(c: char) -> bool {
     c.is_alphanumeric() || "._-[]%".contains(c)
 }
 
-/// Java also accepts `key: value` and `key value`.
+/// Parses `key: value` and `key value`, which Java's properties format also accepts.
 fn pair_without_equals(line: &str, indent: usize) -> Option<(&str, &str)> {
     let (key, value) = line.split_once([':', ' ', '\t'])?;
     let value = value

@@ -125,7 +125,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     }
 }
 
-/// The time at which a node was last caught up: since 1970, or with `--human-readable` relative to now.
+/// When a node was last caught up, in milliseconds: since 1970, or with `--human-readable` a negative offset from now.
 fn last_caught_up(row: &Line) -> Option<i64> {
     let mut cells = row.text.split_whitespace().rev().skip(1);
     match cells.next()? {

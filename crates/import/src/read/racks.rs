@@ -52,7 +52,7 @@ fn api_heading(text: &str) -> Option<(u32, &str)> {
         return None;
     }
     let (address, node) = text.split_once("(id: ")?;
-    // Runbooks often omit the arrow. Client logs have the same form without it, but they have other words before the
+    // Runbooks often omit the `->`. Client logs omit it too, but are excluded because they have words before the
     // address.
     let bare = node
         .strip_suffix(')')

@@ -37,8 +37,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Clients log this line too. It gives the brokers' release only in a broker's log, or without a logger's
-            // prefix, where the user wrote it.
+            // Clients log this line too. It gives the brokers' release only in a broker's log, or if it has no logger's
+            // prefix and so was typed by the user.
             if text.trim_start().starts_with("Kafka version")
                 || (has_broker_log && text.contains("AppInfoParser)"))
             {
@@ -75,7 +75,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Reads what a broker's setting reveals about the release. The key is dotted.
+/// Infers the release, the controller type or ELR from a broker's setting. The key is dotted.
 pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
         uses_zookeeper(at, reading);

@@ -54,6 +54,7 @@ fn drop_ignored_keys(reading: &mut Reading) {
     }
 }
 
+/// Records where unknown software may read the settings, and warns about a mounted config that is not in the input.
 fn check_software(reading: &mut Reading) {
     let unverified = reading.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)

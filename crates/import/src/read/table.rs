@@ -66,7 +66,7 @@ fn header(line: &str) -> Option<Vec<Field>> {
         .find(|columns| required.iter().all(|field| columns.contains(field)))
 }
 
-/// Splits at single spaces too, except inside `[1 2]` and `1, 2`.
+/// Splits a row at every space, except inside `[1 2]` and after a comma as in `1, 2`.
 fn words(line: &str) -> Vec<&str> {
     let (mut in_list, mut previous) = (false, ' ');
     let separates = |c: char| {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-/// Stands for a value that only a template engine or Terraform can compute.
+/// The placeholder for a value that only a template engine or Terraform can compute.
 pub const EXPRESSION: &str = "${}";
 
 #[derive(Clone)]
@@ -59,7 +59,7 @@ impl Node {
         }
     }
 
-    /// Whether a key or a line of text near the top of this node names the setting.
+    /// Whether a key or a line of text names the setting, at most five levels below this node.
     pub fn has_setting(&self, setting: &str) -> bool {
         self.has_setting_within(setting, 5)
     }

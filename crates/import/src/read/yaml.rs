@@ -54,7 +54,7 @@ fn parse_document(
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
-    // After `---` the parser knows that the JSON is not a key, and need not buffer it.
+    // After `---` the JSON cannot be a mapping key, so the parser does not buffer it.
     let start = if is_json { "--- " } else { "" };
     let text = lines
         .iter()

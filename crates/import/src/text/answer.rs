@@ -17,7 +17,7 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 use crate::summary::has_unclean_election;
 
-/// Returns the label of an answer. Config files alone cannot show that a cluster is safe, so the result is then `None`.
+/// Returns the label of an answer. `None` for "safe" without partition state, which config files alone cannot prove.
 pub fn answer(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
@@ -51,7 +51,7 @@ pub(super) fn depends_on(text: &Text, name: &str) -> String {
     }
 }
 
-/// Asks for an unknown setting.
+/// The question that asks the user for the value of an unknown setting.
 pub fn question(text: &Text, name: &str) -> String {
     match name {
         CONTROLLER => say!(text, ImportAskController),

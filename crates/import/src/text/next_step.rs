@@ -1,4 +1,4 @@
-//! The next steps in words. They fit the input, and ask for nothing that is already set.
+//! The next steps in words. They are tailored to the input, and never suggest a value that is already set.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// Lists the next steps for the causes and then for the reasons, without repeats. `for_reason` words the step for one
+/// Lists the next steps for the causes and then for the reasons, without repeats. `for_reason` returns the step for one
 /// reason.
 pub fn next_steps(
     text: &Text,

@@ -51,7 +51,8 @@ pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// Says how far the quorum was checked, and names any missing voters that the assessment does not. May be empty.
+/// States how far the quorum was checked, and lists the voters that are down or behind unless a reason already does.
+/// May be empty.
 pub fn quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);

@@ -17,7 +17,7 @@ use crate::report::{Basis, ImportReport};
 use crate::summary::CommonCause;
 use crate::zone::Zone;
 
-/// Words a reason with the line that caused it. That line is then not repeated as a warning.
+/// Formats a reason with the location of the line that caused it. That line is then not repeated as a warning.
 pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
     let sentence = reason(text, report, cause);
     match report
@@ -38,7 +38,8 @@ fn is_about(reason: &Reason, problem: &Problem) -> bool {
     }
 }
 
-/// The label before the causes. It is "Note" unless the answer is a risk, because they have done no harm yet.
+/// The label before the causes. It is "Note" unless the answer is a risk, since no partition is then known to be at
+/// risk.
 pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
     match answer {
         ImportAnswer::Risk => say!(text, ImportCause),
@@ -129,7 +130,7 @@ pub fn scope(text: &Text, report: &ImportReport, assessment: &Assessment) -> Str
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
-/// Describes the partitions, and the quorum, that the loss of a zone would stop.
+/// Describes the effect of losing a zone on the partitions and on the controller quorum.
 pub fn zone(text: &Text, report: &ImportReport, zone: &Zone) -> String {
     let outages = zone.outages().map(|impact| {
         let describe = |index: &usize| {
@@ -165,7 +166,7 @@ pub fn zone(text: &Text, report: &ImportReport, zone: &Zone) -> String {
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// Says how far zones were checked, and which of them can be lost without harm. May be empty.
+/// States how far zones were checked, and which of them can be lost without an outage. May be empty.
 pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
@@ -173,7 +174,7 @@ pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
     let without_rack = &report.cluster.without_rack;
     let spared = report.zones.iter().filter(|zone| !zone.stops_anything());
     let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
-    // While a partition is unavailable, no zone's loss may be called harmless.
+    // While a partition is already unavailable, no zone is reported as safe to lose.
     let mut findings = report.findings.iter();
     let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
     if !without_rack.is_empty() {

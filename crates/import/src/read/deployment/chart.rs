@@ -10,7 +10,7 @@ use crate::read::tree::Node;
 use crate::reading::NodeRoles;
 use crate::software::{BITNAMI_CHART_23, BITNAMI_CHART_24, BITNAMI_CHART_32, CP_HELM};
 
-/// Values that name a file of settings outside the chart.
+/// The Helm values that refer to a config file outside the chart.
 const OTHER_FILES: [&str; 2] = ["existingConfigmap", "existingSecretConfig"];
 const OTHER_VARIABLES: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
 
@@ -65,7 +65,8 @@ impl Deployment<'_> {
         }
     }
 
-    /// Since version 24, Bitnami's chart has three controllers that are brokers too, and no other brokers.
+    /// Reads the `controller` and `broker` groups of Bitnami's chart 24 and later. The default is three controllers
+    /// that are also brokers, and no other brokers.
     fn read_node_groups(&mut self, node: &Node) {
         let roles = NodeRoles {
             is_broker: node.text("controller/controllerOnly") != Some("true"),

@@ -67,7 +67,8 @@ impl Deployment<'_> {
     }
 }
 
-/// The name of the resource that configures a cluster. It is empty for a variable or a fixed revision in Terraform.
+/// The name of the configuration resource that a cluster uses. Empty if Terraform refers to it through a variable or
+/// pins a revision.
 fn configuration_name(cluster: &Node) -> Option<&str> {
     if let Some(info) = cluster.get("ConfigurationInfo") {
         let attribute = info.items("Arn/Fn::GetAtt").iter().chain(info.items("Arn"));
