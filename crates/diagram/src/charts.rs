@@ -81,13 +81,13 @@ impl Charts {
         parts.collect::<Vec<_>>().join("; ")
     }
 
-    /// The position of a time on the axis, from 0 to 1.
+    /// The position of `at` on the time axis, from 0 (start) to 1 (end).
     pub fn fraction(&self, at: Millis) -> f64 {
         let (from, to) = self.range;
         at.min(to).since(from).0 as f64 / to.since(from).0 as f64
     }
 
-    /// The time at a position on the axis.
+    /// The time at a position on the axis, from 0 (start) to 1 (end). The inverse of [`Charts::fraction`].
     pub fn time(&self, fraction: f64) -> Millis {
         let (from, to) = self.range;
         from.plus(Millis(

@@ -104,7 +104,7 @@ impl Clock {
         self.segments.last().map_or(Millis(0), |s| s.to)
     }
 
-    /// The y of an instant; instants after the end are at the bottom.
+    /// The y coordinate of time `t`. A time after the end maps to the bottom.
     pub fn y(&self, t: Millis) -> Tenths {
         let index = self.segments.partition_point(|s| s.to < t);
         self.segments.get(index).map_or(self.bottom(), |s| s.y(t))

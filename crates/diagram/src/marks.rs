@@ -1,4 +1,5 @@
-//! The marks that all views share, and their legend. `style/marks.css` draws them on the page and in pictures.
+//! The styles ("marks") that show a record's state in every view, and the legend entries. `style/marks.css` defines
+//! their appearance on the page and in pictures.
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
@@ -96,7 +97,7 @@ pub(crate) fn in_open_transaction(log: &Log, batch: &Batch) -> bool {
     since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
-/// The end of the committed part of a broker's log: the records that are also below some broker's HW.
+/// The offset below which a broker's records are committed: each matches a record below some broker's HW.
 pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
     let ends = (cluster.brokers.iter()).map(|other| other.hw().min(shared_end(broker, other)));
     ends.max().unwrap_or_default()
@@ -119,7 +120,7 @@ pub enum Sample {
     Fill(Fill),
     /// The bar of a follower's HW lag.
     LagBar,
-    /// The number of a scene that decides the result.
+    /// The highlighted number of a scene that causes the run's result.
     Cause,
     /// The entry has no symbol, because it explains an abbreviation or a notation.
     Notation,

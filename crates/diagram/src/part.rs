@@ -17,7 +17,7 @@ pub enum PartView {
     Nodes,
     /// The cluster view. It always draws the leader's log.
     Cluster,
-    /// The optional marks of the Story view.
+    /// The optional details of the Story view: HW lag, causes and offsets.
     Story,
     /// The columns of a table of outcomes.
     Table,
@@ -78,7 +78,9 @@ figure_parts! {
     /// The records' names, such as m1. Without them, cells show offsets.
     Names: Cluster, "names", Key::PartNames;
     Legend: Cluster, "legend", Key::PartLegend;
+    /// The bars that show how long each follower's HW lagged the leader's.
     Lateness: Story, "lateness", Key::PartLateness;
+    /// The highlight on the scenes that cause the run's result.
     Causes: Story, "causes", Key::PartCauses;
     /// Each broker's LEO and HW in Story. They are drawn only if `lateness` is hidden.
     Offsets: Story, "offsets", Key::PartOffsets;
@@ -114,7 +116,7 @@ impl FigurePart {
         PARTS[self as usize].2
     }
 
-    /// The part's name for readers.
+    /// The part's display name, in the user's language.
     pub fn label(self, text: &Text) -> String {
         text.fill(PARTS[self as usize].3, &[])
     }
@@ -196,7 +198,8 @@ impl Parts {
         self
     }
 
-    /// Arranges the cluster as a tree if the followers fit side by side on a phone, and otherwise in rows.
+    /// Arranges the cluster as a tree and hides [`NOT_IN_TREE`] if there are at most three replicas, whose followers
+    /// fit side by side on a phone. Otherwise arranges it in rows.
     pub fn as_tree(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
         let crowded_out = NOT_IN_TREE.into_iter().filter(|_| tree);

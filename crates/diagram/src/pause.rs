@@ -39,7 +39,8 @@ pub fn reason(text: &Text, run: &Run, from: Millis, event: EventId) -> Option<St
         })
 }
 
-/// Counts the waiting fetches that one node saw expire since `from`, if `last` is one of several.
+/// If `last` answers an expired fetch, describes how many of that node's fetches have expired since `from`. Returns
+/// `None` if there was only one.
 fn empty_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {

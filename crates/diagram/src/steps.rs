@@ -119,11 +119,11 @@ pub enum Tone {
     Plain,
     /// Grey text, for HW lag.
     Quiet,
-    /// Amber text, for a wait that the application feels.
+    /// Amber text, for a delay or an outage that affects the producer or the consumer.
     Wait,
     /// Amber text on its own line, for the name of a Kafka error.
     Error,
-    /// Red text, for readable records that are gone, and for a stop that never ends.
+    /// Red text, for records that were readable and then lost, and for an outage that never ends.
     Harm,
     /// An outlined box, for records in a log.
     Record,
@@ -172,7 +172,7 @@ pub enum Line {
     Wait,
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
-    /// An amber line joins the scenes during which writes or reads are stopped.
+    /// An amber line through the scenes of a write or read outage.
     Stopped,
 }
 

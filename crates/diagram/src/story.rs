@@ -87,14 +87,14 @@ pub struct StoryRow {
     pub omitted: usize,
 }
 
-/// The first cell of a row, which says what happens in the scene.
+/// The first cell of a row, which describes the scene's events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SceneHeading {
     /// The scene's number, from 1.
     pub number: usize,
     /// "A" or "B" if the row belongs to only one run of a comparison, and otherwise empty.
     pub run: &'static str,
-    /// How long the pause before the scene was, if it was long.
+    /// The idle time before the scene, such as "10.1 s later". Empty if it was short.
     pub pause: String,
     /// The event or step that opens the scene.
     pub title: String,
@@ -106,7 +106,7 @@ pub struct SceneHeading {
     pub terms: Vec<StoryTerm>,
     /// How the scene contributes to the run's result: as context, as a cause or as the loss itself.
     pub role: Role,
-    /// Whether the scene is marked as a cause of the answer.
+    /// Whether the scene is highlighted as a cause of the run's result.
     pub is_cause: bool,
     /// Whether records are lost in this scene, or a broker drops records in a scene that leads to a loss.
     pub is_harmful: bool,
@@ -115,9 +115,9 @@ pub struct SceneHeading {
 /// The producer's or the consumer's cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientCell {
-    /// A label for each group of records with the same outcome, and for each stop of writes or reads.
+    /// A label for each group of records with the same outcome, and for each write or read outage.
     pub labels: Vec<Label>,
-    /// The amber line at the cell's edge, if writes or reads are stopped during the scene.
+    /// The amber line at the cell's edge, if a write or read outage overlaps the scene.
     pub line: Option<Line>,
     /// Whether no leader serves clients at the end of the scene.
     pub is_offline: bool,
@@ -126,7 +126,7 @@ pub struct ClientCell {
 /// A broker's log and role at the end of a scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaCell {
-    /// The line at the cell's edge, which tells the leader from followers in and outside the ISR.
+    /// The line at the cell's edge, whose style shows the role: leader, in-sync follower or out-of-sync follower.
     pub line: Option<Line>,
     /// The cell's background, if the broker is down, paused, frozen or cut off.
     pub fill: Option<Fill>,
@@ -148,7 +148,7 @@ pub struct Lag {
     pub text: String,
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,
-    /// Whether the lag takes part in a loss, because the follower truncates to its stale HW.
+    /// Whether the lag contributes to a loss, because the follower truncates to its stale HW.
     pub matters: bool,
 }
 
@@ -166,8 +166,8 @@ pub struct LogBlock {
 }
 
 impl Story {
-    /// Returns the legend of the marks that the rows use. Without `has_logs`, it omits the marks of the brokers'
-    /// columns.
+    /// Returns the legend entries for the symbols and notations that the rows use. Without `has_logs`, it omits those
+    /// of the brokers' columns.
     pub fn legend(&self, text: &Text, has_logs: bool) -> Vec<LegendEntry> {
         let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
         let blocks = || cells().flat_map(|cell| &cell.blocks);
@@ -207,8 +207,7 @@ impl Story {
         entries
     }
 
-    /// Returns the row indexes from least to most important, which is the order in which a small widget folds rows
-    /// away.
+    /// Returns the row indexes from least to most important, which is the order in which a small widget hides rows.
     pub fn folding_order(&self) -> Vec<usize> {
         let last = self.rows.last().map(|row| row.heading.number);
         let loss = self

@@ -120,7 +120,7 @@ pub enum MarkKind {
     Duplicated,
     /// The broker became leader.
     Leads(LeaderEpoch),
-    /// The broker learned that it no longer leads.
+    /// The broker gave up the leader role.
     Resigned,
     /// The leader appended these offsets (the end is exclusive).
     Appended(Offset, Offset),
@@ -247,6 +247,7 @@ impl VisibleRun<'_> {
         self.events.get(id.0 as usize)
     }
 
+    /// Whether time `at` is before the hidden part of the run.
     fn covers(&self, at: Millis) -> bool {
         self.hidden_from.is_none_or(|hidden_from| at < hidden_from)
     }
@@ -367,6 +368,7 @@ impl Mark {
         }
     }
 
+    /// Counts another occurrence of this event, at time `at`.
     fn repeat(&mut self, at: Millis) {
         self.times += 1;
         self.last = at;

@@ -96,7 +96,7 @@ impl Style {
     /// All styles, in menu order.
     pub const ALL: [Style; 3] = [Style::Story, Style::Steps, Style::Charts];
 
-    /// The default style for a run: charts if it has traffic, and otherwise the story.
+    /// The default style for a run: charts if it has steady producer traffic, and otherwise the story.
     pub fn for_run(run: &Run) -> Style {
         if has_traffic(run) {
             Style::Charts
@@ -105,7 +105,7 @@ impl Style {
         }
     }
 
-    /// The style's name for readers.
+    /// The style's display name, in the user's language.
     pub fn label(self, text: &Text) -> String {
         match self {
             Style::Story => say!(text, StoryName),

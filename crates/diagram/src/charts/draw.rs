@@ -32,6 +32,7 @@ const SYMBOL_STRIP_HEIGHT: i32 = 9;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 /// The radius of the dot that replaces a bar too short to see.
 const DOT_RADIUS: i32 = 4;
+/// The vertical offset between the followers' lines, so that equal values do not cover each other.
 const LINE_SHIFT: i32 = 2;
 const LEGEND_SAMPLE_WIDTH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
@@ -131,6 +132,7 @@ fn time_tick(ms: u64) -> String {
     }
 }
 
+/// Formats a count for the y axis, in exponent form from a million on, such as "12e5".
 fn count_tick(count: u64) -> String {
     match count.checked_ilog10() {
         Some(digits @ 6..) => format!("{}e{}", count / 10_u64.pow(digits - 1), digits - 1),
@@ -227,7 +229,8 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Starts a plot, and shades the times at which clients wait. One path keeps overlapping waits equally pale.
+    /// Records the plot's vertical range and shades the times at which clients wait. All waits share one path, so that
+    /// overlaps are not darker.
     fn background(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
         let waits = incidents
             .iter()

@@ -14,10 +14,10 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class of a wait that the application feels.
+/// The CSS class of an incident or a send result that delays or fails the producer or the consumer.
 pub const WARNING: &str = "chart-warning";
 
-/// A label and the time intervals that its bar covers, in order. It shows an incident such as a crash, a send or a
+/// A label and the time intervals that its bar covers, in order. A bar shows an incident (such as a crash), a send or a
 /// follower's lag.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelledBar {
@@ -98,7 +98,7 @@ pub fn incidents(
         let is_brief = length.is_some_and(|length| length < NOTICEABLE);
         let occurrence = ((span.start, span.end.unwrap_or(to)), length);
         match (span.lane, span.kind) {
-            // A shutdown that takes one round trip has no width on the axis.
+            // A brief shutdown would have no visible width, so draw it as a point event.
             (Lane::Broker(broker), SpanKind::ShuttingDown) if is_brief => {
                 let name = say!(text, TimelineShutsDown, broker);
                 add(

@@ -24,6 +24,7 @@ pub struct Chart {
     pub series: Vec<Series>,
     /// The highest point of each spike in the plotted values, with its label.
     pub peaks: Vec<(Point, String)>,
+    /// The highest peak and the failure counts as text, for screen readers.
     pub summary: String,
     /// The number of sends in the time range.
     pub sends: usize,

@@ -25,7 +25,7 @@ pub struct Records {
 }
 
 impl Records {
-    /// The records of some batches, with consecutive ones merged and transaction markers left out.
+    /// Returns the records in `batches`, with consecutive ranges merged and transaction markers left out.
     pub(super) fn of(batches: impl IntoIterator<Item = Batch>) -> Vec<Records> {
         let mut ranges: Vec<Records> = Vec::new();
         for Batch { payload, count, .. } in batches {
@@ -67,9 +67,9 @@ pub enum SendState {
 /// One produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// The send's records.
+    /// The records passed to the call.
     pub records: Records,
-    /// The send's state.
+    /// The call's result so far.
     pub state: SendState,
     may_be_appended: bool,
 }
@@ -169,7 +169,7 @@ pub struct Consumer {
     pub read: Vec<Records>,
     /// The records that the `source` broker holds but does not yet let the consumer read.
     pub hidden: Vec<Records>,
-    /// The offsets that the `source` broker lets the consumer read, and the ones after those.
+    /// Two ranges of the `source` broker's log: the offsets that the consumer may read, then those not yet readable.
     pub offsets: [Range<Offset>; 2],
 }
 

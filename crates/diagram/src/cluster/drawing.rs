@@ -20,18 +20,19 @@ use crate::svg::escape;
 const PADDING: i32 = 10;
 const LINE: i32 = 22;
 const CELL_HEIGHT: i32 = 36;
+/// The line height of the "HW 2" and "LEO 3" labels beside a log.
 const MARK_LINE: i32 = 14;
 /// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
 const GUTTER: i32 = 72;
-/// The widest that a cell gets, with its margins.
+/// The maximum width of a log cell, including its margins.
 const MAX_PITCH: i32 = 58;
 /// The space between a zone's box and its brokers.
 const ZONE_INSET: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
 const PORT: i32 = 18;
 
-/// Draws the cluster at `instant`, with the messages in transit if `shows_messages`. Returns the figure and its description
-/// for screen readers.
+/// Draws the cluster at `instant`. Without `shows_messages`, only messages that a fault holds back are drawn. Returns the
+/// figure and its description for screen readers.
 pub fn figure(
     text: &Text,
     script: &Script,
@@ -142,7 +143,7 @@ impl Canvas<'_> {
         self.pills(&voters.unwrap_or_default(), after_name, top)
     }
 
-    /// Draws a node and returns its bottom edge.
+    /// Draws a node's box, with its labels and log, and returns its bottom edge.
     fn card(&mut self, node: Node, top: i32) -> i32 {
         let (text, snapshot, parts, left) = (self.text, self.snapshot, self.parts, self.left);
         let start = self.out.len();
@@ -165,7 +166,8 @@ impl Canvas<'_> {
         bottom
     }
 
-    /// Inserts a box behind the markup from `start` on, whose height was unknown until it was written.
+    /// Inserts a background box before the markup at byte `start`. The box's height is known only after its content is
+    /// written.
     fn background(&mut self, start: usize, class: &str, top: i32, bottom: i32) {
         let content = self.out.split_off(start);
         self.rect(
@@ -176,7 +178,7 @@ impl Canvas<'_> {
         self.out.push_str(&content);
     }
 
-    /// Draws a log, with the names of its marks beside it. Returns its bottom edge.
+    /// Draws a log with lines at its LSO, HW and LEO, and their values beside it. Returns its bottom edge.
     fn log(&mut self, replica: &Replica, top: i32) -> i32 {
         let (left, marks) = (self.left + PADDING, labels::marks(replica, self.parts));
         let longest = self.snapshot.brokers.iter().map(|other| other.leo).max();
@@ -211,6 +213,7 @@ impl Canvas<'_> {
         top + CELL_HEIGHT + 5
     }
 
+    /// Draws the connections and in-flight messages. `ports` holds the y at which lines attach to each node.
     fn network(&mut self, ports: &[(Node, i32)]) {
         let (text, snapshot, left) = (self.text, self.snapshot, self.left);
         let port = |node| Some(ports.iter().find(|(other, _)| *other == node)?.1);

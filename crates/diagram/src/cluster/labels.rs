@@ -24,7 +24,7 @@ pub use status::{roles, status, topic, zone_voters};
 pub enum Tone {
     /// Plain text, for secondary information.
     Quiet,
-    /// Ink, for the leader and for messages that carry records.
+    /// The main text colour, for the leader and for messages that carry records.
     Strong,
     /// Blue, for in-sync replicas and committed records.
     Info,
@@ -32,7 +32,7 @@ pub enum Tone {
     Good,
     /// Grey, for a node that is down or impaired.
     Offline,
-    /// Amber, for a wait or a risk that the application feels.
+    /// Amber, for a delay, failure or risk that affects the producer or the consumer.
     Warning,
     /// Red, for a loss.
     Bad,
@@ -64,11 +64,11 @@ impl Tone {
 /// A short piece of coloured text in the cluster view, such as a broker's role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Label {
-    /// The text.
+    /// The text, in the user's language.
     pub text: String,
-    /// The label's colour.
+    /// The label's meaning, which selects its colour.
     pub tone: Tone,
-    /// The glossary entry that explains the label.
+    /// The id of the glossary entry that explains the label.
     pub term: Option<&'static str>,
 }
 
@@ -100,7 +100,7 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
-/// The label of a connection: the request that travels along its arrow, or why none does.
+/// The label of a connection: its request type, prefixed with ✕ if it is broken, or a note that fetching is paused.
 pub fn link(text: &Text, link: &Link) -> String {
     let request = match link.from {
         Node::Producer => say!(text, ClusterWrite),
@@ -114,7 +114,7 @@ pub fn link(text: &Text, link: &Link) -> String {
     }
 }
 
-/// The label of a timer on `node`, at the time `now`.
+/// The countdown label of a timer at time `now`. If `node` is the controller, the label also names the broker.
 pub fn timer(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
     // A fixed number of digits keeps the label from jumping while it counts.
     let tenths = timer.deadline.since(now).0.div_ceil(100);
@@ -131,7 +131,7 @@ pub fn timer(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
     })
 }
 
-/// A node's [`status`], followed by its timer.
+/// A node's [`status`] labels, followed by the countdown of its timer, if it has one.
 pub fn status_and_timer(
     text: &Text,
     snapshot: &ClusterSnapshot,

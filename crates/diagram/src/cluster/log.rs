@@ -13,9 +13,9 @@ use highwater_core::kafka::record::{Batch, Payload};
 
 use crate::marks::{RecordMark, committed_end, in_open_transaction};
 
-/// Logs with up to this many offsets are never folded.
+/// Logs with up to this many offsets get one column for each offset.
 const MAX_UNFOLDED: u64 = 8;
-/// The number of columns beyond which the oldest epochs are folded together.
+/// The most columns that epoch boundaries may create. Beyond it, the oldest epochs share a column.
 const MAX_EPOCH_COLUMNS: u64 = 10;
 
 /// One box in the drawing of a log. It represents one offset or a range of offsets.
@@ -94,8 +94,8 @@ impl Cell {
 
 /// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column.
 ///
-/// Long logs are folded into `wanted` columns. More are used if needed to put every HW, LEO, LSO, log start and new epoch
-/// on a column boundary.
+/// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start, and
+/// the start of each recent epoch, on a column boundary.
 pub(super) fn columns(
     cluster: &Cluster,
     logs: &[(&Broker, Vec<Batch>)],

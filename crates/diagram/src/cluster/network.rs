@@ -17,7 +17,8 @@ const RESTING: f64 = 0.7;
 pub enum LinkState {
     /// Messages are delivered normally.
     Open,
-    /// The script has paused the follower's fetches. In manual mode, waiting for the script is normal.
+    /// The script has paused the follower's fetches. Not used with `fetch=manual`, where followers always wait for the
+    /// script.
     Paused,
     /// The link is cut, or the other end is down or unresponsive.
     Broken,
@@ -112,7 +113,7 @@ pub struct Flight {
 }
 
 impl Flight {
-    /// Whether the view draws this kind of message. Heartbeats would drown out the rest.
+    /// Whether the view draws this kind of message. It omits disconnects, and heartbeats because they are so frequent.
     pub fn is_shown(body: &Body) -> bool {
         !matches!(
             body,

@@ -19,13 +19,13 @@ use super::timer::{self, Timer, TimerKind};
 use super::zones::Zones;
 use crate::part::{FigurePart, Parts};
 
-/// The usual number of cells into which a long log is folded.
+/// The default number of cells in the drawing of a long log. A cell can cover several offsets.
 pub const COLUMNS: u64 = 7;
 
 /// A broker and its replica of the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replica {
-    /// The broker.
+    /// The id of the broker that hosts the replica.
     pub id: BrokerId,
     /// The state of the broker's process.
     pub process: Process,
@@ -121,11 +121,12 @@ pub struct ClusterSnapshot {
     pub controller_up: bool,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
-    /// The ISR that a write needs. Newer releases cap `min_isr` at the replication factor.
+    /// The ISR size that an `acks=all` write needs. Newer releases cap `min_isr` at the replication factor.
     pub needed_isr: u32,
     /// The producer's `acks`.
     pub acks: Acks,
-    /// The in-sync followers that have not confirmed the oldest write that waits at the leader.
+    /// The in-sync followers that have not yet replicated the oldest write waiting at the leader, according to their last
+    /// fetch.
     pub awaited: BrokerSet,
     /// Whether the consumer reads with `read_committed`.
     pub reads_committed: bool,
@@ -137,7 +138,7 @@ pub struct ClusterSnapshot {
     pub manual_fetch: bool,
     /// The timeouts that are running, soonest first.
     pub timers: Vec<Timer>,
-    /// How the controller chose the leader, unless it is the run's first.
+    /// The kind of election at the last leader change. `None` while the run's first leader is in place.
     pub election: Option<Election>,
     /// Whether any log has been truncated so far.
     pub has_truncation: bool,
@@ -153,7 +154,7 @@ pub struct ClusterSnapshot {
     pub links: Vec<Link>,
     /// The messages in flight: the oldest for each sender and receiver.
     pub flights: Vec<Flight>,
-    /// The zones and voters.
+    /// The zones and controller quorum voters. Empty unless the snapshot comes from [`ClusterSnapshot::with_zones`].
     pub zones: Zones,
 }
 
@@ -187,7 +188,7 @@ fn last_election(events: &[Event]) -> Option<Election> {
 pub enum Row {
     /// A client, a broker or the controller.
     Node(Node),
-    /// The heading of the zone with this index, which its brokers follow.
+    /// The heading of the zone with this index in [`Zones::all`]. The rows of the zone's brokers come after it.
     Zone(usize),
 }
 
@@ -287,13 +288,13 @@ impl ClusterSnapshot {
         }
     }
 
-    /// Removes the messages in transit, which mean nothing in a picture at rest. Those that a fault holds back remain.
+    /// Removes the travelling and lost messages, for a still picture. Keeps those that a fault holds back.
     pub fn remove_transit(&mut self) {
         self.flights
             .retain(|flight| flight.state == FlightState::Held);
     }
 
-    /// Whether the controller has elected a leader that does not know it yet.
+    /// Whether the controller has elected a running broker that has not yet taken up the leader role.
     pub fn is_leader_pending(&self) -> bool {
         let leader = self
             .partition
@@ -305,7 +306,8 @@ impl ClusterSnapshot {
             })
     }
 
-    /// The timer to draw on a node. A broker's soonest one counts, and a session's is on the controller if that is drawn.
+    /// The timer to draw on a node: the one that expires first. A session timer goes on the controller if that is drawn,
+    /// and otherwise on its broker. Lag timers are omitted in a tree or if the ISR is hidden.
     pub fn timer_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.tree;
         let all = self.timers.iter().copied();
@@ -358,7 +360,8 @@ impl ClusterSnapshot {
         rows
     }
 
-    /// Whether epochs explain something: the logs have several, and they diverge, were truncated or have unnamed records.
+    /// Whether epochs are worth showing: the logs span several epochs, and they diverge, were truncated or hold records
+    /// from before the run.
     pub fn epochs_matter(&self) -> bool {
         let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);
         let differ = |a: &Cell, b: &Cell| a.epoch.zip(b.epoch).is_some_and(|(a, b)| a != b);

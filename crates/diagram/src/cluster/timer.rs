@@ -1,4 +1,4 @@
-//! The timeouts that are running against a broker.
+//! The session and replica lag timeouts that are counting down for a broker.
 
 use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -20,9 +20,9 @@ pub enum TimerKind {
 /// A running timeout. Kafka checks it periodically, so the effect comes a little after the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
-    /// The limit that applies.
+    /// Which timeout is counting down.
     pub kind: TimerKind,
-    /// The broker that is running out of time.
+    /// The broker that is fenced or removed from the ISR if the timeout expires.
     pub broker: BrokerId,
     /// The time at which the limit is reached.
     pub deadline: Millis,
@@ -30,13 +30,14 @@ pub struct Timer {
 }
 
 impl Timer {
-    /// The part of the limit that remains at `now`, from 0 to 1.
+    /// The fraction of the timeout that remains at `now`, from 0 to 1.
     pub fn fraction_left(self, now: Millis) -> f64 {
         (self.deadline.since(now).0 as f64 / self.limit.0.max(1) as f64).min(1.0)
     }
 }
 
-/// The timers of a broker that has a fault, or that has used up half of a limit. A healthy broker resets them constantly.
+/// Returns the broker's timers that are worth showing: a fault keeps it from resetting them, or half of the timeout has
+/// passed.
 pub(super) fn running(simulation: &Simulation, replica: &Replica, now: Millis) -> Vec<Timer> {
     let (cluster, network) = (&simulation.cluster, &simulation.network);
     let (settings, node) = (&cluster.settings, Node::Broker(replica.id));
@@ -72,7 +73,7 @@ pub(super) fn running(simulation: &Simulation, replica: &Replica, now: Millis) -
         let leader = broker.leader()?;
         let follower = leader.followers.get(&replica.id)?;
         let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
-        // A limit on the number of records can remove the follower at any time.
+        // With `replica.lag.max.messages`, the follower can be removed at any time, so there is no countdown.
         let is_running = leader.committed_isr.contains(replica.id)
             && !is_exempt
             && settings.rules.replica_lag_max_messages.is_none();

@@ -6,17 +6,17 @@ use highwater_i18n::{Text, say};
 use super::{ClusterSnapshot, LinkState, labels};
 use crate::part::{FigurePart, Parts};
 
-/// A box of the tree.
+/// A box of the tree, with the arrow that connects it to the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// Its node, or `None` for the topic's settings.
+    /// The node in the box, or `None` for the box of the topic's settings.
     pub node: Option<Node>,
-    /// The state and the label of the arrow between it and the leader. Every arrow points at the leader.
+    /// The state and label of the arrow from this box to the leader. `None` if there is no such connection.
     pub arrow: Option<(LinkState, String)>,
 }
 
-/// The boxes above the leader, the leader, and those below it. Without a leader, the first replica has its place and
-/// there are no arrows.
+/// Returns the tree's three levels: the boxes above the leader, the leader, and the followers. Without a leader, the
+/// first replica takes the middle level and there are no arrows.
 pub fn tree(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<Branch>; 3] {
     let leader = snapshot.partition.leader.map(Node::Broker);
     let branch = |node: Node| {

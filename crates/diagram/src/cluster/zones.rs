@@ -1,4 +1,4 @@
-//! The zones and voters of the cluster view.
+//! The availability zones and controller quorum voters of the cluster view.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
@@ -9,11 +9,11 @@ use highwater_core::sim::{Instant, Run};
 /// A zone at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Zone {
-    /// The zone's name.
+    /// The name that the script gives the zone.
     pub name: String,
     /// The zone's brokers, including those that hold no replica.
     pub brokers: Vec<BrokerId>,
-    /// For each separate controller in the zone, whether it works.
+    /// For each dedicated controller in the zone, whether it is available (see [`Zones::voters`]).
     pub controllers: Vec<bool>,
     /// The index in `controllers` of the active controller, if it is known to be one of them.
     pub active: Option<usize>,
@@ -24,14 +24,15 @@ pub struct Zone {
 pub struct Zones {
     /// The zones in display order.
     pub all: Vec<Zone>,
-    /// Each voter, and whether it works: it runs, responds and is not cut off from the majority.
+    /// Each controller quorum voter, and whether it is available: it runs, responds and is not cut off from the
+    /// majority.
     pub voters: Vec<(Voter, bool)>,
     /// The active controller, if the script names it.
     pub active: Option<Voter>,
 }
 
 impl Zones {
-    /// Describes the zones after the last statement that has begun at `instant`.
+    /// Returns the state of the zones and voters after the last script statement that has begun by `instant`.
     pub fn new(script: &Script, run: &Run, instant: Instant, controller_up: bool) -> Zones {
         let placement = script.placement();
         let has_begun = |statement: &Statement| {
@@ -76,7 +77,7 @@ impl Zones {
             .position(|zone| zone.brokers.contains(&broker))
     }
 
-    /// Whether a broker is also a controller.
+    /// Whether a broker is also a voter in the controller quorum.
     pub fn is_voter(&self, broker: BrokerId) -> bool {
         self.voters
             .iter()

@@ -1,4 +1,4 @@
-//! Draws the four parts of an answer as tiles.
+//! Draws a run's answer (the four-part summary of its result) as tiles.
 
 use highwater_i18n::answer::{PartText, Severity};
 

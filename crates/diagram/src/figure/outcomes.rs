@@ -9,6 +9,7 @@ const GAP: u32 = 3;
 const PADDING: u32 = 5;
 /// The minimum width in px at which a row's heading is beside its cells instead of above them.
 const MIN_WIDTH_FOR_LABEL_COLUMN: u32 = 560;
+/// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
 const LABEL_SHARE: u32 = 38;
 
 /// Draws a table of outcomes, with its column headings, at `width` px.

@@ -82,6 +82,7 @@ fn lane_shares(heading: &StepsHeading) -> impl Iterator<Item = u32> {
 
 /// The column positions of one run's part of the table.
 struct Columns {
+    /// The run's index in the section: 0 for A, 1 for B.
     side: usize,
     left: u32,
     /// The left edge of each producer, broker or consumer column, then the right edge of the last.

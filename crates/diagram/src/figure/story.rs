@@ -143,7 +143,7 @@ impl Grid {
     }
 }
 
-/// Draws the chosen timelines of a story, with their headings and legend.
+/// Draws the timelines of a story that `panels` selects, with their headings and legend.
 pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| match column {

@@ -58,7 +58,7 @@ impl MessageIndex {
             .count()
     }
 
-    /// Whether the message carries the record, or answers the request that did.
+    /// Whether the message carries record number `record`, or is the response to a produce request that did.
     pub fn carries(&self, id: MessageId, record: u64) -> bool {
         let batches = self.carried_records.get(id.0 as usize);
         let holds =
@@ -120,7 +120,7 @@ impl MessageIndex {
                 continue;
             };
             let own = message.id.0 as usize;
-            // A fetch response that comes only after the fetch has waited is idle, even if its request was significant.
+            // The response to a fetch that was parked is not significant merely because its request was.
             let expired = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant =
                 self.is_significant[own] || (self.is_significant[asked] && !expired);

@@ -70,7 +70,7 @@ pub struct Diagram {
 }
 
 impl Diagram {
-    /// The height of the replicas' initial roles, above the first row.
+    /// The height of the strip above the first row, which shows the replicas' initial roles.
     pub(super) const TOP: u32 = 26;
 
     /// Lays out a run's messages. `clock` tells which idle periods the user has expanded.
@@ -138,7 +138,7 @@ impl Diagram {
         self.rows.last().map_or(Diagram::TOP, |row| row.bottom)
     }
 
-    /// The rows that reach into the range from `top` to `bottom`.
+    /// The rows that overlap the y range from `top` to `bottom`.
     pub fn visible(&self, top: u32, bottom: u32) -> &[MessageRow] {
         let rest = &self.rows[self.rows.partition_point(|row| row.bottom <= top)..];
         &rest[..rest.partition_point(|row| row.top < bottom)]

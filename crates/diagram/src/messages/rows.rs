@@ -1,6 +1,6 @@
 //! Chooses the rows of the sequence diagram and writes their labels.
 //!
-//! Rows follow the run's events. A message has its row where it arrives, so its effects are directly below it.
+//! Rows are in event order. A message's row is at its arrival, so its effects are directly below it.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, EventId, MessageId, Millis};
@@ -20,8 +20,8 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// The shortest delay that the diagram mentions. A longer pause gets a row if it hides messages, and a message that
-/// travels longer shows when it was sent.
+/// Delays up to this long are not shown. A longer pause gets a row if it hides messages, and a message that travels
+/// longer shows when it was sent.
 const MIN_SHOWN_DELAY: Millis = Millis(20);
 /// A pause longer than this gets a row even if it hides no messages.
 const LONG_PAUSE: Millis = Millis(300);
@@ -57,7 +57,7 @@ pub enum RowKind {
     Pause(Option<Segment>),
 }
 
-/// The fate of a message, which decides the tip of its arrow.
+/// The delivery result of a message, which selects the tip of its arrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowEnd {
     /// The message arrived. Its arrow has a normal head.
@@ -136,7 +136,8 @@ pub fn rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message to arrive was idle or hidden. Such a fetch gets no note when it starts to wait.
+    // Whether the last message was idle or involved a hidden node. If it was a fetch, it gets no note when it is
+    // parked.
     let mut is_quiet = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {

@@ -164,7 +164,7 @@ impl Diagram {
         };
         let carries = if arrow.carries { " carries" } else { "" };
         let _ = write!(out, r#"<g class="msg {tone}{response}{carries}">"#);
-        // The label stays near the sender, where the eye starts to follow the arrow.
+        // Place the label near the sender, at the start of the arrow.
         let offset = (widest(BOLD, lines) / 2 + 2 * PADDING)
             .max(self.lane_spacing / 2)
             .min(span / 2);

@@ -50,6 +50,7 @@ pub fn is_in_duration(text: &str, index: usize) -> bool {
         && matches!(unit, Some("ms" | "s" | "min" | "h"))
 }
 
+/// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends round to the same.
 fn waits((shortest, longest): Waits) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,

@@ -7,7 +7,8 @@ use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_summary::scenes::{Opening, Role, Scene};
 
-/// Whether a scene is a fault that leads to the answer. The sends and recoveries on the way are not causes.
+/// Whether a scene opens with a fault or a timeout that causes the run's result. Ordinary sends and recovery steps do
+/// not count.
 pub fn is_deciding_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,

@@ -13,7 +13,7 @@ use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, why_hid
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
-/// The shortest wait that Story calls out. Normal replication takes less.
+/// The shortest wait that counts as unusually long. Normal replication takes less.
 const LONG_WAIT: Millis = Millis(200);
 
 /// Builds the producer's and the consumer's cell. `was_offline` tells whether the previous scene ended without a
@@ -26,8 +26,8 @@ pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
             true => say!(context.text, StoryLeaderSilent),
             false => say!(context.text, TimelineNoLeader),
         });
-        // Repeat that reads are stopped next to any other label. Otherwise a newly readable record would seem to reach
-        // a consumer that is stuck.
+        // Repeat an ongoing read outage if the cell has other labels. Otherwise a newly readable record would seem to
+        // reach a consumer that is stuck.
         let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
         let stops = stops::labels(context, service, repeats, &mut offline);
         let offline = offline.filter(|_| !was_offline || context.is_last);
@@ -47,7 +47,7 @@ pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
     ]
 }
 
-/// The records that the producer considers written, and that are lost in a scene.
+/// Returns the records lost in a scene that were acknowledged or sent with `acks=0`.
 pub fn lost(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
@@ -86,7 +86,8 @@ impl RecordGroup {
         group
     }
 
-    /// Names the records with the message `key`, followed by `rest`. Returns `None` for an empty group.
+    /// Builds a label from the locale message `key`, filled with the records' names, and `rest`. Returns `None` for an
+    /// empty group.
     fn label(&self, text: &Text, tone: Tone, key: Key, rest: &str) -> Option<Label> {
         let names = [(slot::records, Arg::RecordList(&self.records))];
         (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), rest.to_owned()))

@@ -1,4 +1,4 @@
-//! The line under a scene's title, which says what followed from it.
+//! The line under a scene's title, which lists the scene's effects, such as an election or a truncation.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
@@ -20,7 +20,7 @@ use crate::steps::labels::{duration, keep_durations_whole};
 /// The most effects that are listed under one title.
 const MAX_PHRASES: usize = 3;
 
-/// Describes what followed from a whole scene. May be empty.
+/// Describes the effects of a whole scene in one line. May be empty.
 pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
     line(text, phrases(text, run, index, scene, events, true, &[]))
@@ -84,7 +84,7 @@ fn phrases(
     let has_election = election.is_some();
     phrases.extend(election);
     phrases.extend(truncations(text, events));
-    // After an election, the brokers' cells say who is in sync.
+    // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(unexpected_copy(text, run, index, events));
     // Mention a write to the old leader only if the send finally fails, because a retry usually finds the new one.
@@ -254,6 +254,8 @@ fn partition_changes(
     (election, isr)
 }
 
+/// Names the brokers that truncate to their own HW, then those that truncate to match the leader. Wiped disks do not
+/// count.
 fn truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
     let is_wiped = |broker| {
         events.iter().any(|e| {
@@ -282,6 +284,7 @@ fn truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
     to_hw.into_iter().chain(to_leader)
 }
 
+/// Explains a refused append. A "not leader" error is mentioned only if a send finally failed (`has_failure`).
 fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;

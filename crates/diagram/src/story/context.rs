@@ -26,7 +26,7 @@ pub struct SceneContext<'a> {
     pub times: Range<Millis>,
     /// The last time that the story shows.
     pub limit: Millis,
-    /// Whether a question hides the rest of the run.
+    /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
     /// Each truncation to a follower's own HW that leads to a loss, as `(broker, time)`.
     pub stale_truncations: &'a [(BrokerId, Millis)],
@@ -56,7 +56,8 @@ impl<'a> SceneContext<'a> {
         &self.run().events[self.events.start as usize..self.events.end as usize]
     }
 
-    /// Whether each broker's cell states its LEO, HW and role, and each heading a changed ISR. They replace the HW lag.
+    /// Whether the row shows each broker's LEO, HW and role, and any ISR change. These are shown only if the HW lag is
+    /// hidden.
     pub fn shows_offsets(&self) -> bool {
         self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }

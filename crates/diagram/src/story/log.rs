@@ -33,7 +33,8 @@ impl EntryGroup {
     }
 }
 
-/// Whether two logs begin with different records at one offset. Only their epochs tell such records apart.
+/// Whether the initial state has different records at the same offset in two logs. Only their epochs distinguish such
+/// records.
 pub fn initial_logs_diverge(run: &Run) -> bool {
     let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
     let batches = Vec::from_iter(replicas.flat_map(|replica| replica.batches()));
@@ -98,6 +99,7 @@ fn groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGro
     groups
 }
 
+/// Appends `next`, or merges it into the last group if it continues that group and does not start at `border`.
 fn push(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
@@ -134,8 +136,8 @@ fn dropped(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
             _ => continue,
         };
         let state = before.get_or_insert_with(|| {
-            // Take the log from the previous millisecond or scene. Within one millisecond, a replay cannot stop between
-            // the events of one input.
+            // Take the log from the previous millisecond or scene, because a replay cannot stop between the events of
+            // one state transition.
             let earlier = run.events[context.events.start as usize..event.id.0 as usize].iter();
             let last = earlier
                 .rev()

@@ -11,7 +11,7 @@ use highwater_summary::scenes::{Opening, Scene};
 use super::StoryTerm;
 use super::context::SceneContext;
 
-/// Whether the scene opens with a leader's removal of a follower that lags.
+/// Whether the scene opens with the leader removing a lagging follower from the ISR.
 pub fn is_removal(run: &Run, scene: &Scene) -> bool {
     let Opening::Timer(event) = scene.opening else {
         return false;

@@ -1,4 +1,4 @@
-//! A broker's cell of a scene: its role, its log and how late its HW was.
+//! A broker's cell of a scene: its role, its log and how long its HW lagged the leader's.
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;

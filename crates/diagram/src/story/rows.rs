@@ -88,7 +88,7 @@ impl Story {
 struct ShownRange<'a> {
     from: Millis,
     limit: Instant,
-    /// Whether a question hides the rest of the run.
+    /// Whether the rest of the run is hidden until the user answers a question about it.
     hides_future: bool,
     /// The number of each scene up to the limit.
     numbers: &'a [usize],

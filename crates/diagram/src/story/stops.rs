@@ -12,8 +12,8 @@ use super::context::SceneContext;
 use crate::steps::labels::{duration, plain, strong};
 use crate::steps::{Label, Tone};
 
-/// Iterates over the outages of `service` that overlap a row. While a question hides the future, it omits those that
-/// have not ended.
+/// Iterates over the long outages of `service` that overlap a row. If the rest of the run is hidden, it omits those
+/// that have not ended.
 pub fn during<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
@@ -29,7 +29,7 @@ pub fn during<'a>(
 }
 
 /// Labels each outage of `service` that begins or ends in a row. An ongoing outage is labelled again in the last row,
-/// or if `repeats` is set. If a label gives `offline` as its reason, `offline` is cleared.
+/// or if `repeats` is set. The first label of an unfinished outage takes the text out of `offline` as its reason.
 pub fn labels(
     context: &SceneContext<'_>,
     service: Service,
@@ -59,7 +59,7 @@ pub fn labels(
             (false, None) if context.is_last || repeats => say!(text, StoryStillStopped, name),
             (false, None) => return None,
         };
-        // Give the reason if the consumer fetches from the wrong broker, because no other cell shows that.
+        // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other cell shows that.
         let stuck = (stop.blocker.as_ref()).filter(|by| {
             service == Service::Reads
                 && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))

@@ -50,7 +50,8 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
                     .event
                     .is_some_and(|event| run.after(event) <= until)
             };
-            // Keep sends and other steps apart, because under steady traffic sends also happen during a fault's scene.
+            // Keep only sends or only other steps, like the first step. Under steady traffic, sends also happen during
+            // a fault's scene.
             let mut steps = scene.steps.clone();
             steps.retain(|&step| {
                 let is_alike = is_send(step) == is_send(first) && is_written(&step);
@@ -64,8 +65,8 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
     }
 }
 
-/// Returns a title such as "Send m4–m40" if the steps are sends. One or two sends with their own `acks` or target get
-/// none.
+/// Returns a title such as "Send m4–m40" if the steps are sends. Returns `None` for one or two sends if the first sets
+/// its own `acks` or target broker.
 fn title_of_sends(
     text: &Text,
     run: &Run,
@@ -181,7 +182,8 @@ fn broker_phrase(action: &Action) -> Option<(BrokerId, Key)> {
     })
 }
 
-/// Returns the fallback title, which describes the first steps one by one and counts the rest.
+/// Returns the fallback title, which describes one or two steps in full, or else the first step and the number of
+/// others.
 fn as_written(text: &Text, run: &Run, steps: &[u32]) -> String {
     let named = if steps.len() > 2 { 1 } else { 2 };
     let phrases = steps

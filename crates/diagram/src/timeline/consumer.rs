@@ -37,7 +37,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[Prod
                 _ if known.hidden_from.is_some() => Err(Missing::Pending),
                 _ => Err(Missing::NeverReadable),
             });
-        // While a question hides the future, a record that no broker has stored is not yet lost, because it may still
+        // If the rest of the run is hidden, a record that no broker has stored is not yet lost, because it may still
         // arrive.
         let is_certain = known.hidden_from.is_none() || !record.appended.is_empty();
         let loss = loss_event(known.run, known.impact, record).filter(|_| is_certain);

@@ -11,6 +11,7 @@ pub(super) struct ProduceCall {
     pub at: Millis,
     pub ack: Result<Millis, Missing>,
     records: RecordRange,
+    /// The index of the call's `Wait` interval in `Timeline::spans`.
     span: usize,
     /// The errors that were retried, each with its index in `Timeline::marks`.
     retried: Vec<(Outcome, usize)>,

@@ -7,11 +7,11 @@ use highwater_i18n::say;
 use super::{Canvas, LINE, PADDING, PORT, text_width};
 use crate::cluster::{Branch, labels, tree};
 
-/// The space for arrows between two levels.
+/// The height of the gap between two levels of the tree, in which the arrows are drawn.
 const ARROW: i32 = 34;
 
 impl Canvas<'_> {
-    /// Returns the bottom edge.
+    /// Draws the tree's three levels and the arrows between them. Returns the bottom edge.
     pub(super) fn tree(&mut self, top: i32) -> i32 {
         let [above, leader, below] = tree(self.text, self.snapshot, self.parts);
         let ends = self.level(&above, top);
@@ -31,7 +31,7 @@ impl Canvas<'_> {
         bottom + PADDING
     }
 
-    /// Draws boxes side by side. Returns where each one's arrow runs, and its bottom edge.
+    /// Draws boxes side by side. Returns, for each box, the x of its arrow and the y of its bottom edge.
     fn level(&mut self, branches: &[Branch], top: i32) -> Vec<(i32, i32)> {
         let whole = (self.left, self.width);
         let pitch = (self.width - self.left + PADDING) / branches.len().max(1) as i32;

@@ -12,12 +12,13 @@ use crate::part::{FigurePart, Parts};
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The record's name (without names, its offset), `C` or `A` for a commit or abort marker, or `⋯` for several
-    /// offsets.
+    /// The record's name (or its offset if names are hidden), `C` or `A` for a commit or abort marker, or `⋯` for
+    /// several offsets.
     pub name: String,
     /// The cell's offset or range of offsets, shortened to fit.
     pub offset: String,
-    /// The leader epoch of the cell's records. `None` if epochs are hidden or do not matter.
+    /// The leader epoch of a single-offset cell, such as "e2". `None` if epochs are hidden or [not
+    /// relevant](ClusterSnapshot::epochs_matter).
     pub epoch: Option<String>,
     /// The offsets and the epoch in words.
     pub tooltip: String,
@@ -76,7 +77,7 @@ pub fn cells(
     replica.cells.iter().map(by_offset).collect()
 }
 
-/// The mark that a cell is drawn with. Without the HW, nothing says whether a record is committed.
+/// The state that a cell is drawn in. If the HW is hidden, committed and uncommitted records look the same.
 fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
     match cell.mark? {
@@ -104,20 +105,21 @@ fn cell_name(cell: &Cell) -> String {
     }
 }
 
-/// An offset that has a line in the log, such as the HW.
+/// The LSO, HW or LEO of a replica, drawn as a vertical line across its log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OffsetMark {
-    /// Such as "HW".
+    /// The label: "LSO", "HW" or "LEO".
     pub name: &'static str,
-    /// The offset.
+    /// The value shown after the name.
     pub offset: Offset,
-    /// Its glossary entry, and the suffix of its CSS class.
+    /// The id of its glossary entry, which is also the suffix of its CSS class.
     pub term: &'static str,
-    /// The number of cells before it.
+    /// The number of log cells to the left of the line.
     pub column: usize,
 }
 
-/// The marks of a log from left to right. The LSO has one only while it is below the HW.
+/// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included only while it is below
+/// the HW.
 pub fn marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     let all = [
         ("LSO", "lso", replica.lso),
@@ -138,7 +140,7 @@ pub fn marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     shown.map(mark).collect()
 }
 
-/// The legend of the marks and the notations that the cells use.
+/// Returns the legend entries for the record states and notations that the visible cells use.
 pub fn legend(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
     let rows = snapshot.rows(parts).into_iter();
     let cells = rows

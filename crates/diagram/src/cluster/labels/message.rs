@@ -10,7 +10,8 @@ use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
 use crate::part::{FigurePart, Parts};
 
-/// The label of a message in the cluster view: its [`gist`], and whether it is held up. Trouble is amber only for a client.
+/// The label of a message in the cluster view: its [`gist`], and whether it is held back or lost. A failed, held or lost
+/// message is amber if a client sends or receives it, and otherwise grey.
 pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = gist(text, &flight.message.body, parts);
     if flight.queued > 0 {
@@ -64,7 +65,7 @@ pub fn full(text: &Text, body: &Body) -> Label {
     label
 }
 
-/// The fields of a message that matter most, such as "fetch offset 3" or "m3, HW 2".
+/// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its error.
 pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
     let unless = |error: Option<KafkaError>, label| {
         error.map_or(label, |error| Tone::Bad.label(error.name()))

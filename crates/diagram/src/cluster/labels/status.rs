@@ -28,7 +28,7 @@ pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) 
     }
 }
 
-/// The roles that the controller gives a broker.
+/// Labels a broker as leader or follower, as a member of the ISR or ELR, and as a controller quorum voter.
 fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Parts) -> Vec<Label> {
     let (partition, node) = (&snapshot.partition, Node::Broker(id));
     let mut labels = Vec::new();
@@ -54,7 +54,7 @@ fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Pa
     labels
 }
 
-/// The topic's replication factor and min ISR.
+/// Labels for the topic's replication factor and `min.insync.replicas`.
 pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     let replicas = say!(text, ClusterReplicas, n = snapshot.partition.replicas.len());
     let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
@@ -64,7 +64,7 @@ pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     ]
 }
 
-/// One label for each separate controller in a zone.
+/// One label for each dedicated controller in a zone: active, standby or failed.
 pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
     let label = |(place, works): (usize, &bool)| voter(text, *works, zone.active == Some(place));
     zone.controllers.iter().enumerate().map(label).collect()
@@ -187,7 +187,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
         let n = voters.iter().filter(|(_, works)| *works).count();
         labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
     }
-    // A timer needs most of the line.
+    // A timer's label takes most of the line, so omit the election reason and the epoch while one is shown.
     let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
     labels.push(decision(text, snapshot, has_room).term("leader"));
     if parts.has(FigurePart::Epochs) && has_room {
@@ -197,7 +197,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
     labels
 }
 
-/// The controller's choice of leader. It stands out until that broker has learned of it.
+/// Labels the leader that the controller elected. The label is emphasized until that broker takes up the role.
 fn decision(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
