@@ -12,7 +12,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 const NAME: &str = "wasm-bindgen";
-/// The variable that tells the copy where the real program is.
+/// The environment variable that holds the path of the real wasm-bindgen.
 pub const PROGRAM: &str = "HIGHWATER_WASM_BINDGEN";
 
 /// Copies this program into `folder` under wasm-bindgen's name.
@@ -23,7 +23,7 @@ pub fn install(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The real wasm-bindgen, if this process is the copy.
+/// The path of the real wasm-bindgen, if this process is the copy that [`install`] made.
 pub fn real_program() -> Option<PathBuf> {
     let is_copy = env::current_exe().ok()?.file_stem()? == NAME;
     env::var_os(PROGRAM).filter(|_| is_copy).map(PathBuf::from)

@@ -16,7 +16,7 @@ use crate::tools::{self, Trunk, WASM_TARGET};
 const GLUE_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
-/// Adds the flag from `.cargo/config.toml` to the variables that would otherwise replace it.
+/// Appends `--cfg=erase_components` to any rustflags variable that is set, because it overrides `.cargo/config.toml`.
 pub fn keep_erased_components(sh: &Shell) {
     for (variable, separator) in [("RUSTFLAGS", " "), ("CARGO_ENCODED_RUSTFLAGS", "\x1f")] {
         if let Ok(flags) = sh.var(variable) {

@@ -28,7 +28,7 @@ impl Trunk {
         Trunk::with_bindgen(sh, false)
     }
 
-    /// The tools for `--watch`, where wasm-bindgen's speed matters more than the time to install it.
+    /// The tools for `--watch`, with an optimized, cached wasm-bindgen. Its speed matters more than its install time.
     pub fn for_watching(sh: &Shell) -> Result<Trunk> {
         let trunk = Trunk::with_bindgen(sh, true)?;
         let folder = paths::target().join("watch-tools");
@@ -117,7 +117,8 @@ pub fn node_packages(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
-/// Finds a program by its environment variable or its usual names. Root on Debian gets `packages` installed.
+/// Finds a program by its environment variable or its usual names. If it is missing, installs `packages` when run as
+/// root on a system with `apt-get`.
 pub fn system_program(
     sh: &Shell,
     variable: &str,

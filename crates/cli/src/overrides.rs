@@ -20,7 +20,7 @@ impl Overrides {
         self.apply_with(|pairs| names::set_all(settings, pairs))
     }
 
-    /// Expands zones and voters again, and checks that the steps are still valid under the new settings.
+    /// Applies the settings to a script, which expands its zones and voters again. Fails if a step is no longer valid.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
         self.apply_with(|pairs| script.set_all(pairs))?;
         let scenario = script.scenario();

@@ -40,7 +40,7 @@ impl Args {
         // A later `--set` replaces an earlier one, so that advice can be appended to the command.
         let query = Query::from_iter(self.overrides.pairs.iter().cloned());
         if query.is_custom() || query.cluster().is_err() {
-            // Applying the pairs to a script reports every invalid one in the user's own spelling.
+            // This call is only for its errors, which name every invalid pair as the user typed it.
             (self.overrides).apply_to_script(&mut Script::default(), &"what-if")?;
         }
         let invalid = |error: InvalidParameter| Error::Input(format!("--set {error}"));

@@ -1,4 +1,4 @@
-//! How long writes and reads stop when one of three combined nodes fails, on Kafka and in What if.
+//! How long writes and reads stop when one of three combined broker-controller nodes fails, on Kafka and in the model.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -17,7 +17,7 @@ pub const FILE: &str = "crates/evidence/failover.json";
 
 /// The model's time may differ from Kafka's median by this percentage, or by [`TOLERANCE`] if that is more.
 pub const TOLERANCE_PERCENT: u64 = 20;
-/// The difference that is accepted however short the time is.
+/// The absolute tolerance, which applies when [`TOLERANCE_PERCENT`] of Kafka's median is less.
 pub const TOLERANCE: Millis = Millis(1_500);
 
 /// The measurements of one cluster. Times are in milliseconds.
@@ -38,7 +38,7 @@ pub struct FailoverRecording {
     pub takes: Vec<Measurement>,
 }
 
-/// The result of failing one node once on the real cluster.
+/// The result of failing one node once on the real cluster. Times are in milliseconds.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Measurement {
@@ -106,24 +106,24 @@ pub struct FailoverCase {
 /// A known reason for the model's time to differ from Kafka's median.
 #[derive(Clone, Copy, Debug)]
 pub enum KnownDifference {
-    /// Kafka's clients pause briefly when a stopping leader hands over, and the model's do not.
+    /// Kafka's clients pause briefly when a controlled shutdown moves the leadership. The model's clients do not.
     Handover,
     /// The time depends on when the leader's periodic check for lagging followers happens to run. The model's timing is
     /// nearly the worst.
     LagCheck {
-        /// The length of the stop if a check runs just after the follower has exceeded the lag limit.
+        /// The outage's length if a check runs just after the follower has exceeded `replica.lag.time.max.ms`.
         shortest: Millis,
-        /// The length of the stop if a check runs just before the follower exceeds the lag limit.
+        /// The outage's length if a check runs just before the follower exceeds `replica.lag.time.max.ms`.
         longest: Millis,
     },
 }
 
-/// The length of a stop on Kafka and in the model.
+/// The length of a write or read outage, on Kafka and in the model.
 #[derive(Debug)]
 pub struct StopTimes {
     /// Kafka's times, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The time that What if's simulation gives.
+    /// The time in the simulation that the What if page runs for this failure.
     pub model: Millis,
 }
 

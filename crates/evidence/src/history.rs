@@ -99,7 +99,7 @@ fn comparable_values(state: &Observation, known: &Known) -> Observation {
     }
 }
 
-/// Returns the entries of the map called `name` whose keys the recording has `seen` and still knows.
+/// Keeps the entries of `values` whose key is in `seen`, unless the recording marks `name/key` as unknown at this step.
 fn known_entries<K: Clone + Ord + Display, V: Clone>(
     name: &str,
     values: &BTreeMap<K, V>,

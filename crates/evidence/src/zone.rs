@@ -15,7 +15,7 @@ pub struct ZoneFailure {
     pub id: String,
     /// The number of replicas in each zone.
     pub replicas: Vec<usize>,
-    /// Whether the zone went silent instead of crashing.
+    /// Whether the zone's traffic was dropped (`blackhole`) instead of its processes being killed.
     pub is_silent: bool,
     /// The time on the real cluster.
     pub recorded: Option<Millis>,
@@ -24,7 +24,7 @@ pub struct ZoneFailure {
 }
 
 impl ZoneFailure {
-    /// Measures a recording of the failure of a zone. Returns `None` for any other.
+    /// Reads the recorded time and simulates the model's. Returns `None` unless `trace` records a zone failure.
     pub fn of(trace: &Trace) -> Option<ZoneFailure> {
         if !trace.id.starts_with(PREFIX) {
             return None;

@@ -1,4 +1,4 @@
-//! The web worker that runs searches and imports, and its messages.
+//! The searches and imports that the web worker runs, and the messages between it and the page.
 //!
 //! A job is an iterator of [`Update`]s. The page pulls them one at a time, so it cancels a job by no longer pulling, and
 //! several jobs share one worker.
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 /// The state limit of each What if search with four or five replicas. It keeps a search to several seconds.
 const MAX_LADDER_STATES: u64 = 1_500_000;
-/// Keeps a custom search within the memory that browsers give to WebAssembly.
+/// The state limit of a custom search. It keeps the search within the memory that browsers give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;
 
 /// A job to start.

@@ -5,7 +5,7 @@ use highwater_lab::link::query::{encode, parameters};
 
 use crate::content::{Scope, Step};
 
-/// The page that sent the reader back to a question, and that Next returns to.
+/// The page that the Next button returns to after the reader has retried a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Retry {
     /// The end of the same lesson.
@@ -39,7 +39,7 @@ pub struct Address {
     pub step: usize,
     /// Whether the rest of the lesson is hidden.
     pub only: bool,
-    /// The page that sent the reader to retry this step's question.
+    /// The page to return to, if the reader is retrying this step's question.
     pub retry: Option<Retry>,
     /// The message about a parameter that was ignored.
     pub error: Option<String>,

@@ -120,7 +120,7 @@ impl Rules {
         self.script_of(attempt).map(Scenario::from)
     }
 
-    /// The script of an attempt.
+    /// Builds a script from the setup and an attempt's moves and settings. Fails if the rules forbid the attempt.
     pub fn script_of(&self, attempt: &Attempt) -> Result<Script, Mismatch> {
         self.allow(attempt)?;
         let mut script = self.script.clone();
@@ -163,7 +163,7 @@ impl Rules {
         (0..attempt.moves.len()).map_while(steps_before).collect()
     }
 
-    /// Whether the goal at `index` already holds at an earlier instant of the run.
+    /// Whether the goal at `index` holds at the instant `at`, which may be before the end of the run.
     pub fn holds_at(&self, index: usize, result: &RunResult, at: Instant) -> bool {
         let goal = self.goals.get(index);
         goal.is_some_and(|goal| query::holds(result, at, goal) == Ok(true))

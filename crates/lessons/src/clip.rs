@@ -10,7 +10,7 @@ use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
-/// The real time in ms that the outcome of an answer or of a challenge's move takes to play.
+/// The maximum wall-clock time in ms for playing the outcome of an answer or of a challenge's move.
 pub const OUTCOME_TIME: f64 = 2_600.0;
 
 /// A way to look at a run.
@@ -63,27 +63,27 @@ pub struct LessonClip {
     pub record: Option<u64>,
     /// The main view, then the folded ones.
     pub views: Vec<View>,
-    /// The parts of the cluster view, and the timelines of the main view.
+    /// The visible parts of the cluster view, and the visible timelines if they are the main view.
     pub parts: Parts,
     /// The parts that would give the answer away.
     pub spoilers: Vec<FigurePart>,
     /// Whether playback describes each event.
     pub narrate: bool,
-    /// Whether it plays one request at a time, however long that takes.
+    /// Whether playback shows each request separately, without the [`OUTCOME_TIME`] limit.
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
-    /// Whether the producer represents a consumer group that saves its positions.
+    /// Whether the producer represents a consumer group that commits its offsets.
     pub group: bool,
 }
 
 impl LessonClip {
-    /// Whether the main view is played. Timelines show a whole step at once.
+    /// Whether the main view is the animated cluster. The timelines show a whole step at once instead.
     pub fn is_animated(&self) -> bool {
         self.views.first() == Some(&View::Cluster)
     }
 
-    /// Uncovers the rest of the run and plays from the question to its outcome.
+    /// Lets the reader play up to `end`, and starts playback from `pause` to `outcome`.
     pub fn play_outcome(&self, session: &mut Session) {
         session.set_until(Some(self.end.into()));
         session.apply(Command::Play {

@@ -47,22 +47,22 @@ pub struct Entry {
     pub steps: usize,
     /// Whether it is on the core path.
     pub core: bool,
-    /// Its scored questions.
+    /// The questions that count towards the score. Empty for a challenge.
     pub questions: Vec<Solution>,
 }
 
-/// The part of a question that is needed to grade a saved answer.
+/// The data needed to grade a saved answer, and to list its question for a retry.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Solution {
-    /// The number of its step.
+    /// The number of the question's step, from 1.
     pub step: usize,
-    /// The heading of its step.
+    /// The heading of the question's step, which may have `code` in backticks.
     pub heading: String,
     /// The wording of the question.
     pub prompt: String,
-    /// The correct picks.
+    /// The indices of the correct choices: in the correct order if `ordered`, and otherwise ascending.
     pub picks: Vec<usize>,
-    /// Whether their order matters.
+    /// Whether the reader must put the choices in order.
     pub ordered: bool,
 }
 
@@ -108,11 +108,11 @@ pub struct Step {
     pub body_html: String,
     /// The text that appears after playback, in a step without a question.
     pub after_html: String,
-    /// The label of the button that starts playback. `None` for a still picture, and for a question with the usual label.
+    /// The label of the button that starts playback. `None` for a still picture, and for a question without `press`.
     pub action: Option<String>,
     /// The part of a run that it plays.
     pub clip: LessonClip,
-    /// The settings of a single run that differ from the lab's, as a sentence.
+    /// A sentence on the run's non-default settings, if any. `None` in a comparison and without narration.
     pub settings: Option<String>,
     /// The names of runs A and B, if it compares two.
     pub comparison: Option<[String; 2]>,
@@ -181,7 +181,7 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// Both scopes.
+    /// Both scopes, in the order of their recap pages.
     pub const ALL: [Scope; 2] = [Scope::Core, Scope::Course];
 
     /// The folder of its recap, beside those of the lessons.
@@ -219,7 +219,7 @@ pub struct Recap {
 pub struct Card {
     /// Its title.
     pub title: String,
-    /// A sentence on what was checked.
+    /// A sentence that says how the recommendations were checked.
     pub description: String,
     /// Each setting: heading and rendered Markdown.
     pub sections: Vec<(String, String)>,

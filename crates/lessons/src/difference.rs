@@ -4,8 +4,8 @@ use highwater_summary::answer::Availability;
 use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
-/// The most serious part that differs, and in a trade-off its cost: the most serious part that clearly favours the other
-/// run. A loss that both runs share comes first.
+/// Returns up to three parts, in this order: the data if both runs have the same loss, the most serious part that
+/// differs, and, in a trade-off, the most serious part that clearly favours the other run.
 pub fn telling_parts(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
@@ -17,7 +17,7 @@ pub fn telling_parts(a: &Answer, b: &Answer) -> Vec<Part> {
         Part::Writes => are_far_apart(a.writes, b.writes),
         Part::Reads => are_far_apart(a.reads, b.reads),
     };
-    // "Nothing lost" beside "nothing lost so far" would hide the stop that explains it.
+    // Skip a harmless data difference ("nothing lost", "nothing lost so far") to show the outage behind it instead.
     let mut differing = (AnswerDiff::BY_WEIGHT.into_iter())
         .filter(|part| diff.differs(*part) && (*part != Part::Data || is_harmful(*part)));
     let main = differing.next();
@@ -28,7 +28,7 @@ pub fn telling_parts(a: &Answer, b: &Answer) -> Vec<Part> {
     parts.into_iter().flatten().collect()
 }
 
-/// Whether only one stop is endless, or one delay is more than twice the other.
+/// Whether exactly one of the outages is endless or, if neither is, one delay is more than twice the other.
 fn are_far_apart(a: Availability, b: Availability) -> bool {
     if a.endless || b.endless {
         return a.endless != b.endless;

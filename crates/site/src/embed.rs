@@ -13,7 +13,7 @@ pub fn write(site: &Site) -> Result<()> {
     site.write("embed.html", html(site, &site.shell))
 }
 
-/// Renders the page, for the site or for the widget files.
+/// Renders `embed.html`, for the site or for the zip of self-hosted widget files.
 pub fn html(site: &Site, shell: &Shell) -> String {
     let page = PageMetadata {
         route: Route::Embed,

@@ -18,7 +18,7 @@ use figure::GalleryFigure;
 /// The site root, as seen from the gallery and from an example post.
 const ROOT: &str = "../../";
 
-/// Returns the paths of the figures' pictures.
+/// Writes the gallery and the example posts in every language. Returns the paths of the figures' SVG files.
 pub fn write(site: &Site) -> Result<Vec<String>> {
     let mut pictures = Vec::new();
     for locale in Locale::ALL {

@@ -96,13 +96,13 @@ impl Shell {
         self.lab_url.as_deref().unwrap_or(route.root()).to_owned()
     }
 
-    /// The hashed files that a widget loads.
+    /// The files that a widget loads and that have a content hash in their name.
     pub fn widget_files(&self) -> [&str; 5] {
         let Module { js, wasm } = &self.widget;
         [js, wasm, &self.stylesheet, &self.korean, &self.chinese].map(String::as_str)
     }
 
-    /// Every file that is named after its content.
+    /// Every file with a content hash in its name. These can be cached forever.
     pub fn hashed_files(&self) -> impl Iterator<Item = &str> {
         let modules = [&self.lab, &self.pages, &self.worker].into_iter();
         let files = modules.flat_map(|module| [module.js.as_str(), module.wasm.as_str()]);

@@ -10,19 +10,19 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 fn main() {}
 
-/// A job as seen by `worker_loader.js`, or by a page that may not start workers and loads this module itself.
+/// A job with bincode-encoded messages. `worker_loader.js` drives it, or the page itself where workers are forbidden.
 #[wasm_bindgen]
 pub struct EncodedJob(Job);
 
 #[wasm_bindgen]
 impl EncodedJob {
-    /// Starts an encoded request.
+    /// Decodes a request and starts its job.
     #[wasm_bindgen(constructor)]
     pub fn new(request: JsValue) -> EncodedJob {
         EncodedJob(Bincode::decode::<Request>(request).start())
     }
 
-    /// Returns the next update, encoded.
+    /// Runs the job until its next update. Returns an encoded `Option`, which is `None` once the job has finished.
     pub fn advance(&mut self) -> JsValue {
         Bincode::encode(self.0.next())
     }

@@ -1,4 +1,4 @@
-//! Checks the answer's claims about stops with experiments on the model.
+//! Checks what a run's answer claims about write and read outages, by measuring them or by running a changed scenario.
 //!
 //! Each experiment returns how many claims it could check. Cut-off runs and scripts that drive every fetch are skipped.
 
@@ -19,7 +19,7 @@ const PAST_EVERY_TIMER: Millis = Millis(310_000);
 /// The number of probe sends. They are a minute apart, like an application's retries.
 const PROBE_ATTEMPTS: usize = 3;
 
-/// The most by which a retrying send can outlast a stop: one back-off, and the round trips.
+/// The longest time from the end of an outage to the ack of a retrying send: one back-off plus the round trips.
 const RETRY_SLACK: Millis = Millis(1_200);
 
 impl SummarizedRun {
@@ -36,7 +36,7 @@ impl SummarizedRun {
         (!run.cut_off).then(|| SummarizedRun::new(run))
     }
 
-    /// The `acks` of the writes whose stops the answer reports.
+    /// The `acks` that the answer's write outage refers to: `all` if any send used it, or else the producer's own.
     fn acks(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         match calls.any(|call| call.acks == Acks::All) {
@@ -67,7 +67,7 @@ impl SummarizedRun {
     }
 }
 
-/// Checks the claim that a stop ended, or lasts "until repaired", by adding sends long after the end of the run. It
+/// Checks the claim that an outage ended, or lasts "until repaired", by adding sends long after the end of the run. It
 /// covers writes and reads.
 ///
 /// # Errors
@@ -92,7 +92,7 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
         when: When::After(Millis(60_000)),
         action: Action::Check,
     });
-    // The limit is raised because retries fill an endless stop with events, and those runs matter most.
+    // The event limit is raised because retries fill an endless outage with events, and those runs matter most.
     let Some(after) = SummarizedRun::within(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
@@ -111,7 +111,7 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
 
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
-    // The answer cannot know of a stalled read replica until a record waits for it, so such probes do not count.
+    // Ignore probes held by a follower's HW: the answer detects a stalled read replica only once a record waits there.
     let is_readable = |probe: &RecordVerdict| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
@@ -130,8 +130,8 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
     Ok(stops.iter().flatten().count() as u64)
 }
 
-/// Under the steady traffic of [`under_traffic`](crate::incidents::under_traffic), "stopped for 31 s" is the longest
-/// time in which sends waited and none was acknowledged.
+/// Checks that a duration such as "stopped for 31 s" is the longest gap between acks. The scenario needs the steady
+/// sends of [`under_traffic`](crate::incidents::under_traffic).
 ///
 /// # Errors
 ///
@@ -157,7 +157,7 @@ pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
         .filter_map(|record| Some(record.acknowledged?.at))
         .collect();
     acks.sort();
-    // Once the sends have ended, a time without an ack means nothing.
+    // A gap between acks that begins after the last send is not an outage.
     let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
     let measured = waited
         .map(|pair| pair[1].since(pair[0]))
@@ -174,7 +174,7 @@ pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
     Ok(u64::from(is_over && measured >= LONG_WAIT))
 }
 
-/// "A send would have waited up to 18.9 s" holds for a retrying send made when the stop begins.
+/// Checks a claim such as "a send would have waited up to 18.9 s" by adding a retrying send at the start of the outage.
 ///
 /// # Errors
 ///
@@ -220,7 +220,7 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks that each setting in the answer's cause matters: a large change of its value must change a stop or a wait.
+/// Checks that each setting in the answer's cause matters: a large change of its value must change an outage or a wait.
 ///
 /// # Errors
 ///
@@ -234,7 +234,7 @@ pub fn named_settings(scenario: &Scenario) -> Result<u64, String> {
         [answer.writes, answer.reads].map(|part| (part.stop, part.longest_wait))
     };
     let answer = &before.summary.answer;
-    // A stop that outlasts the run is skipped, because changing its timeout would move no time within the run.
+    // Skip an outage that outlasts the run, because changing its timeout would change nothing before the run ends.
     if [answer.writes, answer.reads]
         .iter()
         .any(|part| part.delay() == Millis(u64::MAX))

@@ -45,14 +45,14 @@ impl SummarizedRun {
     }
 }
 
-/// A check of what the product says about a run. Most take several more runs, so they use only some seeds.
+/// A check of a run's answer or views. Most experiments need extra simulations, so each runs for only some seeds.
 pub struct Experiment {
     /// The experiment's name in reports.
     pub name: &'static str,
     /// The experiment runs for the seeds that are multiples of this number.
     pub every: u64,
     script: fn(u64) -> Scenario,
-    /// Returns how many claims it checked, or the one that is false.
+    /// Returns the number of claims checked, or an error that describes a false claim.
     check: Check,
 }
 
@@ -198,7 +198,7 @@ fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<()
     Ok(())
 }
 
-/// Runs an experiment, or else the model's checks. Returns the failure or panic message, if any.
+/// Runs the experiment with this index, or the model's checks for `None`. Returns the failure or panic message, if any.
 fn find_failure(
     experiment: Option<usize>,
     scenario: &Scenario,
@@ -241,7 +241,7 @@ fn failure_kind(why: &str) -> String {
         .collect()
 }
 
-/// Runs one seed.
+/// Runs the model's checks and the experiments that are due for `seed`, and adds the results to `tally`.
 pub fn run_seed(seed: u64, tally: &mut Tally) {
     tally.runs += 1;
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));

@@ -1,4 +1,4 @@
-//! Checks "Prevented by": the run with each printed change has no such harm.
+//! Checks that each change of settings under "Prevented by" removes the run's worst problem, such as a lost record.
 //!
 //! A run is judged from its records and its final state, not from its answer.
 
@@ -13,11 +13,12 @@ use serde_json::json;
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// Runs every change that the JSON answer of a scenario lists. Returns how many there were.
+/// Reruns a scenario with each change in its JSON answer's `prevented_by`. Returns the number of changes.
 ///
 /// # Errors
 ///
-/// A harm that was overlooked, or a change that is invalid, leaves the harm or has another answer than the printed one.
+/// Fails if the answer misjudges the worst problem, or if a listed change is invalid, does not remove the problem, or
+/// produces a different answer from the one listed with it.
 pub fn check(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});

@@ -32,7 +32,7 @@ use crate::MOST_EVENTS;
 ///
 /// # Errors
 ///
-/// The first broker that a view shows in another state.
+/// Fails at the first broker whose state in a view differs from the simulator's.
 pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
     let mut states = Vec::new();
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
@@ -43,7 +43,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
     let (run, options) = (&views.run, TimelineOptions::default());
 
     let story = views.story();
-    // A replay of the millisecond in which a run was cut off goes past its last event.
+    // Skip the last millisecond of a cut-off run: replaying it would continue past the run's last event.
     for row in (story.rows.iter()).filter(|row| !run.cut_off || row.end.at < run.end) {
         let state = BrokerStates::of(&run.at(row.end).simulation);
         for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
@@ -83,7 +83,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
     }
     for row in views.messages().rows {
         let event = &run.events[row.event.0 as usize];
-        // A row shows a state within its millisecond, which may be that between the two halves of a bounce.
+        // A row may show any state within its millisecond, even one in the middle of a bounce.
         let first = states.partition_point(|(events, ..)| *events <= row.event.0 as usize);
         let last = states.partition_point(|(_, now, _)| *now <= event.at);
         let during = &states[first.saturating_sub(1)..last];
@@ -107,16 +107,16 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks that every loss, duplicate and stop of 1 s or more has a row in the story, and that no row shows another.
-/// Returns how many there are.
+/// Checks that the story shows exactly the run's lost records, duplicates, and outages of 1 s or more.
+/// Returns their number.
 ///
 /// # Errors
 ///
-/// The first kind of harm in which the story and the run differ.
+/// Fails at the first difference between the story and the run.
 pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
     let views = Views::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
     let story = views.story();
-    // A very long story leaves scenes out, and says so.
+    // Skip incomplete stories: a very long one omits scenes.
     if views.run.cut_off || story.rows.iter().any(|row| row.omitted > 0) {
         return Ok(0);
     }
@@ -144,7 +144,7 @@ pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
     let has_marker =
         (all.iter()).any(|label| ["✕ COMMIT lost", "✕ ABORT lost"].contains(&&**label));
     match views.summary.answer.data {
-        // A loss of records is worse, and takes the marker's place in the answer.
+        // The answer reports only the lost records, even if a transaction marker was lost too.
         Data::Lost { .. } => {}
         ref data if has_marker == matches!(data, Data::MarkerLost { .. }) => {}
         ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
@@ -166,7 +166,7 @@ pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
     Ok(writes + reads + harms.count() as u64)
 }
 
-/// Compares the stops that the rows show with the index's: where each begins, and how long it is. Returns their number.
+/// Compares the story's outages with the `stops` of 1 s or more, by rows and length. Returns their number.
 fn same_stops(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
     let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
@@ -187,7 +187,7 @@ fn same_stops(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, S
             let length = words.split_once(" for ").or(words.split_once(" after "));
             let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
             let continues = words.contains("resume") || words.contains("still");
-            // A stop that never ends can also begin in the last row.
+            // A label with "stay" either continues an open outage or begins an endless one in the last row.
             match shown.last_mut() {
                 Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
                 _ if !continues => shown.push((row.heading.number, end)),
@@ -233,7 +233,7 @@ fn same_records<'a>(
     }
 }
 
-/// `shown` and `expected` say whether the broker is down, and whether it leads.
+/// Fails if `shown` and `expected` differ. Each is `(is down, is leader)`.
 fn compare(
     view: &str,
     broker: BrokerId,

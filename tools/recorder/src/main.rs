@@ -96,7 +96,7 @@ fn release(chosen: Option<String>, settings: &Settings) -> Result<String> {
     support::release(&version.unwrap_or_default())
 }
 
-/// Checks the output path before the recording, which takes minutes.
+/// Returns the output path. Fails early if it is not a file in an existing directory, because recording takes minutes.
 fn output_file(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
     let out = chosen.unwrap_or_else(|| format!("{name}.kafka-{release}.json").into());
     let writable = !out.is_dir()

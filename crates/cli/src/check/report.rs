@@ -24,7 +24,7 @@ pub struct ReportedViolation {
 }
 
 impl CheckReport {
-    /// The report for people.
+    /// Formats the report as plain text. `with_script` adds the script that replays each counterexample.
     pub fn text(&self, with_script: bool) -> String {
         let question = self.checker.question();
         let mut out = format!(
@@ -106,7 +106,7 @@ impl CheckReport {
         self.checker.progress().peak_bytes as f64 / (self.checker.progress().states.max(1)) as f64
     }
 
-    /// The report as JSON.
+    /// Formats the report as JSON. `overrides` are the `--set` pairs, which the output repeats.
     pub fn json(&self, overrides: &[(String, String)]) -> Value {
         let question = self.checker.question();
         let budget = |fault: Fault| match question.faults.budget(fault) {

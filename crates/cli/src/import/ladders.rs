@@ -1,4 +1,4 @@
-//! Runs the failure ladder of every profile, on all cores.
+//! Runs a failure ladder (searches with ever worse failures) for each profile of topic settings, on all cores.
 
 use std::cmp::Reverse;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -10,7 +10,7 @@ use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
 
-/// Keeps a topic with four or five replicas from delaying the report. `highwater check` has no such limit.
+/// The state limit of a search, so that four or five replicas do not delay the report. `highwater check` has none.
 const MAX_STATES: u64 = 80_000;
 /// The address space to allow for each thread under `ulimit -v`. glibc reserves up to 128 MB for a thread's heap, and
 /// the report needs room too.

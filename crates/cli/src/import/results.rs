@@ -1,4 +1,4 @@
-//! Completes an import with `--stop` and the failure ladders.
+//! Combines an import's report with the results of `--stop` and of the failure ladders.
 
 use highwater_checker::{Failure, LadderReport, Outcome};
 use highwater_import::{Assessment, ImportReport, PlannedStop, Profile, Reason};

@@ -14,7 +14,7 @@ const MAX_STEPS: usize = 2;
 const MAX_WARNINGS: usize = 3;
 const MAX_ZONES: usize = 2;
 
-/// Words a reason for the answer, followed by the next step that resolves it.
+/// Formats a reason for the answer, followed by the next step that resolves it.
 pub fn reason(report: &ImportReport, reason: &Reason) -> String {
     let text = &Text::english();
     let sentence = words::reason(text, report, reason);
@@ -164,7 +164,7 @@ pub fn zones(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     writer.line(0, more + &words::zone_coverage(text, report));
 }
 
-/// Words the question that precedes a ladder's headline.
+/// Returns the question about data loss that a ladder's headline answers.
 pub fn loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),

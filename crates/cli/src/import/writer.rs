@@ -10,9 +10,9 @@ use crate::terminal;
 pub struct ReportWriter<'a> {
     pub report: &'a ImportReport,
     pub text: &'a Text,
-    /// The address for links, if they are wanted.
+    /// The base URL of links to the lab. `None` without `--links`.
     site: Option<String>,
-    /// The first error. Lines are printed as they come, because a report can be larger than its input.
+    /// The first write error, if any. Lines are not buffered, because a report can be larger than its input.
     written: Result,
 }
 
@@ -65,7 +65,7 @@ impl<'a> ReportWriter<'a> {
         self.line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// Prints the link to the crash that would harm a partition most.
+    /// Prints a lab link that crashes the broker whose loss would affect the partition most.
     pub fn link_to_threat(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.link(|| report.script(finding, Outage::Crash, broker.as_slice()));

@@ -10,7 +10,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::Summary;
 use highwater_summary::scenes::Scenes;
 
-/// Each scene's title, with its consequences and cells indented below.
+/// Formats the Story view as text: each scene's title, with its consequences and its cells indented below.
 pub fn text(
     text: &Text,
     script: &Script,

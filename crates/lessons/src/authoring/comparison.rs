@@ -54,7 +54,7 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
         .collect()
 }
 
-/// A setting in a few words, as code if it can be typed into a config.
+/// Formats a setting as Markdown: as code if it has the form `name=value`, and otherwise as plain words.
 pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
     let words = highwater_i18n::prevention::setting(text, name, value);
     match words.contains('=') && !words.contains(' ') {

@@ -13,7 +13,7 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
-/// Code without spaces stays on one line up to this length, which fits the narrowest phone.
+/// The maximum length of a code span without spaces that is kept from wrapping. It fits the narrowest phone.
 const LONGEST_NAME: usize = 36;
 
 /// The wordings of each glossary term, by its id.
@@ -53,7 +53,7 @@ impl Terms {
         while let Some((start, wording, id)) = self.find(text, marked) {
             events.extend([
                 Event::Text(text[..start].to_owned().into()),
-                // Browsers may break the line on either side of a <button>, even before a comma or inside `acks=all`.
+                // Not a <button>: browsers may wrap on either side of one, even before a comma or inside `acks=all`.
                 Event::InlineHtml(
                     format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#)
                         .into(),

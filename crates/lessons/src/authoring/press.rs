@@ -23,12 +23,12 @@ enum Button {
     CutPower(BrokerId),
     CutAllPower,
     Unplug(BrokerId),
-    /// An action whose usual words fit a button.
+    /// Any other action. Its label is the usual description of the script step.
     Other(Action),
 }
 
 impl Press {
-    /// Finds the latest script step at or before an event.
+    /// Finds the latest script step at or before the event `name`. Fails if that kind of step has no button.
     pub fn resolve(result: &RunResult, name: &str) -> Result<Press, Mismatch> {
         let wrong = || {
             Mismatch::new(

@@ -18,7 +18,7 @@ use super::{comparison, narration, recap};
 use crate::clip::LessonClip;
 use crate::content::{self, Chapter, Entry, Link, Page, Prediction, Scope, Solution, TraceLine};
 
-/// The settings that set the simulator up. A reader would look for them in Kafka in vain.
+/// Settings that configure the simulator and do not exist in Kafka. A step's caption omits them.
 const SIMULATOR_SETTINGS: [&str; 14] = [
     "brokers",
     "client",
@@ -175,7 +175,8 @@ pub fn up_next(entry: &Entry, text: &Text) -> Link {
     link_to(entry, say!(text, LessonNextUp, name = entry.title))
 }
 
-/// A core lesson leads along the core path, and any other page to the following one.
+/// Returns the link to read next. A core lesson links to the next core lesson, or else to the core recap. Any other
+/// page links to the following page, or else to the course recap.
 fn next_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
     let core = later.iter().find(|entry| current.core && entry.core);
     core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)))
@@ -213,7 +214,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         optional: step.optional,
         feedback_html: section.feedback.clone(),
         trace: [
-            // The step's own trace may lead to the answer.
+            // The step's own trace could reveal the answer, so it is shown with the solution instead.
             std::mem::take(&mut trace),
             events(lesson, step, &key.because, text),
             narration::full_reasons(text, result, key),

@@ -1,4 +1,4 @@
-//! The pages that close the core path and the course.
+//! Builds the recap pages at the end of the core path and of the whole course.
 
 use highwater_i18n::{Text, say};
 
@@ -13,7 +13,7 @@ pub fn link(scope: Scope, text: &Text) -> Link {
     }
 }
 
-/// The recap, if it covers any of `entries`.
+/// Builds the recap of the entries in `scope`. Returns `None` if there are none.
 pub fn content(course: &Course, scope: Scope, entries: &[Entry], text: &Text) -> Option<Recap> {
     let (covered, rest): (Vec<_>, Vec<_>) = entries
         .iter()

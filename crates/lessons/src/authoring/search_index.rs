@@ -19,7 +19,7 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
         id: entry.id.to_owned(),
         title: text.fill(entry.name, &[]),
         about: text.fill(entry.about, &[]),
-        // The English name lets English words find it in every language.
+        // Include the English name, so that an English query finds the scenario in every language.
         keywords: keywords("scenario", entry.id, &english.fill(entry.name, &[])),
         body: entry.text.to_owned(),
     });
@@ -68,7 +68,7 @@ fn lesson(page: &Page) -> Option<Document> {
     })
 }
 
-/// The id, `more`, and the document's line in `keywords.txt`, if it has one.
+/// Joins the id, `more` and the document's keywords from `keywords.txt` into one string.
 fn keywords(kind: &str, id: &str, more: &str) -> String {
     let label = format!("{kind}/{id}:");
     let listed = lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));

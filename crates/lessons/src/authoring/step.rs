@@ -164,7 +164,7 @@ fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
         None if whole_run && spec.panel.is_some() => vec![View::Timelines, View::Cluster],
         None => vec![View::Cluster, View::Timelines],
     };
-    // The timelines interleave two runs, which a newcomer reads as one.
+    // Comparisons omit the timelines, which interleave the two runs so that a newcomer mistakes them for one.
     if compares {
         views.retain(|view| !matches!(view, View::Cluster | View::Timelines));
         views.insert(0, View::Cluster);
@@ -172,7 +172,7 @@ fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
     views
 }
 
-/// Reads a list of parts of some views, such as `followers leo hw`.
+/// Parses part names such as `followers leo hw`, and reports a name that none of `views` has.
 fn listed(names: Option<&Expression>, views: &[PartView], source: &mut Source) -> Vec<FigurePart> {
     let find = |name| {
         FigurePart::find(name, views).map_err(|known| {
@@ -189,7 +189,7 @@ fn listed(names: Option<&Expression>, views: &[PartView], source: &mut Source) -
     parts.unwrap_or_default()
 }
 
-/// The parts of the cluster view that a `parts` key lists. Without a list, all of them.
+/// Returns the cluster view's parts to show: the leader's log and those that a `parts` key lists, or all by default.
 pub fn parts(names: Option<&Expression>, source: &mut Source) -> Parts {
     let listed = listed(names, PartView::IN_CLUSTER, source);
     let mut parts = if listed.is_empty() {

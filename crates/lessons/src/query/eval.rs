@@ -178,7 +178,7 @@ fn unavailable(result: &RunResult) -> &'static str {
     }
 }
 
-/// Whether a record has one of the [`FACTS`] at a time. The last two describe the end of the run.
+/// Whether `fact`, one of [`FACTS`], is true of a record by `when`. `unknown` and `kept` refer to the run's end.
 pub fn has_fact(record: &RecordVerdict, fact: &str, when: Millis) -> bool {
     let by =
         |since: Option<highwater_core::sim::verdict::Since>| since.is_some_and(|s| s.at <= when);

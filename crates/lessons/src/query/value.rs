@@ -71,7 +71,7 @@ impl Value {
         }
     }
 
-    /// Formats it for prose. A duration or a set has no-break spaces.
+    /// Formats the value for prose. Durations and sets of brokers use no-break spaces, so that they do not wrap.
     pub fn localized(&self, text: &Text) -> String {
         match self {
             Value::Number(number) => number.to_string(),
@@ -115,7 +115,7 @@ pub fn response_label(text: &Text, word: &str) -> String {
     }
 }
 
-/// A time in ms, or rounded to a tenth of a second, joined to its unit by a no-break space.
+/// Formats a time in ms below one second, and otherwise in seconds to a tenth. A no-break space precedes the unit.
 fn duration(Millis(time): Millis) -> String {
     let tenths = time.saturating_add(50) / 100;
     match (tenths / 10, tenths % 10) {

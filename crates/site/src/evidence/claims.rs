@@ -1,4 +1,4 @@
-//! Notable outcomes of the recordings.
+//! The section of claims about Kafka's behaviour, each with the recordings that confirm it.
 
 use highwater::i18n::use_text;
 use highwater_evidence::claim::{ConfirmedClaim, record_names};
@@ -49,7 +49,7 @@ fn Claim<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView + use<> {
     }
 }
 
-/// The part of a recording's outcome that the claim is about, and whether it harmed data.
+/// Describes the outcome that the claim is about. The flag is true if records were lost or logs diverged.
 fn outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String, bool) {
     match (claim, &facts.divergence, facts.refused_after_append.first()) {
         (Key::FindingDivergenceTitle, Some((offset, records)), _) => {

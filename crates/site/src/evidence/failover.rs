@@ -61,7 +61,7 @@ pub fn Failovers<'a>(
     }
 }
 
-/// One failure, without and with the active controller.
+/// The table rows of one failure: when the failed node is not the active controller, and when it is.
 #[component]
 fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
     let text = use_text();
@@ -116,7 +116,7 @@ fn name(text: &Text, case: &FailoverCase) -> String {
     }
 }
 
-/// Explains a difference, or says how the recording only approximates the failure.
+/// Explains a known difference between Kafka and the model, or how the recorder approximates a blackhole.
 fn note(text: &Text, case: &FailoverCase) -> Option<String> {
     match case.difference {
         Some(KnownDifference::Handover) => Some(say!(text, EvidenceFailoverStopNote)),

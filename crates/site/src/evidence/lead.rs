@@ -13,7 +13,7 @@ use thousands::Separable;
 
 use super::layout::recording_href;
 
-/// The id of the recording in the picture.
+/// The id of the recording that [`Example`] shows.
 pub const EXAMPLE: &str = "acks-1-lost-on-crash.elr";
 
 #[component]
@@ -75,7 +75,7 @@ pub fn Example<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     }
 }
 
-/// Says what happened at a moment: the acknowledged records or the new leader, and otherwise the step itself.
+/// Describes the moment at index `at` by its acknowledged records, or else its new leader, or else its step.
 fn caption(text: &Text, history: &History, at: usize) -> String {
     let (before, moment) = (&history.moments[at - 1].state, &history.moments[at]);
     let acks = moment.state.acks.iter();

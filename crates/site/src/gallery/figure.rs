@@ -68,7 +68,7 @@ struct FigureText {
 /// A figure in one language.
 pub struct GalleryFigure {
     pub id: String,
-    /// The query of its `embed.html`.
+    /// The query string with which `embed.html` shows this figure.
     pub query: String,
     session: Session,
     form: EmbedForm,
@@ -136,14 +136,14 @@ impl GalleryFigure {
         self.form.figure.heading.clone()
     }
 
-    /// The snippet for a page from which the site root is `root`.
+    /// Returns the HTML snippet that embeds the figure. `root` is the site root, relative to the embedding page.
     pub fn code(&self, text: &Text, root: &str) -> String {
         let embed = Embed::new(&self.session, text, root, self.form.clone());
         let embed = embed.with_gallery_picture(&self.id);
         embed.described(&self.session, text).code()
     }
 
-    /// Draws the snippet's fallback as SVG, for a phone or for a blog column.
+    /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a blog column's.
     pub fn picture(&self, text: &Text, root: &str, narrow: bool) -> String {
         let form = EmbedForm {
             svg: true,

@@ -161,7 +161,7 @@ fn eligible(
     ))
 }
 
-/// Explains why an epoch or a count is not that number.
+/// Explains why an epoch or a metric is not `guess`. `key` is the correct value.
 pub fn number(
     result: &RunResult,
     at: Instant,

@@ -33,7 +33,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether it speaks about the reader's choice, rather than reporting a part of the run.
+    /// Whether the reason addresses the reader's choice, rather than reporting a part of the run.
     pub fn is_direct(&self) -> bool {
         !matches!(self, Reason::Event(_) | Reason::Record(_))
     }
@@ -75,7 +75,7 @@ fn record_at(result: &RunResult, offset: Offset, at: Instant) -> Option<&RecordV
     })
 }
 
-/// Explains why an HW, LEO or consumer's end is not where it was guessed.
+/// Explains why an offset, such as an HW or LEO, is not `guess`. `key` is the correct offset.
 pub fn offset(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
     let (name, broker) = match what.split_once(" of ") {
         Some((name, of)) => (name, of.trim().parse().ok().map(BrokerId)),
@@ -263,7 +263,7 @@ fn hw(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset)
     reasons
 }
 
-/// Explains why a record does not have a fact.
+/// Explains why `fact`, such as `committed`, is not true of a record at `at`.
 pub fn fact(result: &RunResult, record: &RecordVerdict, fact: &str, at: Instant) -> Vec<Reason> {
     if let Some(message) = records::lacks(record, fact) {
         return vec![Reason::Message(message), Reason::Record(record.record)];
@@ -365,7 +365,7 @@ pub fn leader(
     if let Some(picked) = picked {
         let state = result.run.at(at);
         let down = state.cluster().broker(picked).is_some_and(|b| !b.is_up());
-        // The broker is down, or it left the ISR before.
+        // Cite the event that stopped the broker, or else the one that made it ineligible.
         reasons.extend(if down {
             first_of([last(
                 result,

@@ -24,7 +24,7 @@ pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     ))
 }
 
-/// Explains why "none of them" is wrong: this record has the fact.
+/// Explains why "none of them" is wrong: `fact`, such as `visible`, is true of this record.
 pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     let key = match fact {
         "visible" => Key::FeedbackOneVisible,
@@ -34,7 +34,7 @@ pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     Message::new(key, [name(record)])
 }
 
-/// Explains why the record lacks a fact, if the number of its appends explains it.
+/// Explains why `fact` is not true of a record that was never appended, or why one appended once is not duplicated.
 pub fn lacks(record: &RecordVerdict, fact: &str) -> Option<Message> {
     let key = match (record.appended.len(), fact) {
         (_, "refused" | "unknown") => return None,
