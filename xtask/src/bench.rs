@@ -67,7 +67,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     } else {
         vec![ENGINE, CHECKER]
     };
-    let mut pairs = vec![(model(sh, &paths::root()), model(sh, &checkout))];
+    let mut pairs = vec![(model_benchmark(sh, &paths::root()), model_benchmark(sh, &checkout))];
     if !options.model && !options.check {
         browser::prepare(sh)?;
         build::compressed(sh)?;
@@ -79,8 +79,8 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         }
         budgets.extend(PAGE);
         pairs.push((
-            pages(sh, &paths::dist())?,
-            pages(sh, &checkout.join("dist"))?,
+            page_benchmark(sh, &paths::dist())?,
+            page_benchmark(sh, &checkout.join("dist"))?,
         ));
     }
     compare(&budgets, &pairs, |command| Ok(command.read()?))
@@ -139,7 +139,7 @@ fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
 }
 
 /// The native benchmark. Both checkouts compile the `fuzz` profile alike: optimized, with overflow checks.
-fn model<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
+fn model_benchmark<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     let manifest = checkout.join("core/Cargo.toml");
     cmd!(
         sh,
@@ -149,7 +149,7 @@ fn model<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
 }
 
 /// One round of the browser benchmarks on a built site.
-fn pages<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
+fn page_benchmark<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
     Ok(browser::node(sh, site)?.arg("e2e/bench/run.js"))
 }
 

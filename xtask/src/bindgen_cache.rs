@@ -36,7 +36,7 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
         ensure!(status.success(), "{NAME} ended with {status}");
         Ok(())
     };
-    let Some((input, output)) = files(arguments) else {
+    let Some((input, output)) = input_and_output(arguments) else {
         return bind();
     };
     // Cargo relinks a module even if an edit does not affect it, so contents are compared instead of times.
@@ -54,7 +54,7 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
 }
 
 /// The module that wasm-bindgen reads, and the one that it writes.
-fn files(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
+fn input_and_output(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
     let words = || arguments.iter().filter_map(|word| word.to_str());
     let value = |flag| words().find_map(|word| word.strip_prefix(flag));
     let input = words().find(|word| word.ends_with(".wasm"))?;

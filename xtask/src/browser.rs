@@ -30,7 +30,7 @@ pub fn prepare(sh: &Shell) -> Result<()> {
         "HIGHWATER_CHROMIUM",
         tools::system_program(sh, "HIGHWATER_CHROMIUM", CHROMIUM, &packages)?,
     );
-    tools::node_packages(sh)
+    tools::ensure_node_packages(sh)
 }
 
 /// Finds or installs what only the `@full` tests need.

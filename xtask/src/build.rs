@@ -17,7 +17,7 @@ const GLUE_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
 /// Appends `--cfg=erase_components` to any rustflags variable that is set, because it overrides `.cargo/config.toml`.
-pub fn keep_erased_components(sh: &Shell) {
+pub fn extend_rustflags(sh: &Shell) {
     for (variable, separator) in [("RUSTFLAGS", " "), ("CARGO_ENCODED_RUSTFLAGS", "\x1f")] {
         if let Ok(flags) = sh.var(variable) {
             let separator = if flags.is_empty() { "" } else { separator };
@@ -34,7 +34,7 @@ pub fn keep_erased_components(sh: &Shell) {
 /// Trunk would compile the binaries one after another, and linking each uses only one core, so Cargo first compiles
 /// them in parallel.
 pub fn release(sh: &Shell) -> Result<()> {
-    tools::wasm_target(sh)?;
+    tools::ensure_wasm_target(sh)?;
     let phases = &Phases::new(4);
     let (for_wasm, for_native) = (without_progress_bar(sh), without_progress_bar(sh));
     let trunk = thread::scope(|scope| {
@@ -100,7 +100,7 @@ mod tests {
     fn the_users_rustflags_are_extended() {
         let sh = Shell::new().unwrap();
         sh.set_var("RUSTFLAGS", "-D warnings");
-        keep_erased_components(&sh);
+        extend_rustflags(&sh);
         assert_eq!(
             sh.var("RUSTFLAGS").unwrap(),
             "-D warnings --cfg=erase_components"

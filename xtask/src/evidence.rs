@@ -75,7 +75,7 @@ pub fn cases(sh: &Shell) -> Result<Counts> {
 
 /// Checks that runs give the same digests in wasm as natively.
 pub fn wasm(sh: &Shell, full: bool) -> Result<Counts> {
-    tools::wasm_target(sh)?;
+    tools::ensure_wasm_target(sh)?;
     cmd!(sh, "cargo build --quiet --locked --profile wasm-release --target {WASM_TARGET} --package wasm-digest --lib").run()?;
     let module = target()
         .join(WASM_TARGET)

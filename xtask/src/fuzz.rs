@@ -38,7 +38,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         .iter()
         .find(|(name, _)| options.target.as_deref() == Some(name))
     {
-        return reader(sh, target, longest, &options.executions.to_string());
+        return fuzz_parser(sh, target, longest, &options.executions.to_string());
     }
     let numbers = [options.runs, Some(options.seed), options.threads]
         .into_iter()
@@ -51,7 +51,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     .run()?)
 }
 
-fn reader(sh: &Shell, target: &str, longest: &str, executions: &str) -> Result<()> {
+fn fuzz_parser(sh: &Shell, target: &str, longest: &str, executions: &str) -> Result<()> {
     let _dir = sh.push_dir("tools/fuzz");
     let pin = sh.read_file("rust-toolchain.toml")?;
     let pinned = pin

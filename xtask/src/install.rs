@@ -27,7 +27,7 @@ impl Tool<'_> {
             version,
             ..
         } = *self;
-        if let Some(found) = on_path(sh, program).find(|path| self.is_at(sh, path)) {
+        if let Some(found) = on_path(sh, program).find(|path| self.is_installed_at(sh, path)) {
             return Ok(found);
         }
         let folder = tools_folder(sh)?;
@@ -40,7 +40,7 @@ impl Tool<'_> {
             [&cargo_root, &conda_prefix].map(|root| root.join("bin").join(program));
         let installed = || {
             let mut programs = [&cargo_program, &conda_program].into_iter();
-            programs.find(|path| self.is_at(sh, path)).cloned()
+            programs.find(|path| self.is_installed_at(sh, path)).cloned()
         };
         if let Some(found) = installed() {
             return Ok(found);
@@ -68,7 +68,7 @@ impl Tool<'_> {
         Ok(cargo_program)
     }
 
-    fn is_at(&self, sh: &Shell, path: &Path) -> bool {
+    fn is_installed_at(&self, sh: &Shell, path: &Path) -> bool {
         let output = cmd!(sh, "{path} --version").ignore_stderr().read();
         output.is_ok_and(|output| output.split_whitespace().any(|word| word == self.version))
     }

@@ -93,7 +93,7 @@ fn lint(sh: &Shell, report: &mut TestReport) {
         .run()?)
     });
     report.check("clippy for wasm", || {
-        tools::wasm_target(sh)?;
+        tools::ensure_wasm_target(sh)?;
         Ok(cmd!(
             sh,
             "cargo clippy --quiet --locked --target {WASM_TARGET} -- -D warnings"
@@ -102,7 +102,7 @@ fn lint(sh: &Shell, report: &mut TestReport) {
     });
     report.check("rustdoc", || library::check_docs(sh));
     report.check("script and workflow lints", || {
-        tools::node_packages(sh)?;
+        tools::ensure_node_packages(sh)?;
         let npm = tools::npm()?;
         Ok(cmd!(sh, "{npm} run --silent --prefix e2e lint").run()?)
     });

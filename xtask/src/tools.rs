@@ -90,7 +90,7 @@ pub fn semver_checks(sh: &Shell) -> Result<PathBuf> {
 }
 
 /// Adds the wasm target unless the toolchain has it.
-pub fn wasm_target(sh: &Shell) -> Result<()> {
+pub fn ensure_wasm_target(sh: &Shell) -> Result<()> {
     if !sh.path_exists(cmd!(sh, "rustc --print target-libdir --target {WASM_TARGET}").read()?) {
         cmd!(sh, "rustup target add {WASM_TARGET}").run()?;
     }
@@ -102,7 +102,7 @@ pub fn npm() -> Result<PathBuf> {
 }
 
 /// Installs the packages of `e2e/package-lock.json` unless they are up to date.
-pub fn node_packages(sh: &Shell) -> Result<()> {
+pub fn ensure_node_packages(sh: &Shell) -> Result<()> {
     const STAMP: &str = "e2e/node_modules/.highwater-lock";
     let lock = sh.read_file("e2e/package-lock.json")?;
     if sh.read_file(STAMP).ok().as_ref() != Some(&lock) {

@@ -84,7 +84,7 @@ impl Input {
     }
 
     /// Parses the bytes as a [`Script`], which unlike a scenario keeps the zones, the voters and the client's name.
-    pub fn script(&self, bytes: &[u8]) -> Result<Script> {
+    pub fn parse_script(&self, bytes: &[u8]) -> Result<Script> {
         file::read_script(bytes).map_err(|errors| self.invalid(&errors))
     }
 

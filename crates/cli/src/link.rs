@@ -74,7 +74,7 @@ impl SiteOption {
 pub fn view_of(input: &Input, overrides: &Overrides) -> Result<View> {
     let bytes = input.read(file::MAX_BYTES)?;
     input.parse(&bytes)?;
-    let mut parsed = input.script(&bytes)?;
+    let mut parsed = input.parse_script(&bytes)?;
     overrides.apply_to_script(&mut parsed, input)?;
     let printed = parsed.to_string();
     let script = String::from_utf8(bytes)

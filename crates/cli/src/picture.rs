@@ -146,7 +146,7 @@ fn check_widget_options(options: &Widget, link: &str) -> Result {
                 .is_some_and(|name| p.name.eq_ignore_ascii_case(name))
         });
         let place = own.map_or(error.place, |parameter| parameter.place);
-        describe(&LinkError {
+        describe_link_error(&LinkError {
             place,
             ..error.clone()
         })
@@ -154,7 +154,7 @@ fn check_widget_options(options: &Widget, link: &str) -> Result {
     reject(errors)
 }
 
-fn describe(error: &LinkError) -> String {
+fn describe_link_error(error: &LinkError) -> String {
     if error.is_of_a_newer_page() {
         return format!(
             "`v` at character {}: found `{}`: the link was made by a newer Highwater than this one, which reads `1`",
@@ -191,7 +191,7 @@ fn open(link: &str) -> Result<Session> {
         .errors()
         .iter()
         .map(|error| format!("`script`: {}", mistake(&text, error)));
-    reject(link_errors.map(describe).chain(script_errors))?;
+    reject(link_errors.map(describe_link_error).chain(script_errors))?;
     Ok(session)
 }
 

@@ -51,19 +51,19 @@ pub struct Args {
 impl Args {
     pub fn execute(self) -> Result {
         let bytes = self.file.read(file::MAX_BYTES)?;
-        let (parsed, mut script) = (self.file.parse(&bytes)?, self.file.script(&bytes)?);
+        let (parsed, mut script) = (self.file.parse(&bytes)?, self.file.parse_script(&bytes)?);
         self.overrides.apply_to_script(&mut script, &self.file)?;
         let output = match parsed {
-            File::Scenario(_) => self.script(&script),
+            File::Scenario(_) => self.run_script(&script),
             File::Trace(mut trace) => {
                 self.overrides.apply(&mut trace.settings)?;
-                self.trace(&trace)
+                self.run_recording(&trace)
             }
         };
         terminal::print(&output)
     }
 
-    fn script(&self, script: &Script) -> String {
+    fn run_script(&self, script: &Script) -> String {
         let run = sim::run(script.scenario());
         if self.operator {
             return self.operator_view(&run);
@@ -81,7 +81,7 @@ impl Args {
         self.transcript(script, &run)
     }
 
-    fn trace(&self, trace: &Trace) -> String {
+    fn run_recording(&self, trace: &Trace) -> String {
         let report = replay::report(trace);
         let mut scenario = trace.scenario();
         scenario.settings.isr_tick_phase = report.isr_tick_phase;

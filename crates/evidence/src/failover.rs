@@ -96,9 +96,9 @@ pub struct FailoverCase {
     /// Whether the failed node is the active controller.
     pub active: bool,
     /// How long writes stopped.
-    pub writes: StopTimes,
+    pub writes: OutageTimes,
     /// How long reads stopped.
-    pub reads: StopTimes,
+    pub reads: OutageTimes,
     /// The reason that the times may differ by more than the tolerance, if one is known. The evidence page shows it.
     pub difference: Option<KnownDifference>,
 }
@@ -120,18 +120,18 @@ pub enum KnownDifference {
 
 /// The length of a write or read outage, on Kafka and in the model.
 #[derive(Debug)]
-pub struct StopTimes {
+pub struct OutageTimes {
     /// Kafka's times, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
     /// The time in the simulation that the What if page runs for this failure.
     pub model: Millis,
 }
 
-impl StopTimes {
-    fn new(kafka: impl Iterator<Item = u64>, model: Millis) -> StopTimes {
+impl OutageTimes {
+    fn new(kafka: impl Iterator<Item = u64>, model: Millis) -> OutageTimes {
         let mut kafka = Vec::from_iter(kafka.map(Millis));
         kafka.sort();
-        StopTimes { kafka, model }
+        OutageTimes { kafka, model }
     }
 
     /// The median of Kafka's times.
@@ -196,8 +196,8 @@ impl FailoverRecording {
             fault,
             leader,
             active,
-            writes: StopTimes::new(takes.iter().map(|take| take.writes), model.writes.delay()),
-            reads: StopTimes::new(takes.iter().map(|take| take.reads), model.reads.delay()),
+            writes: OutageTimes::new(takes.iter().map(|take| take.writes), model.writes.delay()),
+            reads: OutageTimes::new(takes.iter().map(|take| take.reads), model.reads.delay()),
             difference: match fault {
                 NodeFault::Stop => Some(KnownDifference::Handover),
                 NodeFault::PauseFetch => Some(KnownDifference::LagCheck {

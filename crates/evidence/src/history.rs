@@ -66,7 +66,7 @@ impl Replay {
         let recorded = steps.iter().map(|step| moment(step, &step.1.state));
         let model = steps.iter().zip(&report.steps);
         let model = model.map(|(step, comparison)| moment(step, &comparison.model));
-        let sent = sent(&trace);
+        let sent = sent_batches(&trace);
         Replay {
             model: History {
                 moments: model.collect(),
@@ -115,7 +115,7 @@ fn known_entries<K: Clone + Ord + Display, V: Clone>(
 
 /// Returns a recording's produce calls by id. Records are numbered consecutively across all calls, including calls that
 /// could not be sent. A retry reuses the numbers of the original call.
-fn sent(trace: &Trace) -> BTreeMap<String, SentBatch> {
+fn sent_batches(trace: &Trace) -> BTreeMap<String, SentBatch> {
     let mut next = 1;
     let mut calls: BTreeMap<String, SentBatch> = BTreeMap::new();
     for action in trace.steps.iter().flat_map(|step| &step.actions) {

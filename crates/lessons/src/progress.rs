@@ -51,7 +51,7 @@ impl Progress {
 
     /// The saved response to a step's question, if it fits that question.
     pub fn response(&self, slug: &str, step: usize, question: &Question) -> Option<Response> {
-        self.saved(slug, step).filter(|response| match response {
+        self.saved_response(slug, step).filter(|response| match response {
             Response::Picked(picks) => question.accepts(picks),
             Response::Revealed => true,
         })
@@ -59,7 +59,7 @@ impl Progress {
 
     /// Grades the saved response to a question.
     pub fn grade(&self, slug: &str, solution: &Solution) -> Grade {
-        let mut picks = match self.saved(slug, solution.step) {
+        let mut picks = match self.saved_response(slug, solution.step) {
             Some(Response::Picked(picks)) => picks,
             Some(Response::Revealed) => return Grade::Missed,
             None => return Grade::Open,
@@ -93,7 +93,7 @@ impl Progress {
         entry.questions.iter().filter(due).cloned().collect()
     }
 
-    fn saved(&self, slug: &str, step: usize) -> Option<Response> {
+    fn saved_response(&self, slug: &str, step: usize) -> Option<Response> {
         let saved = &self.0[slug]["picks"][step.to_string()];
         if saved == "shown" {
             return Some(Response::Revealed);

@@ -31,7 +31,7 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
             }
         }
         write_page(site, locale, &figures)?;
-        fill_post(site, locale, &figures)?;
+        fill_example_post(site, locale, &figures)?;
     }
     Ok(pictures)
 }
@@ -81,7 +81,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
 }
 
 /// Replaces each `<!-- figure ID -->` of an example post with the snippet that the gallery offers.
-fn fill_post(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
+fn fill_example_post(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
     let path = format!("embed-examples/{}/index.html", locale.folder());
     let mut post =
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;

@@ -14,7 +14,7 @@ use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
 
 /// A wait that outlasts `metadata.max.age.ms`, the longest of the clients' timers.
-const PAST_EVERY_TIMER: Millis = Millis(310_000);
+const WAIT_PAST_ALL_TIMERS: Millis = Millis(310_000);
 
 /// The number of probe sends. They are a minute apart, like an application's retries.
 const PROBE_ATTEMPTS: usize = 3;
@@ -24,10 +24,10 @@ const RETRY_SLACK: Millis = Millis(1_200);
 
 impl SummarizedRun {
     fn of(scenario: &Scenario) -> Option<SummarizedRun> {
-        SummarizedRun::within(scenario, 5 * MOST_EVENTS)
+        SummarizedRun::with_event_limit(scenario, 5 * MOST_EVENTS)
     }
 
-    fn within(scenario: &Scenario, most_events: u32) -> Option<SummarizedRun> {
+    fn with_event_limit(scenario: &Scenario, most_events: u32) -> Option<SummarizedRun> {
         let settings = &scenario.settings;
         if settings.fetch_mode == FetchMode::Manual || settings.isr_mode == IsrMode::Manual {
             return None;
@@ -45,7 +45,7 @@ impl SummarizedRun {
         }
     }
 
-    fn probe(&self, when: When) -> Step {
+    fn probe_send(&self, when: When) -> Step {
         let action = Action::Produce(Produce {
             records: 1,
             acks: Some(self.acks()),
@@ -73,7 +73,7 @@ impl SummarizedRun {
 /// # Errors
 ///
 /// Fails if the later sends refute the claim.
-pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
     let settings = &scenario.settings;
     // With such timeouts no send succeeds, whatever the state of the cluster.
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
@@ -83,17 +83,17 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
         return Ok(0);
     };
     let mut longer = scenario.clone();
-    let first = When::At(before.run.end.plus(PAST_EVERY_TIMER));
+    let first = When::At(before.run.end.plus(WAIT_PAST_ALL_TIMERS));
     let waits = [first]
         .into_iter()
         .chain([When::After(Millis(60_000)); PROBE_ATTEMPTS - 1]);
-    longer.steps.extend(waits.map(|when| before.probe(when)));
+    longer.steps.extend(waits.map(|when| before.probe_send(when)));
     longer.steps.push(Step {
         when: When::After(Millis(60_000)),
         action: Action::Check,
     });
     // The event limit is raised because retries fill an endless outage with events, and those runs matter most.
-    let Some(after) = SummarizedRun::within(&longer, 15 * MOST_EVENTS) else {
+    let Some(after) = SummarizedRun::with_event_limit(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
     let answer = &before.summary.answer;
@@ -136,7 +136,7 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
 /// # Errors
 ///
 /// Fails if the reported and the measured duration differ by more than two send intervals.
-pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     let Some(SummarizedRun {
         verdict, summary, ..
     }) = SummarizedRun::of(scenario)
@@ -179,7 +179,7 @@ pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
 /// # Errors
 ///
 /// Fails if that send waits longer.
-pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::of(scenario).filter(|found| found.acks() != Acks::None)
     else {
         return Ok(0);
@@ -202,7 +202,7 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
     let sent = start.plus(Millis(1));
     let place = (before.run.steps).partition_point(|step| step.began.is_some_and(|at| at <= sent));
-    changed.steps.insert(place, before.probe(When::At(sent)));
+    changed.steps.insert(place, before.probe_send(When::At(sent)));
     let Some(after) = SummarizedRun::of(&changed) else {
         return Ok(0);
     };
@@ -225,7 +225,7 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
 /// # Errors
 ///
 /// Fails if a setting has no such effect, or has another value than the answer gives.
-pub fn named_settings(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_named_settings(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::of(scenario) else {
         return Ok(0);
     };

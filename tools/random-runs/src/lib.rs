@@ -74,56 +74,56 @@ const fn experiment(
 
 /// The experiments, each with its generator of scripts and its check.
 pub const EXPERIMENTS: &[Experiment] = &[
-    experiment("ends of stops", 17, random::scenario, claims::stops_end),
+    experiment("ends of stops", 17, random::scenario, claims::check_outage_ends),
     experiment(
         "ends of incidents",
         13,
         incidents::script,
-        claims::stops_end,
+        claims::check_outage_ends,
     ),
     experiment(
         "lengths of stops",
         47,
         incidents::under_traffic,
-        claims::stop_lengths,
+        claims::check_outage_lengths,
     ),
     experiment(
         "hypothetical waits",
         7,
         incidents::script,
-        claims::hypothetical_waits,
+        claims::check_hypothetical_waits,
     ),
     experiment(
         "named settings",
         11,
         random::scenario,
-        claims::named_settings,
+        claims::check_named_settings,
     ),
     experiment(
         "settings of incidents",
         19,
         incidents::script,
-        claims::named_settings,
+        claims::check_named_settings,
     ),
     experiment("prevented by", 8, random::scenario, prevention::check),
-    experiment("roles", 9, random::scenario, views::agree_on_roles),
+    experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(
         "roles in incidents",
         23,
         incidents::script,
-        views::agree_on_roles,
+        views::check_broker_roles,
     ),
     experiment(
         "stories",
         6,
         random::scenario,
-        views::story_shows_every_harm,
+        views::check_story_completeness,
     ),
     experiment(
         "stories of incidents",
         10,
         incidents::script,
-        views::story_shows_every_harm,
+        views::check_story_completeness,
     ),
     experiment(
         "prevented incidents",

@@ -30,10 +30,10 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
     let prevention = Prevention::of(&script, &before.verdict, answer);
     let harm = prevention.as_ref().map(|found| &found.harm);
     let is_ranked_right = match harm {
-        Some(Harm::Loss(_)) => before.loses(),
-        Some(Harm::LostMarker) => !before.loses(),
-        Some(Harm::Duplicate(_)) => !before.loses() && before.duplicates(),
-        _ => !before.loses() && !before.duplicates(),
+        Some(Harm::Loss(_)) => before.has_lost_record(),
+        Some(Harm::LostMarker) => !before.has_lost_record(),
+        Some(Harm::Duplicate(_)) => !before.has_lost_record() && before.has_duplicate(),
+        _ => !before.has_lost_record() && !before.has_duplicate(),
     };
     if !is_ranked_right {
         return Err(format!("the worst harm is not {harm:?}"));
@@ -48,7 +48,7 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
         (changed.set_all(&pairs))
             .map_err(|errors| format!("--set rejects {pairs:?}: {errors:?}"))?;
         let after = SummarizedRun::new(sim::run(changed.scenario()));
-        if after.run.cut_off || harm.is_none_or(|harm| after.has(harm)) {
+        if after.run.cut_off || harm.is_none_or(|harm| after.has_harm(harm)) {
             return Err(format!(
                 "a listed change leaves the harm: {pairs:?}, {harm:?}"
             ));
@@ -61,11 +61,11 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
 }
 
 impl SummarizedRun {
-    fn has(&self, harm: &Harm) -> bool {
+    fn has_harm(&self, harm: &Harm) -> bool {
         match *harm {
-            Harm::Loss(_) => self.loses(),
+            Harm::Loss(_) => self.has_lost_record(),
             Harm::LostMarker => self.has_hanging_transaction(),
-            Harm::Duplicate(_) => self.duplicates(),
+            Harm::Duplicate(_) => self.has_duplicate(),
             Harm::Skip(_) => self.verdict.records.iter().any(|record| record.skipped),
             Harm::Stall {
                 writes,
@@ -74,12 +74,12 @@ impl SummarizedRun {
             } => {
                 (writes && self.refuses_writes())
                     || (reads && self.lacks_leader())
-                    || (hidden && self.hides())
+                    || (hidden && self.has_hidden_record())
             }
         }
     }
 
-    fn loses(&self) -> bool {
+    fn has_lost_record(&self) -> bool {
         let has_vanished = |record: &RecordVerdict| {
             let delivery = (self.impact.record(record.record)).map(|write| write.delivery);
             delivery == Some(Delivery::Unconfirmed)
@@ -98,7 +98,7 @@ impl SummarizedRun {
             && leader.is_some_and(|leader| leader.hw() == leader.leo())
     }
 
-    fn duplicates(&self) -> bool {
+    fn has_duplicate(&self) -> bool {
         self.verdict.records.iter().any(|record| record.duplicated)
     }
 
@@ -116,7 +116,7 @@ impl SummarizedRun {
         }
     }
 
-    fn hides(&self) -> bool {
+    fn has_hidden_record(&self) -> bool {
         self.verdict.records.iter().any(|record| {
             let is_aborted = (self.impact.record(record.record)).is_some_and(|write| write.aborted);
             record.in_final_log && record.visible.is_none() && !is_aborted

@@ -33,7 +33,7 @@ use crate::MOST_EVENTS;
 /// # Errors
 ///
 /// Fails at the first broker whose state in a view differs from the simulator's.
-pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
     let mut states = Vec::new();
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
         states.push((events.len(), simulation.now, BrokerStates::of(simulation)));
@@ -53,7 +53,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
             );
             let (is_down, leads) = state.of_broker(id);
             let expected = (is_down, leads && state.elected == Some(id));
-            compare("Story", id, row.end.at, shown, expected)?;
+            compare_role("Story", id, row.end.at, shown, expected)?;
         }
     }
     for row in Steps::new(&[views.source()], &options, &text).rows() {
@@ -63,7 +63,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
                     cell.fill == Some(Fill::Down),
                     cell.line == Some(Line::Leader),
                 );
-                compare("Steps", id, row.at, shown, at(row.at).of_broker(id))?;
+                compare_role("Steps", id, row.at, shown, at(row.at).of_broker(id))?;
             }
         }
     }
@@ -113,7 +113,7 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
 /// # Errors
 ///
 /// Fails at the first difference between the story and the run.
-pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     let views = Views::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
     let story = views.story();
     // Skip incomplete stories: a very long one omits scenes.
@@ -123,14 +123,14 @@ pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
     let all = Vec::from_iter(story.rows.iter().flat_map(|row| labels(row)));
     let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
     let lost = views.summary.answer.data.lost().iter().copied();
-    same_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
+    compare_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
     let duplicated = views
         .verdict
         .records
         .iter()
         .filter(|record| record.duplicated);
     let duplicates = all.iter().filter(|label| label.ends_with(" duplicated"));
-    same_records(
+    compare_records(
         "duplicates",
         duplicates,
         duplicated.map(|record| record.record),
@@ -158,8 +158,8 @@ pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
         }
     }
     let stops = &views.summary.index.stops;
-    let writes = same_stops(&story, "writes", &stops.writes)?;
-    let reads = same_stops(&story, "reads", &stops.reads)?;
+    let writes = compare_outages(&story, "writes", &stops.writes)?;
+    let reads = compare_outages(&story, "reads", &stops.reads)?;
     let harms = all
         .iter()
         .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
@@ -167,7 +167,7 @@ pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
 }
 
 /// Compares the story's outages with the `stops` of 1 s or more, by rows and length. Returns their number.
-fn same_stops(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
+fn compare_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
     let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
     let expected = long.map(|ServiceStop { period, .. }| {
@@ -210,7 +210,7 @@ fn labels(row: &StoryRow) -> impl Iterator<Item = String> {
 }
 
 /// Compares the records that labels name, such as "m1, m3–m5", with the `expected` ones.
-fn same_records<'a>(
+fn compare_records<'a>(
     kind: &str,
     labels: impl Iterator<Item = &'a String>,
     expected: impl Iterator<Item = u64>,
@@ -234,7 +234,7 @@ fn same_records<'a>(
 }
 
 /// Fails if `shown` and `expected` differ. Each is `(is down, is leader)`.
-fn compare(
+fn compare_role(
     view: &str,
     broker: BrokerId,
     at: Millis,

@@ -1,7 +1,7 @@
 //! Runs the experiments on incidents that once got a false answer, because random scripts seldom have their shape.
 
 use highwater_core::scenario::{Scenario, parse};
-use random_runs::claims::{hypothetical_waits, stops_end};
+use random_runs::claims::{check_hypothetical_waits, check_outage_ends};
 
 /// Parses a script with " / " between its lines.
 fn script(text: &str) -> Scenario {
@@ -18,7 +18,7 @@ fn stops_without_an_end_are_reported() {
          / then begin-transaction / then produce transactional / then stop 2 / then cut consumer 1 \
          / then commit-transaction / then stop 1 / then start 2",
     ] {
-        let checked = stops_end(&script(text));
+        let checked = check_outage_ends(&script(text));
         assert!(
             checked.as_ref().is_ok_and(|n| *n > 0),
             "{text}: {checked:?}"
@@ -35,6 +35,6 @@ fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
         ("isolate 1", 0),
     ] {
         let scenario = script(&format!("set client=java / at 1s {fault}"));
-        assert_eq!(hypothetical_waits(&scenario), Ok(claims), "{fault}");
+        assert_eq!(check_hypothetical_waits(&scenario), Ok(claims), "{fault}");
     }
 }

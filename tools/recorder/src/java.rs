@@ -61,12 +61,12 @@ impl Runtime {
     /// Runs the plan's steps on a new Kafka cluster.
     pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<DriverOutput> {
         let describe = describe.map(std::path::absolute).transpose()?;
-        self.drive("Driver", Some(plan), describe)
+        self.run_main_class("Driver", Some(plan), describe)
     }
 
     /// Times each failure of a node on a new cluster of three combined nodes.
     pub fn time_failovers(&self) -> Result<FailoverOutput> {
-        self.drive("Failover", None, None)
+        self.run_main_class("Failover", None, None)
     }
 
     /// Runs a main class and reads its output. The cluster's logs stay in the cache directory until the next run.

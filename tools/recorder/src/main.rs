@@ -59,7 +59,7 @@ fn record(file: &Path, args: Args) -> Result<bool> {
     let mut scenario = scenario::parse_bytes(&bytes)
         .map_err(|errors| invalid(file, &errors))?
         .scenario;
-    let release = release(args.kafka, &scenario.settings)?;
+    let release = choose_release(args.kafka, &scenario.settings)?;
     support::check(&scenario)?;
     names::set(&mut scenario.settings, "kafka.version", &release)
         .map_err(|_| anyhow!("the model does not know Kafka {release}"))?;
@@ -85,13 +85,13 @@ fn record(file: &Path, args: Args) -> Result<bool> {
 }
 
 fn time_failovers(args: Args) -> Result<()> {
-    let release = release(args.kafka, &Settings::default())?;
+    let release = choose_release(args.kafka, &Settings::default())?;
     let out = output_file(args.out, "failover", &release)?;
     let output = java::Runtime::install(&release)?.time_failovers()?;
     write(&out, &recording::failovers_to_json(&release, &output))
 }
 
-fn release(chosen: Option<String>, settings: &Settings) -> Result<String> {
+fn choose_release(chosen: Option<String>, settings: &Settings) -> Result<String> {
     let version = chosen.or_else(|| names::get(settings, "kafka.version"));
     support::release(&version.unwrap_or_default())
 }

@@ -68,7 +68,7 @@ impl CheckReport {
         out.push_str(&format!(
             "{:.2} s, {:.0} states per second{}, {:.0} bytes per state\n",
             self.seconds,
-            self.per_second(),
+            self.states_per_second(),
             PROFILE,
             self.bytes_per_state()
         ));
@@ -98,7 +98,7 @@ impl CheckReport {
         }
     }
 
-    fn per_second(&self) -> f64 {
+    fn states_per_second(&self) -> f64 {
         self.checker.progress().states as f64 / self.seconds.max(1e-6)
     }
 
@@ -114,7 +114,7 @@ impl CheckReport {
             times => Some((fault.name(), times.map_or(json!("unbounded"), Value::from))),
         };
         let faults = Value::from_iter(Fault::ALL.into_iter().filter_map(budget));
-        let properties = Value::from_iter(question.properties.iter().map(|it| self.json_of(it)));
+        let properties = Value::from_iter(question.properties.iter().map(|it| self.property_json(it)));
         let set = Value::from_iter(overrides.iter().cloned());
         let progress = self.checker.progress();
         json!({
@@ -130,12 +130,12 @@ impl CheckReport {
             "depth": progress.depth,
             "widest_level": progress.widest,
             "seconds": self.seconds,
-            "states_per_second": self.per_second(),
+            "states_per_second": self.states_per_second(),
             "bytes_per_state": self.bytes_per_state(),
         })
     }
 
-    fn json_of(&self, property: Property) -> Value {
+    fn property_json(&self, property: Property) -> Value {
         let name = property.name();
         let mut result = match self.checker.answer(property) {
             Answer::Violated { length } => {

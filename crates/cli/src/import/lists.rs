@@ -10,14 +10,14 @@ use super::writer::ReportWriter;
 
 pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
-    summary::answer(writer, results, true);
+    summary::print_answer(writer, results, true);
     if let Some(stop) = &results.stop {
         writer.heading(summary::stop_title(text, stop));
         writer.impacts(Outage::Stop, &stop.brokers, &stop.impacts);
         writer.line(1, summary::stopped_voters(results).unwrap_or_default());
     }
     writer.heading(words::scope(text, report, results.assessment()));
-    summary::zones(writer, results, usize::MAX);
+    summary::print_zones(writer, results, usize::MAX);
     for (at, problem) in words::warnings(report, results.assessment()) {
         let place = words::location(text, report, *at);
         let problem = words::problem(text, problem);
@@ -53,7 +53,7 @@ impl ReportWriter<'_> {
                 }
                 self.partition(finding);
                 self.line(2, remarks);
-                self.link_to_threat(finding);
+                self.link_to_worst_crash(finding);
             }
         }
     }

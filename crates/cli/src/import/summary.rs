@@ -35,7 +35,7 @@ fn next_step(report: &ImportReport, reason: &Reason) -> Option<String> {
 
 pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
-    let summary = answer(writer, results, false);
+    let summary = print_answer(writer, results, false);
     if let Some(stop) = &results.stop {
         let effects = stop.impacts.iter().map(|impact| {
             let effect = words::effect(text, impact.effect, impact.partitions.len());
@@ -46,11 +46,11 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     } else if !summary.examples.is_empty() {
         writer.heading("For example:".to_owned());
     }
-    examples(writer, &summary, results.stop.as_ref());
+    print_examples(writer, &summary, results.stop.as_ref());
 
     writer.heading(words::scope(text, report, results.assessment()));
-    worse_failure(writer, results);
-    zones(writer, results, MAX_ZONES);
+    print_mildest_loss(writer, results);
+    print_zones(writer, results, MAX_ZONES);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
     let hidden = warnings.len().saturating_sub(MAX_WARNINGS);
     for warning in warnings.into_iter().take(MAX_WARNINGS) {
@@ -68,7 +68,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
 }
 
 /// Prints the answer, its reasons, their causes and the next steps. Unless `is_full`, the lists are shortened.
-pub fn answer(writer: &mut ReportWriter, results: &ImportResults, is_full: bool) -> ImportSummary {
+pub fn print_answer(writer: &mut ReportWriter, results: &ImportResults, is_full: bool) -> ImportSummary {
     let (report, text, assessment) = (writer.report, writer.text, results.assessment());
     let limit = |max| if is_full { usize::MAX } else { max };
     let label = words::answer(text, report, assessment.answer()).map(|label| label + ".");
@@ -105,7 +105,7 @@ pub fn answer(writer: &mut ReportWriter, results: &ImportResults, is_full: bool)
     summary
 }
 
-fn examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Option<&PlannedStop>) {
+fn print_examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Option<&PlannedStop>) {
     let (report, text) = (writer.report, writer.text);
     let mut previous = String::new();
     for finding in summary
@@ -121,7 +121,7 @@ fn examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Option<&Pl
                 if remarks != previous {
                     writer.line(2, remarks.clone());
                 }
-                writer.link_to_threat(finding);
+                writer.link_to_worst_crash(finding);
             }
         }
         previous = remarks;
@@ -148,7 +148,7 @@ pub fn stopped_voters(results: &ImportResults) -> Option<String> {
 }
 
 /// Prints the effect of losing each zone, except for a zone that `--stop` has already covered.
-pub fn zones(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
+pub fn print_zones(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
     let losses = report.zones.iter();
@@ -173,7 +173,7 @@ pub fn loss_question(text: &Text, results: &ImportResults) -> String {
 }
 
 /// Prints the mildest failure that loses a record, unless the answer has already reported a loss.
-fn worse_failure(writer: &mut ReportWriter, results: &ImportResults) {
+fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
     let durability = results.durability();
     let Some((_, Some(ladder))) = durability.first() else {

@@ -66,7 +66,7 @@ impl<'a> ReportWriter<'a> {
     }
 
     /// Prints a lab link that crashes the broker whose loss would affect the partition most.
-    pub fn link_to_threat(&mut self, finding: &PartitionHealth) {
+    pub fn link_to_worst_crash(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.link(|| report.script(finding, Outage::Crash, broker.as_slice()));
     }

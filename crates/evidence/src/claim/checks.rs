@@ -211,13 +211,13 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
             facts.lost,
             facts.acks_all
         );
-        let (killed, power) = (killed(replay), lost_power(replay));
+        let (killed, power) = (killed_brokers(replay), power_loss_brokers(replay));
         ensure!(
             killed.len() == 2 && power.len() == 1,
             "{id}: killed {killed:?}, lost power {power:?}"
         );
         ensure!(
-            !settings.elr_enabled() || left_elr_on_return(replay),
+            !settings.elr_enabled() || has_left_elr_on_restart(replay),
             "{id}: a killed member was in the ELR after it had come back"
         );
         let led = final_leader(replay);
@@ -236,8 +236,8 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
         ("elr", releases(&with_elr)),
         ("records", record_names(lost)),
         ("count", lost.len().to_string()),
-        ("crashed", broker_names(&killed(newest.replay))),
-        ("power", broker_names(&lost_power(newest.replay))),
+        ("crashed", broker_names(&killed_brokers(newest.replay))),
+        ("power", broker_names(&power_loss_brokers(newest.replay))),
         (
             "min",
             newest.replay.trace.settings.min_insync_replicas.to_string(),
@@ -257,7 +257,7 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
             );
             let led = final_leader(replay);
             ensure!(
-                led.is_some_and(|leader| !lost_power(replay).contains(&leader)),
+                led.is_some_and(|leader| !power_loss_brokers(replay).contains(&leader)),
                 "{id}: at the end {led:?} leads"
             );
         }
@@ -265,7 +265,7 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
             matches!(a, Action::Stop(_) | Action::Isolate(_))
         });
         ensure!(
-            clean_departures > 0 && lost_power(replay).len() == 1,
+            clean_departures > 0 && power_loss_brokers(replay).len() == 1,
             "{id}: nobody was stopped cleanly or cut off before the power loss"
         );
     }
@@ -345,8 +345,8 @@ fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
 }
 
 /// Whether every killed broker that was in the ELR left it on restart. False if there was no such broker.
-fn left_elr_on_return(replay: &Replay) -> bool {
-    let killed = killed(replay);
+fn has_left_elr_on_restart(replay: &Replay) -> bool {
+    let killed = killed_brokers(replay);
     let mut left = Vec::new();
     for [before, after] in replay.recorded.moments.array_windows() {
         let starts = after.actions.iter().filter_map(|action| match action {
@@ -365,7 +365,7 @@ fn left_elr_on_return(replay: &Replay) -> bool {
     !left.is_empty() && left.iter().all(|left| *left)
 }
 
-fn killed(replay: &Replay) -> BTreeSet<BrokerId> {
+fn killed_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
     let killed = actions(replay).filter_map(|action| match action {
         Action::Kill(broker) => Some(*broker),
         _ => None,
@@ -373,7 +373,7 @@ fn killed(replay: &Replay) -> BTreeSet<BrokerId> {
     killed.collect()
 }
 
-fn lost_power(replay: &Replay) -> BTreeSet<BrokerId> {
+fn power_loss_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
     let lost = actions(replay).filter_map(|action| match action {
         Action::PowerLoss { broker, .. } => Some(*broker),
         _ => None,

@@ -14,7 +14,7 @@ use crate::query::Mismatch;
 const TERMS_FILE: &str = "lessons/terms.toml";
 
 /// The maximum length of a code span without spaces that is kept from wrapping. It fits the narrowest phone.
-const LONGEST_NAME: usize = 36;
+const MAX_UNWRAPPED_CODE: usize = 36;
 
 /// The wordings of each glossary term, by its id.
 #[derive(Default)]
@@ -108,7 +108,7 @@ pub fn render(
             ]),
             (Event::Text(text), _) if !verbatim => terms.mark(&text, marked, &mut events),
             (Event::Code(code), _) => {
-                let is_name = !code.contains(' ') && code.len() <= LONGEST_NAME;
+                let is_name = !code.contains(' ') && code.len() <= MAX_UNWRAPPED_CODE;
                 let tag = if is_name {
                     r#"<code class="name">"#
                 } else {

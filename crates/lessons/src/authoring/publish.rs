@@ -171,7 +171,7 @@ fn link_to(entry: &Entry, label: String) -> Link {
     }
 }
 
-pub fn up_next(entry: &Entry, text: &Text) -> Link {
+pub fn up_next_link(entry: &Entry, text: &Text) -> Link {
     link_to(entry, say!(text, LessonNextUp, name = entry.title))
 }
 
@@ -181,7 +181,7 @@ fn next_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
     let core = later.iter().find(|entry| current.core && entry.core);
     core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)))
         .or_else(|| current.core.then(|| recap::link(Scope::Core, text)))
-        .or_else(|| Some(up_next(later.first()?, text)))
+        .or_else(|| Some(up_next_link(later.first()?, text)))
         .unwrap_or_else(|| recap::link(Scope::Course, text))
 }
 

@@ -3,7 +3,7 @@
 use highwater_i18n::{Text, say};
 
 use super::course::Course;
-use super::publish::up_next;
+use super::publish::up_next_link;
 use crate::content::{Entry, Link, Recap, Scope};
 
 pub fn link(scope: Scope, text: &Text) -> Link {
@@ -32,6 +32,6 @@ pub fn content(course: &Course, scope: Scope, entries: &[Entry], text: &Text) ->
         scope,
         lessons: lessons.collect(),
         card: course.card.as_ref().map(|card| card.content(text.locale())),
-        next: rest.first().map_or(index, |entry| up_next(entry, text)),
+        next: rest.first().map_or(index, |entry| up_next_link(entry, text)),
     })
 }

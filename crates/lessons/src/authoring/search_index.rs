@@ -31,15 +31,15 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
         keywords: String::new(),
         body: String::new(),
     });
-    let lessons = pages.iter().filter_map(lesson);
+    let lessons = pages.iter().filter_map(lesson_document);
     Index {
         documents: scenarios.chain(lessons).chain(recordings).collect(),
-        synonyms: lines(SYNONYMS).map(str::to_owned).collect(),
-        ignored: lines(IGNORED).collect::<Vec<_>>().join(","),
+        synonyms: content_lines(SYNONYMS).map(str::to_owned).collect(),
+        ignored: content_lines(IGNORED).collect::<Vec<_>>().join(","),
     }
 }
 
-fn lesson(page: &Page) -> Option<Document> {
+fn lesson_document(page: &Page) -> Option<Document> {
     let (entry, parts): (&Entry, Vec<&String>) = match page {
         Page::Index(_) | Page::Recap(_) => return None,
         Page::Lesson(lesson) => {
@@ -71,11 +71,11 @@ fn lesson(page: &Page) -> Option<Document> {
 /// Joins the id, `more` and the document's keywords from `keywords.txt` into one string.
 fn keywords(kind: &str, id: &str, more: &str) -> String {
     let label = format!("{kind}/{id}:");
-    let listed = lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));
+    let listed = content_lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));
     format!("{id} {more}{}", listed.unwrap_or_default())
 }
 
-fn lines(file: &str) -> impl Iterator<Item = &str> {
+fn content_lines(file: &str) -> impl Iterator<Item = &str> {
     file.lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
 }

@@ -69,10 +69,10 @@ impl Step {
 
         let moment = until.or(show.iter().map(|name| runs[name].end()).max())?;
         let start = spec.press.as_ref().or(spec.from.as_ref());
-        if let Some(late) = start.filter(|_| from > Some(moment)) {
+        if let Some(late_start) = start.filter(|_| from > Some(moment)) {
             source.error_at(
-                late,
-                Mismatch::new(late.get_ref(), "an instant before `until`"),
+                late_start,
+                Mismatch::new(late_start.get_ref(), "an instant before `until`"),
             );
         }
         for metric in &spec.metrics {
@@ -80,7 +80,7 @@ impl Step {
             source.take(metric, eval::value(result, moment, &query));
         }
         let mut shown_parts = parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
-        let panels = listed(spec.panel.as_ref(), &[PartView::Timelines], source);
+        let panels = parse_part_names(spec.panel.as_ref(), &[PartView::Timelines], source);
         if !panels.is_empty() {
             shown_parts = shown_parts.only(&[PartView::Timelines], &panels);
         }
@@ -88,7 +88,7 @@ impl Step {
             .ask
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
-        let mut spoilers = listed(hide, PartView::IN_CLUSTER, source);
+        let mut spoilers = parse_part_names(hide, PartView::IN_CLUSTER, source);
         let printed = question.iter().flat_map(|question| question.printed_in);
         spoilers.extend(printed.copied());
         let views = views(spec, show.len() == 2, source);
@@ -173,7 +173,7 @@ fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
 }
 
 /// Parses part names such as `followers leo hw`, and reports a name that none of `views` has.
-fn listed(names: Option<&Expression>, views: &[PartView], source: &mut Source) -> Vec<FigurePart> {
+fn parse_part_names(names: Option<&Expression>, views: &[PartView], source: &mut Source) -> Vec<FigurePart> {
     let find = |name| {
         FigurePart::find(name, views).map_err(|known| {
             format!(
@@ -191,7 +191,7 @@ fn listed(names: Option<&Expression>, views: &[PartView], source: &mut Source) -
 
 /// Returns the cluster view's parts to show: the leader's log and those that a `parts` key lists, or all by default.
 pub fn parts(names: Option<&Expression>, source: &mut Source) -> Parts {
-    let listed = listed(names, PartView::IN_CLUSTER, source);
+    let listed = parse_part_names(names, PartView::IN_CLUSTER, source);
     let mut parts = if listed.is_empty() {
         Parts::ALL
     } else {

@@ -3,7 +3,7 @@
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;
 use highwater_evidence::failover::{
-    FailoverCase, FailoverRecording, KnownDifference, NodeFault, StopTimes, TOLERANCE,
+    FailoverCase, FailoverRecording, KnownDifference, NodeFault, OutageTimes, TOLERANCE,
     TOLERANCE_PERCENT,
 };
 use highwater_i18n::impact::duration;
@@ -69,7 +69,7 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
         let heading = (index == 0).then(|| {
             view! {
                 <th scope="row" rowspan=cases.len() class="evidence-fault">
-                    {name(text, case)}
+                    {failure_name(text, case)}
                     {note(text, case).map(|note| view! { <span class="quiet">{note}</span> })}
                 </th>
             }
@@ -92,7 +92,7 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
 }
 
 #[component]
-fn TimeCells<'a>(times: &'a StopTimes) -> impl IntoView + use<> {
+fn TimeCells<'a>(times: &'a OutageTimes) -> impl IntoView + use<> {
     let ends = [times.kafka.first(), times.kafka.last()];
     let range = Vec::from_iter(ends.into_iter().flatten().copied().map(duration)).join(" – ");
     view! {
@@ -101,7 +101,7 @@ fn TimeCells<'a>(times: &'a StopTimes) -> impl IntoView + use<> {
     }
 }
 
-fn name(text: &Text, case: &FailoverCase) -> String {
+fn failure_name(text: &Text, case: &FailoverCase) -> String {
     let node = if case.leader {
         say!(text, EvidenceFailoverLeader)
     } else {
