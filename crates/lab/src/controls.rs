@@ -46,15 +46,15 @@ impl Controls {
         let mut offer = Offer::default();
         match (node, snapshot.replica(node)) {
             _ if !self.enabled => {}
-            (Node::Producer, _) => offer.producer(text, snapshot),
-            (Node::Controller, _) => offer.controller(text, snapshot),
+            (Node::Producer, _) => offer.add_producer_controls(text, snapshot),
+            (Node::Controller, _) => offer.add_controller_controls(text, snapshot),
             (_, Some(replica)) => {
                 if snapshot.partition.replicas.contains(&replica.id) {
-                    offer.fetching(text, replica);
+                    offer.add_fetch_controls(text, replica);
                 }
-                offer.process(text, replica);
-                offer.network(text, replica);
-                offer.storage(text, snapshot, replica);
+                offer.add_process_controls(text, replica);
+                offer.add_network_controls(text, replica);
+                offer.add_storage_controls(text, snapshot, replica);
             }
             _ => {}
         }
@@ -100,17 +100,17 @@ impl Controls {
 }
 
 impl Offer {
-    fn button(&mut self, label: String, action: Action) {
+    fn add_button(&mut self, label: String, action: Action) {
         let command = Command::Act(action);
         self.buttons.push(Control { label, command });
     }
 
-    fn item(&mut self, label: String, action: Action) {
+    fn add_menu_item(&mut self, label: String, action: Action) {
         let command = Command::Act(action);
         self.menu.push(Control { label, command });
     }
 
-    fn producer(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
+    fn add_producer_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         let send = |change: fn(&mut Produce)| {
             let mut produce = Produce {
                 records: 1,
@@ -120,65 +120,65 @@ impl Offer {
             change(&mut produce);
             Action::Produce(produce)
         };
-        self.button(say!(text, ControlSend), send(|_| {}));
-        self.item(
+        self.add_button(say!(text, ControlSend), send(|_| {}));
+        self.add_menu_item(
             say!(text, ControlSendBatch, n = BATCH_SIZE),
             send(|produce| produce.records = BATCH_SIZE),
         );
-        self.item(
+        self.add_menu_item(
             say!(text, ControlLoseRequest),
             send(|produce| produce.lose_request = true),
         );
-        self.item(
+        self.add_menu_item(
             say!(text, ControlLoseResponse),
             send(|produce| produce.lose_response = true),
         );
         if snapshot.in_transaction {
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlCommit),
                 Action::TransactionEnd { commit: true },
             );
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlAbort),
                 Action::TransactionEnd { commit: false },
             );
         } else {
-            self.item(say!(text, ControlBegin), Action::TransactionBegin);
+            self.add_menu_item(say!(text, ControlBegin), Action::TransactionBegin);
         }
     }
 
-    fn controller(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
+    fn add_controller_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
             // Offer a restart only if most voters are running. Otherwise the user must restart a voter instead.
             let voters = &snapshot.zones.voters;
             if voters.is_empty()
-                || voters.iter().filter(|(_, works)| *works).count() > voters.len() / 2
+                || voters.iter().filter(|(_, is_running)| *is_running).count() > voters.len() / 2
             {
-                self.button(say!(text, ControlRestart), Action::StartController);
+                self.add_button(say!(text, ControlRestart), Action::StartController);
             }
             return;
         }
-        self.item(say!(text, ControlCrash), Action::KillController);
-        self.item(
+        self.add_menu_item(say!(text, ControlCrash), Action::KillController);
+        self.add_menu_item(
             say!(text, ControlElectPreferred),
             Action::Elect(ElectionKind::Preferred),
         );
         if snapshot.partition.is_reassigning() {
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlCancelReassignment),
                 Action::CancelReassignment,
             );
         } else {
             for &broker in &snapshot.spare_brokers {
                 let replicas = [&snapshot.partition.replicas[..], &[broker]].concat();
-                self.item(
+                self.add_menu_item(
                     say!(text, ControlAddReplica, broker),
                     Action::Reassign(replicas),
                 );
             }
         }
         if snapshot.partition.leader.is_none() {
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlElectUnclean),
                 Action::Elect(ElectionKind::Unclean),
             );
@@ -188,18 +188,18 @@ impl Offer {
             .iter()
             .any(|replica| replica.blackholed || !replica.cut_from.is_empty())
         {
-            self.item(say!(text, ControlHealAll), Action::HealAll);
+            self.add_menu_item(say!(text, ControlHealAll), Action::HealAll);
         }
     }
 
-    fn fetching(&mut self, text: &Text, replica: &Replica) {
+    fn add_fetch_controls(&mut self, text: &Text, replica: &Replica) {
         let broker = replica.id;
         if !replica.is_up() || replica.frozen || replica.leading.is_some() {
             return;
         }
         if replica.paused {
-            self.button(say!(text, ControlResume), Action::ResumeFetch(broker));
-            self.item(
+            self.add_button(say!(text, ControlResume), Action::ResumeFetch(broker));
+            self.add_menu_item(
                 say!(text, ControlFetch),
                 Action::Fetch {
                     broker,
@@ -208,20 +208,20 @@ impl Offer {
                 },
             );
         } else {
-            self.button(say!(text, ControlPause), Action::PauseFetch(broker));
+            self.add_button(say!(text, ControlPause), Action::PauseFetch(broker));
         }
         let (label, delay) = if replica.slow {
             (say!(text, ControlFast), Millis(0))
         } else {
             (say!(text, ControlSlow, time = SLOW_FETCH), SLOW_FETCH)
         };
-        self.item(label, Action::SlowFetch { broker, delay });
+        self.add_menu_item(label, Action::SlowFetch { broker, delay });
     }
 
-    fn process(&mut self, text: &Text, replica: &Replica) {
+    fn add_process_controls(&mut self, text: &Text, replica: &Replica) {
         let broker = replica.id;
         if !replica.is_up() {
-            return self.button(
+            return self.add_button(
                 say!(text, ControlRestart),
                 Action::Start {
                     broker,
@@ -231,35 +231,35 @@ impl Offer {
             );
         }
         if replica.frozen {
-            self.button(say!(text, ControlThaw), Action::Thaw(broker));
+            self.add_button(say!(text, ControlThaw), Action::Thaw(broker));
         }
-        self.button(say!(text, ControlCrash), Action::Kill(broker));
+        self.add_button(say!(text, ControlCrash), Action::Kill(broker));
         if !replica.frozen {
-            self.item(say!(text, ControlStop), Action::Stop(broker));
-            self.item(say!(text, ControlFreeze), Action::Freeze(broker));
+            self.add_menu_item(say!(text, ControlStop), Action::Stop(broker));
+            self.add_menu_item(say!(text, ControlFreeze), Action::Freeze(broker));
         }
         let power_loss = |keep| Action::PowerLoss { broker, keep };
         if replica.leo.since(replica.log_start) > 1 {
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlPowerLossLast),
                 power_loss(Offset(replica.leo.0 - 1)),
             );
         }
-        self.item(
+        self.add_menu_item(
             say!(text, ControlPowerLossAll),
             power_loss(replica.log_start),
         );
     }
 
-    fn storage(&mut self, text: &Text, snapshot: &ClusterSnapshot, replica: &Replica) {
+    fn add_storage_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot, replica: &Replica) {
         let partition = &snapshot.partition;
         let Some(position) = partition.replicas.iter().position(|id| *id == replica.id) else {
             return;
         };
-        self.item(say!(text, ControlWipe), Action::Wipe(replica.id));
+        self.add_menu_item(say!(text, ControlWipe), Action::Wipe(replica.id));
         let leads = partition.leader == Some(replica.id) && replica.leading.is_some();
         if leads && !replica.frozen && replica.hw > replica.log_start {
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlRetention, offset = replica.hw),
                 Action::Retention(replica.hw),
             );
@@ -270,33 +270,33 @@ impl Offer {
         let mut replicas = partition.replicas.clone();
         for &broker in &snapshot.spare_brokers {
             replicas[position] = broker;
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlMove, broker),
                 Action::Reassign(replicas.clone()),
             );
         }
         replicas.remove(position);
         if !replicas.is_empty() {
-            self.item(say!(text, ControlRemoveReplica), Action::Reassign(replicas));
+            self.add_menu_item(say!(text, ControlRemoveReplica), Action::Reassign(replicas));
         }
     }
 
-    fn network(&mut self, text: &Text, replica: &Replica) {
+    fn add_network_controls(&mut self, text: &Text, replica: &Replica) {
         let broker = replica.id;
         if replica.blackholed || !replica.cut_from.is_empty() {
-            self.item(say!(text, ControlHeal), Action::Heal(broker));
+            self.add_menu_item(say!(text, ControlHeal), Action::Heal(broker));
         }
         if !replica.blackholed {
-            self.item(say!(text, ControlBlackhole), Action::Blackhole(broker));
+            self.add_menu_item(say!(text, ControlBlackhole), Action::Blackhole(broker));
         }
         if replica.cut_from.contains(&Node::Controller) {
-            self.item(
+            self.add_menu_item(
                 say!(text, ControlHealController),
                 Action::HealController(broker),
             );
         } else {
-            self.item(say!(text, ControlIsolate), Action::Isolate(broker));
-            self.item(
+            self.add_menu_item(say!(text, ControlIsolate), Action::Isolate(broker));
+            self.add_menu_item(
                 say!(text, ControlCutController),
                 Action::CutController(broker),
             );

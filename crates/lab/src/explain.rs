@@ -1,4 +1,4 @@
-//! Explains the effect of a changed setting: the loss or outage that it prevented, or why the run's
+//! Explains the effect of a changed setting: the problem that it prevented, or why the run's
 //! [answer](RunResult::answer) stayed the same.
 
 use std::mem::discriminant;
@@ -16,7 +16,7 @@ use crate::toggle::Toggle;
 /// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The change prevented a loss or an outage. The list holds the results that it made worse.
+    /// The change prevented a problem, such as a loss or an outage. The list holds the results that it made worse.
     Prevented(Harm, Vec<ChangeCost>),
     /// The run's answer is the same, but the outcome of one record has changed.
     Record(RecordChange),
@@ -33,8 +33,8 @@ pub struct NoEffect {
     pub reason: Key,
 }
 
-/// Returns a remark if the most serious loss or outage of the run `before` does not occur in the run `after`.
-pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
+/// Returns a remark if the most serious problem of the run `before` does not occur in the run `after`.
+pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark> {
     let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {
         return None;
@@ -50,7 +50,7 @@ pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
 
 /// Explains a change of `toggle` that left the answer the same. Returns `None` if the toggle kept its value, a run was
 /// cut off, or the runs differ in their answer or only in why the partition ends unavailable.
-pub fn same_answer(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<Remark> {
+pub fn unchanged_answer_remark(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<Remark> {
     let both = [before, after];
     let [old, new] = both.map(|result| toggle.value(&result.run.scenario.settings));
     let [was_down, is_down] =
@@ -65,11 +65,11 @@ pub fn same_answer(toggle: Toggle, before: &RunResult, after: &RunResult) -> Opt
     }
     match RecordChange::first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
         Some(change) => Some(Remark::Record(change)),
-        None => (was_down == is_down).then(|| Remark::NoEffect(no_effect(toggle, before, after))),
+        None => (was_down == is_down).then(|| Remark::NoEffect(explain_no_effect(toggle, before, after))),
     }
 }
 
-fn no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> NoEffect {
+fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> NoEffect {
     let runs = [&before.run, &after.run];
     let settings = &after.run.scenario.settings;
     let elected = |how| {

@@ -64,7 +64,7 @@ impl Export {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
             (title, about) = describe(&session, text, &name, legend, options.figure.answer);
-            let sentences = alt::of_run(text, &session, &options.figure);
+            let sentences = alt::describe_run(text, &session, &options.figure);
             alt = alt::join(&with_colon(&title), &options.figure.caption, sentences);
             settings = settings_line(
                 text,
@@ -173,7 +173,7 @@ fn describe(
     }
     let name = with_colon(name);
     let verdict = session.result().headline(text).title;
-    let about = describe::in_words(text, session, legend);
+    let about = describe::for_screen_reader(text, session, legend);
     let Some(compared) = session.compared() else {
         return (format!("{name} {verdict}"), about);
     };
@@ -216,7 +216,7 @@ pub fn settings_line<'a>(
 }
 
 /// A short hash (FNV-1a) that gives different pictures of one scenario different file names.
-pub fn name_suffix(view: &str) -> String {
+pub fn file_name_hash(view: &str) -> String {
     let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
     format!("{:08x}", view.bytes().fold(0x811c_9dc5, mix))
 }

@@ -94,7 +94,7 @@ struct NormalizedText {
 
 impl NormalizedText {
     /// Scores the document for one term. The score is 0 if the document has neither the term nor a synonym.
-    fn weight(&self, term: &Term) -> f32 {
+    fn score(&self, term: &Term) -> f32 {
         let weight = |phrase: &String| {
             let mentions = self.body.matches(phrase).count() as f32;
             let field = |text: &str, weight| if text.contains(phrase) { weight } else { 0.0 };
@@ -144,12 +144,12 @@ impl Search {
 
     /// Returns the documents that match `query`, best first.
     pub fn find(&self, query: &str) -> Results<'_> {
-        let query = self.vocabulary.read(query);
+        let query = self.vocabulary.parse_query(query);
         // For each document: its score, and the summed rarity of the terms that it has.
         let mut totals = vec![(0.0, 0.0); self.documents.len()];
         let mut all_terms = 0.0;
         for term in &query.terms {
-            let weights: Vec<f32> = self.fields.iter().map(|one| one.weight(term)).collect();
+            let weights: Vec<f32> = self.fields.iter().map(|one| one.score(term)).collect();
             let is_topic = !term.synonyms.is_empty()
                 || self
                     .fields

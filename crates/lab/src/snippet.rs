@@ -20,7 +20,7 @@ pub use kind::FigureKind;
 pub use platform::Platform;
 
 use self::hosting::{Addresses, Hosting};
-use crate::export::{Export, ExportOptions, name_suffix};
+use crate::export::{Export, ExportOptions, file_name_hash};
 use crate::link::{self, query, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
@@ -133,7 +133,7 @@ impl Embed {
 
     /// The URL of the figure's own page, for use as an iframe's `src`.
     pub fn frame_url(&self) -> String {
-        self.url_with(self.form.snippet_theme(), self.height())
+        self.frame_url_with(self.form.snippet_theme(), self.height())
     }
 
     /// The URL of the Share dialog's preview, which uses `page_theme` if the figure's theme is `auto`. The preview is
@@ -144,7 +144,7 @@ impl Embed {
             theme => theme,
         };
         let local = self.clone().hosted(&Hosting::default());
-        local.url_with(theme, self.typed_height().or(Some("content".to_owned())))
+        local.frame_url_with(theme, self.typed_height().or(Some("content".to_owned())))
     }
 
     /// Whether the snippet shows the live figure, and not only a picture of it.
@@ -156,8 +156,8 @@ impl Embed {
     /// Whether the author has to publish the picture for the snippet.
     pub fn has_picture(&self) -> bool {
         let platform = self.form.platform;
-        let waits_without_one = self.form.load_on_touch && self.gallery_id.is_none();
-        let fallback = platform.runs_scripts() && (self.form.picture || waits_without_one);
+        let needs_placeholder = self.form.load_on_touch && self.gallery_id.is_none();
+        let fallback = platform.runs_scripts() && (self.form.picture || needs_placeholder);
         fallback || (platform.needs_picture() && !self.is_netlify_embed())
     }
 
@@ -170,7 +170,7 @@ impl Embed {
             &url[self.addresses.files().len()..],
             self.picture_width()
         );
-        format!("{}-{}.{extension}", self.file_stem, name_suffix(&view))
+        format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
     }
 
     /// Returns the error messages that the published widget would show for these options.
@@ -178,7 +178,7 @@ impl Embed {
         if self.form.kind.is_lesson() {
             return Vec::new();
         }
-        let (_, options, outcomes) = self.run(session);
+        let (_, options, outcomes) = self.run_widget(session);
         if self.form.kind == FigureKind::Table && outcomes.is_none() && options.mistakes.is_empty()
         {
             return vec![say!(text, TableNoRows)];
@@ -188,7 +188,7 @@ impl Embed {
 
     /// Applies the form's options to a copy of `session`, as the published widget will. Also runs its table, if it has
     /// one.
-    fn run(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
+    fn run_widget(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
         attributes.extend(self.typed_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_url(attributes));
@@ -200,7 +200,7 @@ impl Embed {
 
     /// Draws `session` as the widget will show it.
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
-        let (session, options, outcomes) = self.run(session);
+        let (session, options, outcomes) = self.run_widget(session);
         let site = self.addresses.site.as_str();
         let mut export = ExportOptions {
             figure: options.figure,
@@ -256,7 +256,7 @@ impl Embed {
     }
 
     /// Returns the attribute that limits a lesson to one step or one question, or `None` for the whole lesson.
-    fn lesson_part(&self) -> Option<(&'static str, String)> {
+    fn lesson_scope_attribute(&self) -> Option<(&'static str, String)> {
         let name = match self.form.kind {
             FigureKind::Step => "step",
             FigureKind::Question => "question",
@@ -271,7 +271,7 @@ impl Embed {
         if let Some(step) = self.lesson() {
             attributes.retain(|(name, _)| *name == "theme");
             attributes.insert(0, ("lesson", step.slug.clone()));
-            attributes.extend(self.lesson_part());
+            attributes.extend(self.lesson_scope_attribute());
         }
         attributes
     }
@@ -283,7 +283,7 @@ impl Embed {
 
     /// The URL of the same view in the lab or in the lesson.
     fn page_url(&self) -> String {
-        match (self.lesson(), self.lesson_part()) {
+        match (self.lesson(), self.lesson_scope_attribute()) {
             (Some(step), Some((_, number))) => format!("{}?step={number}", self.lesson_url(step)),
             (Some(step), None) => self.lesson_url(step),
             (None, _) => format!("{}{}", self.addresses.site, self.query),
@@ -295,15 +295,15 @@ impl Embed {
     fn picture_target(&self) -> String {
         match self.form.kind {
             FigureKind::Table => {
-                self.url_with(self.form.figure.theme.name(), Some("content".to_owned()))
+                self.frame_url_with(self.form.figure.theme.name(), Some("content".to_owned()))
             }
             _ => self.page_url(),
         }
     }
 
-    fn url_with(&self, theme: &str, height: Option<String>) -> String {
+    fn frame_url_with(&self, theme: &str, height: Option<String>) -> String {
         if let Some(step) = self.lesson() {
-            let only = self.lesson_part();
+            let only = self.lesson_scope_attribute();
             let only = only.map(|(name, number)| format!("&only={name}-{number}"));
             let (url, only) = (self.lesson_url(step), only.unwrap_or_default());
             return format!("{url}?embed{only}&theme={theme}");

@@ -33,7 +33,7 @@ pub(super) fn join(title: &str, caption: &str, sentences: Vec<String>) -> String
 }
 
 /// Describes a run in sentences: first the offsets that the cluster view shows, then each scene with its Story text.
-pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
+pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
     // The title of a comparison already states the outcome of both runs.
     if session.compared().is_some() {
         return Vec::new();
@@ -58,7 +58,7 @@ pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec
     let parts = query::cluster_parts(session, figure.parts);
     let has_offsets = figure.parts.has(FigurePart::Cluster)
         && (parts.has(FigurePart::Hw) || parts.has(FigurePart::Leo));
-    let offsets = has_offsets.then(|| logs(text, run, session.playhead(), parts));
+    let offsets = has_offsets.then(|| describe_offsets(text, run, session.playhead(), parts));
     offsets
         .into_iter()
         .chain(shown.take(MAX_SCENES).map(describe))
@@ -66,7 +66,7 @@ pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec
 }
 
 /// Lists the LEO and HW that the cluster view shows for each broker at `instant`, in one sentence.
-fn logs(text: &Text, run: &Run, instant: Instant, parts: Parts) -> String {
+fn describe_offsets(text: &Text, run: &Run, instant: Instant, parts: Parts) -> String {
     let snapshot = ClusterSnapshot::new(run, instant, COLUMNS);
     let nodes = snapshot.rows(parts).into_iter();
     let brokers = nodes.filter_map(|node| {

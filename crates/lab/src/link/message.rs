@@ -38,7 +38,7 @@ pub fn read(text: &str) -> Option<Vec<HostRequest>> {
     found
         .iter()
         .map(|parameter| match parameter.utf8 {
-            true => request(&parameter.name, &parameter.value),
+            true => parse_request(&parameter.name, &parameter.value),
             false => None,
         })
         .collect()
@@ -52,7 +52,7 @@ pub fn read_height(text: &str) -> Option<u32> {
         .ok()
 }
 
-fn request(name: &str, value: &str) -> Option<HostRequest> {
+fn parse_request(name: &str, value: &str) -> Option<HostRequest> {
     Some(match name {
         "theme" => HostRequest::Theme(THEMES.iter().find(|theme| **theme == value)?),
         "lang" => HostRequest::Language(v1::language(value)?.to_owned()),

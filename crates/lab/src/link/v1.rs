@@ -31,7 +31,7 @@ const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
 /// The `open` parameter lists the times of idle periods to expand. This keyword in that list makes the Messages view
 /// draw all idle polling.
-const OPEN_ALL: &str = "all";
+const OPEN_ALL_KEYWORD: &str = "all";
 /// The languages that the `lang` parameter accepts.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
@@ -121,7 +121,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
             for word in value.split(',') {
                 match time::read(word).filter(|at| *at <= time::LONGEST) {
                     Some(at) => view.open.push(at.0),
-                    None if word == OPEN_ALL => view.idle = true,
+                    None if word == OPEN_ALL_KEYWORD => view.idle = true,
                     None => return wrong(Expected::Time { min, max }),
                 }
             }
@@ -238,7 +238,7 @@ pub fn write(view: &View) -> String {
         Some(None) => add("record", "none"),
         Some(Some(record)) => add("record", &record.to_string()),
     }
-    let mut open = Vec::from_iter(view.idle.then(|| OPEN_ALL.to_owned()));
+    let mut open = Vec::from_iter(view.idle.then(|| OPEN_ALL_KEYWORD.to_owned()));
     open.extend(view.open.iter().map(u64::to_string));
     if !open.is_empty() {
         add("open", &open.join(","));

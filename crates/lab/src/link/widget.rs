@@ -198,7 +198,7 @@ fn reject(options: &mut WidgetOptions, name: &str, found: &str, expected: Expect
         Expected::Number { .. } => {
             let number = found.strip_suffix("px").map(str::trim);
             number
-                .filter(|number| height(number).is_some())
+                .filter(|number| parse_height(number).is_some())
                 .or(Some("auto"))
         }
         _ => None,
@@ -222,7 +222,7 @@ fn set_question(options: &mut WidgetOptions, value: &str) {
 fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     match name {
         "show" => {
-            let shown = parts(options, name, word, PartView::IN_SHOW);
+            let shown = parse_parts(options, name, word, PartView::IN_SHOW);
             if !shown.is_empty() {
                 options.figure.parts = options.figure.parts.only(PartView::IN_SHOW, &shown);
             }
@@ -231,12 +231,12 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
             }
         }
         "hide" => {
-            let hidden = parts(options, name, word, PartView::IN_HIDE);
+            let hidden = parse_parts(options, name, word, PartView::IN_HIDE);
             options.figure.parts = options.figure.parts.without(hidden);
         }
         "controls" => {
             options.figure.controls.clear();
-            for word in words(word).filter(|word| *word != "none") {
+            for word in split_list(word).filter(|word| *word != "none") {
                 match Toggle::from_name(word) {
                     Some(toggle) => options.figure.controls.push(toggle),
                     None => reject(options, name, word, Expected::OneOf(TOGGLES)),
@@ -269,7 +269,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
             ("autoplay", "off" | "false") => {}
             _ => reject(options, name, word, Expected::OneOf(&["on", "off"])),
         },
-        _ => match height(word) {
+        _ => match parse_height(word) {
             Some(height) => options.height = height,
             None => {
                 let (min, max) = (HEIGHTS.0.into(), HEIGHTS.1.into());
@@ -280,7 +280,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
 }
 
 /// Parses the list of figure parts in the attribute `name`. Records an error for each part that is not in `views`.
-fn parts(
+fn parse_parts(
     options: &mut WidgetOptions,
     name: &str,
     list: &str,
@@ -291,10 +291,10 @@ fn parts(
         part.map_err(|names| reject(options, name, word, Expected::Words(names)))
             .ok()
     };
-    words(list).filter_map(find).collect()
+    split_list(list).filter_map(find).collect()
 }
 
-fn height(word: &str) -> Option<Height> {
+fn parse_height(word: &str) -> Option<Height> {
     let px = |word: &str| {
         let px = word.trim().parse().ok();
         px.filter(|px| (HEIGHTS.0..=HEIGHTS.1).contains(px))
@@ -308,7 +308,7 @@ fn height(word: &str) -> Option<Height> {
 }
 
 /// Splits a list at commas and spaces.
-fn words(list: &str) -> impl Iterator<Item = &str> {
+fn split_list(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ' ']).filter(|word| !word.is_empty())
 }
 

@@ -37,10 +37,10 @@ pub fn file(trace: &Trace) -> String {
 /// Builds the index of the recordings. Entries with the same title and Kafka version also show their ELR setting.
 pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
     let entry = |trace: &Trace| {
-        let namesakes = traces
+        let same_title = traces
             .iter()
             .filter(|other| other.kafka == trace.kafka && other.title == trace.title);
-        let suffix = match (namesakes.count(), trace.settings.elr) {
+        let suffix = match (same_title.count(), trace.settings.elr) {
             (1, _) => "",
             (_, true) => " (ELR on)",
             (_, false) => " (ELR off)",

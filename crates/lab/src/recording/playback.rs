@@ -21,8 +21,8 @@ impl TraceScript {
     /// other times. This affects only the run that the lab shows, not the reported comparison with the model.
     pub fn of(trace: &Trace) -> TraceScript {
         let period = trace.settings.lag_check_period().0;
-        let mut best = script(trace, Millis(0), false);
-        let mut fewest = best.differences(trace);
+        let mut best = build_script(trace, Millis(0), false);
+        let mut fewest = best.count_differences(trace);
         let timings = [false, true].into_iter().flat_map(|short_pauses| {
             (0..replay::TICK_PHASES).map(move |phase| (phase, short_pauses))
         });
@@ -30,12 +30,12 @@ impl TraceScript {
             if fewest == 0 {
                 break;
             }
-            let candidate = script(
+            let candidate = build_script(
                 trace,
                 Millis(period * phase / replay::TICK_PHASES),
                 short_pauses,
             );
-            let count = candidate.differences(trace);
+            let count = candidate.count_differences(trace);
             if count < fewest {
                 (best, fewest) = (candidate, count);
             }
@@ -76,7 +76,7 @@ impl TraceScript {
     }
 
     /// Counts the recorded values that differ from the run's state, sampled just before the next step begins.
-    fn differences(&self, trace: &Trace) -> usize {
+    fn count_differences(&self, trace: &Trace) -> usize {
         let run = sim::run(&self.scenario);
         let mut known = Known::at_start(trace);
         let mut count = 0;
@@ -98,7 +98,7 @@ impl TraceScript {
     }
 }
 
-fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> TraceScript {
+fn build_script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> TraceScript {
     let mut scenario = trace.scenario();
     scenario.settings.isr_tick_phase = isr_tick_phase;
     if !trace.schedule.is_empty() {
@@ -158,7 +158,7 @@ mod tests {
             {
                 let trace = trace::read(&fs::read_to_string(path).unwrap()).unwrap();
                 let playback = TraceScript::of(&trace);
-                if playback.differences(&trace) > 0 {
+                if playback.count_differences(&trace) > 0 {
                     differing.push(trace.id);
                 }
             }

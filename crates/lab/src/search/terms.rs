@@ -45,7 +45,7 @@ impl Vocabulary {
         }
     }
 
-    pub fn read(&self, query: &str) -> ParsedQuery {
+    pub fn parse_query(&self, query: &str) -> ParsedQuery {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
         // A chunk is a whitespace-separated piece of the query. For each word, this holds the range of its chunk's
@@ -53,18 +53,18 @@ impl Vocabulary {
         let mut chunks: Vec<Range<usize>> = Vec::new();
         for chunk in query.split_whitespace() {
             let start = words.len();
-            words.extend(self.words_of(chunk));
+            words.extend(self.split_chunk(chunk));
             chunks.resize(words.len(), start..words.len());
         }
 
         let (mut phrases, mut is_exact, mut at) = (Vec::new(), true, 0);
-        while let Some((script, word)) = words.get(at) {
+        while let Some((system, word)) = words.get(at) {
             let chunk = &chunks[at];
             let is_first = at == chunk.start;
             let rest = join(&words[at..]);
             let listed = longest_prefix(&rest, self.synonyms.iter().flatten());
             let ignored = longest_prefix(&rest, self.ignored.iter());
-            let length = match script {
+            let length = match system {
                 WritingSystem::Letters | WritingSystem::Digits => {
                     self.known_phrase_length(&words[at..chunk.end])
                 }
@@ -85,13 +85,13 @@ impl Vocabulary {
                 phrases.push(join(&words[at..at + length]));
                 at += length;
             } else {
-                if *script == WritingSystem::Letters {
+                if *system == WritingSystem::Letters {
                     let completed = self.complete(word);
                     is_exact &= completed.is_some();
                     let guess = completed.or_else(|| self.correct(word));
                     phrases.extend(guess.map(|word| format!(" {word} ")));
-                } else if *script != WritingSystem::Han {
-                    is_exact &= *script == WritingSystem::Hangul && (!is_first || chunk.len() == 1);
+                } else if *system != WritingSystem::Han {
+                    is_exact &= *system == WritingSystem::Hangul && (!is_first || chunk.len() == 1);
                 }
                 at += 1;
             }
@@ -107,7 +107,7 @@ impl Vocabulary {
 
     /// Splits a chunk of the query into words. An unknown Java name such as `NotEnoughReplicasAfterAppend` is split at
     /// its capitals, and a known one such as `ZooKeeper` stays whole.
-    fn words_of(&self, chunk: &str) -> Vec<(WritingSystem, String)> {
+    fn split_chunk(&self, chunk: &str) -> Vec<(WritingSystem, String)> {
         let words = split(chunk);
         let joined = join(&words);
         if self.text.contains(&joined) || self.starts_with_listed_phrase(&joined) {
@@ -123,8 +123,8 @@ impl Vocabulary {
 
     /// Counts the leading words that also occur as a phrase in some document, as in "KIP-101" or "min.insync.replicas".
     fn known_phrase_length(&self, words: &[(WritingSystem, String)]) -> usize {
-        let is_latin = |(script, _): &&(WritingSystem, String)| {
-            matches!(script, WritingSystem::Letters | WritingSystem::Digits)
+        let is_latin = |(system, _): &&(WritingSystem, String)| {
+            matches!(system, WritingSystem::Letters | WritingSystem::Digits)
         };
         let lengths = 1..=words.iter().take_while(is_latin).count();
         let found = lengths.take_while(|length| self.text.contains(&join(&words[..*length])));

@@ -26,15 +26,15 @@ pub fn split(text: &str) -> Vec<(WritingSystem, String)> {
     let mut words: Vec<(WritingSystem, String)> = Vec::new();
     let mut previous = None;
     for c in text.chars().map(to_half_width) {
-        let script = WritingSystem::of(c);
-        let continues = script == previous
-            && matches!(script, Some(WritingSystem::Letters | WritingSystem::Digits));
-        match (script, words.last_mut()) {
+        let system = WritingSystem::of(c);
+        let continues = system == previous
+            && matches!(system, Some(WritingSystem::Letters | WritingSystem::Digits));
+        match (system, words.last_mut()) {
             (None, _) => {}
             (_, Some((_, word))) if continues => word.push(c.to_ascii_lowercase()),
-            (Some(script), _) => words.push((script, c.to_ascii_lowercase().to_string())),
+            (Some(system), _) => words.push((system, c.to_ascii_lowercase().to_string())),
         }
-        previous = script;
+        previous = system;
     }
     words.iter_mut().for_each(|(_, word)| stem(word));
     words

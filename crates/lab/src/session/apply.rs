@@ -89,7 +89,7 @@ impl Session {
             Command::ShowIdle(shown) => self.idle = shown,
             Command::ShowMessages(shown) if shown != self.messages => {
                 self.messages = shown;
-                self.follow_default_focus();
+                self.reset_playhead_unless_positioned();
             }
             Command::SetSpeed(speed) => self.set_speed(speed),
             Command::ShowHops(shown) => self.hop_by_hop = shown,
@@ -103,7 +103,7 @@ impl Session {
             Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
             Command::SetStyle(style) => {
                 self.style = Some(style);
-                self.follow_default_focus();
+                self.reset_playhead_unless_positioned();
             }
             Command::ShowMatrix(shown) => {
                 self.matrix = shown.then(|| Matrix::new(&self.result.script));
@@ -180,7 +180,7 @@ impl Session {
                 let text = recorded.text.clone();
                 self.origin = Origin::Recording(Arc::new(recorded));
                 self.open(text);
-                self.finish_link(id);
+                self.finish_recording_link(id);
             }
             Err(reason) => self.error = Some(CommandError::Recording(reason.to_string())),
         }
@@ -218,7 +218,7 @@ impl Session {
     pub(super) fn load_script(&mut self, script: Script, text: Arc<str>) {
         self.text = text;
         self.errors = Arc::new(Vec::new());
-        if !self.result.is_of(&script) {
+        if !self.result.is_run_of(&script) {
             self.run(script);
         }
     }
@@ -233,7 +233,7 @@ impl Session {
         };
         self.errors = Arc::new(errors);
         self.text = point.text;
-        if !self.result.is_of(&script) {
+        if !self.result.is_run_of(&script) {
             self.compared = None;
             self.run(script);
             self.set_compared(point.overrides);
@@ -244,7 +244,7 @@ impl Session {
 
     /// Runs a scenario. The playhead keeps its position unless the new run is shorter.
     pub(super) fn run(&mut self, script: Script) {
-        self.result = self.cache.result(&script);
+        self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
         if !self.player.playing {
             self.player.reset(self.player.positioned);

@@ -40,7 +40,7 @@ impl ComparedRun {
         cache: &mut RunCache,
     ) -> ComparedRun {
         let script = ComparedRun::script(&result.script, &overrides);
-        let other = cache.result(&script);
+        let other = cache.get_or_run(&script);
         let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
         ComparedRun {
             overrides,

@@ -13,7 +13,7 @@ use highwater_diagram::clock::Clock;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::{lines, rewrite};
-use crate::explain::{Remark, same_answer};
+use crate::explain::{Remark, unchanged_answer_remark};
 use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
@@ -52,7 +52,7 @@ pub fn reason<'a>(
     decided.or_else(|| result.event(moment?.event?))
 }
 
-fn values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>) -> Overrides {
+fn setting_values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>) -> Overrides {
     which
         .filter_map(|name| {
             let value = script.get(name.as_ref())?;
@@ -64,7 +64,7 @@ fn values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>) -> Over
 impl Session {
     /// Runs `script` as run B, even if its steps differ from run A's. The next edit of A replaces B's steps with A's.
     pub fn compare_script(&mut self, script: Script) {
-        let (a, b) = (&self.result, self.cache.result(&script));
+        let (a, b) = (&self.result, self.cache.get_or_run(&script));
         let differs = |name: &&str| a.script.get(name) != script.get(name);
         let set: Vec<_> = [&self.scenario.settings, script.settings()]
             .into_iter()
@@ -76,7 +76,7 @@ impl Session {
             .filter(|name| set.iter().any(|(other, _)| other == name))
             .chain([names::VOTERS]);
         self.compared = Some(Arc::new(ComparedRun {
-            overrides: Arc::new(values(&script, explicit.filter(differs))),
+            overrides: Arc::new(setting_values(&script, explicit.filter(differs))),
             comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
             result: b,
         }));
@@ -97,7 +97,7 @@ impl Session {
     fn remark_on_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed(&before.script).as_slice() {
-            [(name, ..)] => same_answer(Toggle::from_name(name)?, before, &b.result),
+            [(name, ..)] => unchanged_answer_remark(Toggle::from_name(name)?, before, &b.result),
             _ => None,
         }
     }
@@ -127,7 +127,7 @@ impl Session {
         self.compared = overrides.map(compared).map(Arc::new);
         self.rebuild_clock();
         if self.shows_story() {
-            self.follow_default_focus();
+            self.reset_playhead_unless_positioned();
         }
         self.playhead = self.clamp(self.playhead);
     }
@@ -143,7 +143,7 @@ impl Session {
         let script = &self.result.script;
         let mut next = match overrides {
             Some(overrides) => Overrides::clone(&overrides),
-            None => values(script, Toggle::ALL.into_iter().map(Toggle::name)),
+            None => setting_values(script, Toggle::ALL.into_iter().map(Toggle::name)),
         };
         let mut tried = script.clone();
         for (name, value) in changes {
@@ -175,9 +175,9 @@ impl Session {
             self.error = Some(CommandError::InvalidScript);
             return;
         };
-        let before = values(&self.result.script, overrides.iter().map(|(name, _)| name));
+        let before = setting_values(&self.result.script, overrides.iter().map(|(name, _)| name));
         let script = ComparedRun::script(&self.result.script, &overrides);
-        if self.result.is_of(&script) {
+        if self.result.is_run_of(&script) {
             return;
         }
         self.begin_edit();

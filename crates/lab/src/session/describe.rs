@@ -53,11 +53,11 @@ pub fn explain_row(
     sentences
 }
 
-/// The maximum number of records that `in_words` describes individually. It only counts the rest.
+/// The maximum number of records that `for_screen_reader` describes individually. It only counts the rest.
 const MAX_DESCRIBED_RECORDS: usize = 12;
 
 /// Describes the run for screen readers: `intro`, then each record's outcome and the final partition state.
-pub fn in_words(text: &Text, session: &Session, intro: String) -> String {
+pub fn for_screen_reader(text: &Text, session: &Session, intro: String) -> String {
     let result = session.result();
     let mut out = vec![intro];
     let records = &result.verdict.records;

@@ -10,7 +10,7 @@ use highwater_summary::trial::SettingsChange;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::{lines, naming, rewrite};
-use crate::explain::{prevented, same_answer};
+use crate::explain::{prevention_remark, unchanged_answer_remark};
 use crate::toggle::Toggle;
 
 impl Session {
@@ -20,7 +20,7 @@ impl Session {
             self.error = Some(CommandError::Setting { name, value, error });
             return;
         }
-        if self.result.is_of(&script) && self.errors.is_empty() {
+        if self.result.is_run_of(&script) && self.errors.is_empty() {
             self.error = None;
             return;
         }
@@ -32,7 +32,7 @@ impl Session {
                 _ if name == names::VOTERS => lines::with_setting(&self.text, &name, &value),
                 Some(entry) => entry.script(script.settings()),
                 // Change only the version line, so that `set client=…` picks up the new release's producer defaults.
-                None if name == "kafka.version" && lines::sets(&self.text, names::CLIENT) => {
+                None if name == "kafka.version" && lines::has_setting(&self.text, names::CLIENT) => {
                     lines::with_setting(&self.text, &name, &value)
                 }
                 None => rewrite::with_settings(&self.text, script.settings()),
@@ -69,8 +69,8 @@ impl Session {
         self.move_to_matching_scene(&before, playhead);
         // Skip the "prevented" remark during a comparison, where the reader compares A with B instead of with the
         // previous run.
-        let prevented = prevented(&before, &self.result).filter(|_| self.compared.is_none());
-        self.remark = prevented.or_else(|| same_answer(toggle?, &before, &self.result));
+        let prevented = prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());
+        self.remark = prevented.or_else(|| unchanged_answer_remark(toggle?, &before, &self.result));
     }
 
     /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`. Applies only if

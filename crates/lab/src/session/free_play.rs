@@ -84,7 +84,7 @@ impl Session {
         } else {
             self.playhead
         };
-        let story_is_over = self.runs().all(|run| run.hops.split(now).1.is_empty());
+        let is_past_last_hop = self.runs().all(|run| run.hops.split(now).1.is_empty());
         // A scenario can open with the playhead after its last step, while the cluster is still recovering. Unless the
         // user has moved the playhead, delay a new send until the recovery is over.
         let sends_after_script = is_send
@@ -94,7 +94,7 @@ impl Session {
                 .times
                 .last()
                 .is_none_or(|last| *last <= self.playhead.at);
-        if (story_is_over || sends_after_script) && !self.result.run.cut_off {
+        if (is_past_last_hop || sends_after_script) && !self.result.run.cut_off {
             // Let the cluster settle first. Otherwise a paused follower could still receive the next record, through a
             // fetch that was already waiting at the leader.
             let settled = self.end().at.plus(self.scenario.settings.settle);

@@ -79,7 +79,7 @@ impl Hops {
                 candidates.truncate(1);
             }
             hops.extend(
-                departure(run, first)
+                departure_hop(run, first)
                     .filter(|hop| hops.last().is_some_and(|last| last.instant < hop.instant)),
             );
             hops.extend(candidates.into_iter().map(|(event, weight)| Hop {
@@ -123,7 +123,7 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
 
 /// Returns a hop at the time when the message that caused `event` was sent, so that the user sees the message travel
 /// before its effect.
-fn departure(run: &Run, event: &Event) -> Option<Hop> {
+fn departure_hop(run: &Run, event: &Event) -> Option<Hop> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {
         return None;

@@ -43,7 +43,7 @@ fn is_comment(text: &str) -> bool {
 }
 
 /// Whether a `set` line of the script assigns the setting.
-pub fn sets(text: &str, name: &str) -> bool {
+pub fn has_setting(text: &str, name: &str) -> bool {
     text.lines()
         .flat_map(assignments)
         .any(|word| assigns(word, name))
@@ -52,7 +52,7 @@ pub fn sets(text: &str, name: &str) -> bool {
 /// Removes a setting from the `set` lines.
 pub fn without_setting(text: &str, name: &str) -> String {
     let edit = |line: &str| {
-        if !sets(line, name) {
+        if !has_setting(line, name) {
             return line.to_owned();
         }
         let mut words: Vec<_> = assignments(line)

@@ -43,7 +43,7 @@ impl Session {
 
     /// Returns the URL query that reopens the current view. With no `language`, the link opens in the reader's own.
     pub fn link(&self, language: Option<&str>) -> String {
-        let mut view = self.content();
+        let mut view = self.script_as_view();
         let (selected, playhead) = self.default_focus();
         if self.playhead != playhead {
             view.playhead = Some(match self.playhead.position {
@@ -90,7 +90,7 @@ impl Session {
 
     /// Returns a view with only its content and settings set. It identifies the exact script in the shortest way: by a
     /// recording id, a library id, or the script text.
-    fn content(&self) -> View {
+    fn script_as_view(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
             Origin::Recording(recorded)
@@ -107,13 +107,13 @@ impl Session {
         let mut read = Link::default();
         if let Some(entry) = library {
             read.view.content = Content::Library(entry.id.to_owned());
-            read.view.settings = overrides(entry.text, &self.scenario.settings);
-            if resolve(&mut read) == *self.text {
+            read.view.settings = required_overrides(entry.text, &self.scenario.settings);
+            if resolve_script(&mut read) == *self.text {
                 return read.view;
             }
         }
-        (read.view.content, read.view.settings) = without_settings(&self.text);
-        if resolve(&mut read) != *self.text {
+        (read.view.content, read.view.settings) = split_off_settings(&self.text);
+        if resolve_script(&mut read) != *self.text {
             read.view.content = Content::Script(self.text.to_string());
             read.view.settings = changed_defaults(&self.text);
         }
@@ -138,7 +138,7 @@ impl Session {
     }
 
     /// Applies the rest of the link once its recording has loaded.
-    pub(super) fn finish_link(&mut self, id: &str) {
+    pub(super) fn finish_recording_link(&mut self, id: &str) {
         let Some(opened) = self.opened.take() else {
             return;
         };
@@ -183,8 +183,8 @@ impl Session {
     }
 
     fn open_content(&mut self, read: &mut Link) {
-        let text = resolve(read);
-        let entry = entry_of(&read.view.content).unwrap_or(library::first());
+        let text = resolve_script(read);
+        let entry = library_entry_of(&read.view.content).unwrap_or(library::first());
         let origin = Origin::Library(entry.id);
         if *self.text != *text || self.origin != origin {
             self.open_text(text);
@@ -295,7 +295,7 @@ impl Session {
 }
 
 /// The built-in scenario that a link names, if any.
-fn entry_of(content: &Content) -> Option<&'static library::LibraryEntry> {
+fn library_entry_of(content: &Content) -> Option<&'static library::LibraryEntry> {
     match content {
         Content::Library(id) => library::find(id),
         Content::Recording(_) | Content::Script(_) => None,
@@ -319,7 +319,7 @@ fn apply_settings(read: &mut Link, settings: &mut Settings, mut done: impl FnMut
 
 /// Returns the link's `voters` value if it is valid for a cluster with these settings. Records an error if it is
 /// invalid.
-fn voters(read: &mut Link, settings: &Settings) -> Option<String> {
+fn validate_voters(read: &mut Link, settings: &Settings) -> Option<String> {
     let mut wanted = read.view.settings.iter();
     let value = wanted.find(|one| one.name == names::VOTERS)?.value.clone();
     let mut cluster = Script::from(Scenario {
@@ -337,7 +337,7 @@ fn voters(read: &mut Link, settings: &Settings) -> Option<String> {
 
 /// Returns the script that a link opens, with the link's settings applied. An unknown scenario is reported and replaced
 /// by the default.
-fn resolve(read: &mut Link) -> String {
+fn resolve_script(read: &mut Link) -> String {
     let is_script = matches!(read.view.content, Content::Script(_));
     let mut text = match read.view.content.clone() {
         Content::Script(text) => text,
@@ -353,7 +353,7 @@ fn resolve(read: &mut Link) -> String {
     };
     let mut scenario = parse(&text).unwrap_or_default();
     for (name, frozen_value, _) in frozen::changed_in(&Settings::default()) {
-        if !lines::sets(&text, name) {
+        if !lines::has_setting(&text, name) {
             // Ignoring the error is safe: a test checks every value in `frozen::DEFAULTS`.
             let _ = names::set(&mut scenario.settings, name, frozen_value);
             text = lines::with_setting(&text, name, frozen_value);
@@ -362,13 +362,13 @@ fn resolve(read: &mut Link) -> String {
     apply_settings(read, &mut scenario.settings, |set| {
         text = lines::with_setting(&text, &set.name, &set.value);
     });
-    if let Some(voters) = voters(read, &scenario.settings) {
+    if let Some(voters) = validate_voters(read, &scenario.settings) {
         return lines::with_setting(&text, names::VOTERS, &voters);
     }
     if is_script || read.view.settings.is_empty() {
         return text;
     }
-    let entry = entry_of(&read.view.content).unwrap_or(library::first());
+    let entry = library_entry_of(&read.view.content).unwrap_or(library::first());
     entry.script(&scenario.settings)
 }
 
@@ -376,7 +376,7 @@ fn resolve(read: &mut Link) -> String {
 /// them, or it would open with the old defaults.
 fn changed_defaults(text: &str) -> Vec<Setting> {
     frozen::changed_in(&Settings::default())
-        .filter(|(name, ..)| !lines::sets(text, name))
+        .filter(|(name, ..)| !lines::has_setting(text, name))
         .map(|(name, _, now)| setting(name, &now))
         .collect()
 }
@@ -389,7 +389,7 @@ fn setting(name: &str, value: &str) -> Setting {
 }
 
 /// Returns the settings that a link must include so that the script `text` runs with the settings `wanted`.
-fn overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
+fn required_overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
     let mut settings = changed_defaults(text);
     let mut from = parse(text).unwrap_or_default().settings;
     for known in names::ALL {
@@ -412,7 +412,7 @@ fn overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
 }
 
 /// Returns the script without its `set` lines, and the settings that those lines assigned.
-fn without_settings(text: &str) -> (Content, Vec<Setting>) {
+fn split_off_settings(text: &str) -> (Content, Vec<Setting>) {
     let mut rest = String::with_capacity(text.len());
     let mut settings = changed_defaults(text);
     for line in text.split_inclusive('\n') {

@@ -14,7 +14,7 @@ pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry
     let scenario = session.scenario();
     let entry = library::entries().find(|entry| entry.has_title(&scenario.title))?;
     let is_same = has_original_steps(entry, scenario)
-        || same_steps(&entry.script(&scenario.settings), scenario);
+        || has_same_steps(&entry.script(&scenario.settings), scenario);
     is_same.then_some(entry)
 }
 
@@ -37,7 +37,7 @@ pub fn is_shortened(session: &Session) -> bool {
     library_entry(session).is_some_and(|entry| !has_original_steps(entry, session.scenario()))
 }
 
-fn same_steps(script: &str, scenario: &Scenario) -> bool {
+fn has_same_steps(script: &str, scenario: &Scenario) -> bool {
     parse(script).is_ok_and(|other| other.steps == scenario.steps && other.start == scenario.start)
 }
 
@@ -63,7 +63,7 @@ pub fn name(text: &Text, session: &Session) -> String {
     if let Some(entry) = library_entry(session) {
         text.fill(entry.name, &[])
     } else if scenario.title.is_empty()
-        || script_with_same_title(session).is_some_and(|script| !same_steps(script, scenario))
+        || script_with_same_title(session).is_some_and(|script| !has_same_steps(script, scenario))
     {
         say!(text, Untitled)
     } else {

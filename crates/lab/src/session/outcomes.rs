@@ -47,7 +47,7 @@ impl Outcomes {
     /// Returns `None` if no row is valid.
     pub fn new(base: &Session, options: &mut WidgetOptions) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
-        let columns = variants(
+        let columns = run_variants(
             base,
             "columns",
             &options.figure.columns,
@@ -55,12 +55,12 @@ impl Outcomes {
             mistakes,
         );
         let max_rows = MAX_RUNS / columns.len().max(1);
-        let mut rows = variants(base, "rows", &options.figure.rows, max_rows, mistakes);
+        let mut rows = run_variants(base, "rows", &options.figure.rows, max_rows, mistakes);
         let mut runs = Vec::new();
         rows.retain(|row| {
             let sessions = match columns.is_empty() {
                 true => Ok(vec![row.session.clone()]),
-                false => columns.iter().map(|column| combine(row, column)).collect(),
+                false => columns.iter().map(|column| run_cell(row, column)).collect(),
             };
             let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(reset_view)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
@@ -109,7 +109,7 @@ pub fn check_row(
 }
 
 /// Parses and runs up to `max` rows or columns from the value of an attribute. Errors are added to `mistakes`.
-fn variants(
+fn run_variants(
     base: &Session,
     attribute: &str,
     written: &str,
@@ -143,7 +143,7 @@ fn prefix_error(place: &str, error: LinkError) -> LinkError {
 
 /// Runs a grid cell, with the changes of its row and its column. They may not assign the same setting, because one
 /// heading would then be wrong.
-fn combine(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkError> {
+fn run_cell(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkError> {
     let (first, second) = match column.has_content {
         true => (column, row),
         false => (row, column),
@@ -182,7 +182,7 @@ impl TableVariant {
                 let expected = Expected::OneOf(&["scenario", "script"]);
                 return Err(LinkError::new("", 0, "recording", expected));
             }
-            _ if has_content => open(&query)?,
+            _ if has_content => open_validated(&query)?,
             _ => with_settings(base, &read.view.settings)?,
         };
         Ok(TableVariant {
@@ -214,7 +214,7 @@ impl TableVariant {
     }
 }
 
-fn open(query: &str) -> Result<Session, LinkError> {
+fn open_validated(query: &str) -> Result<Session, LinkError> {
     let mut session = Session::from_link(query);
     let opened = session.opened.take();
     if let Some(mistake) = opened.iter().flat_map(|opened| &opened.mistakes).next() {

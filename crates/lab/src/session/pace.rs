@@ -25,7 +25,7 @@ impl Pace {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
         Pace {
             turning_points: turning_points.map(|event| event.at).collect(),
-            waits: run.events.iter().filter_map(expired_wait).collect(),
+            waits: run.events.iter().filter_map(expired_timeout).collect(),
         }
     }
 
@@ -62,7 +62,7 @@ pub(super) fn is_turning_point(event: &Event) -> bool {
 
 /// If `event` is the expiry of a broker's session or lag limit, returns the period since the broker's last heartbeat or
 /// catch-up.
-fn expired_wait(event: &Event) -> Option<Range<Millis>> {
+fn expired_timeout(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;
     }

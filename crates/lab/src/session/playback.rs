@@ -175,13 +175,13 @@ impl Session {
     }
 
     /// The last hop of `run` at or before the playhead.
-    fn hop(&self, run: &RunResult) -> Option<Hop> {
+    fn current_hop(&self, run: &RunResult) -> Option<Hop> {
         run.hops.split(self.playhead).0.last().copied()
     }
 
     /// The importance of the hop at the playhead's time, if there is one.
-    fn weight(&self) -> Option<Weight> {
-        let hops = self.runs().filter_map(|run| self.hop(run));
+    fn current_weight(&self) -> Option<Weight> {
+        let hops = self.runs().filter_map(|run| self.current_hop(run));
         hops.filter(|hop| hop.instant.at == self.playhead.at)
             .map(|hop| hop.weight)
             .max()
@@ -212,7 +212,7 @@ impl Session {
             }));
         }
         let latest = |run: &RunResult| {
-            let hop = self.hop(run).map(|hop| (hop.instant, hop.event));
+            let hop = self.current_hop(run).map(|hop| (hop.instant, hop.event));
             // The user can also put the playhead on an event at which playback does not stop.
             let exact = run
                 .moments
@@ -230,8 +230,8 @@ impl Session {
                     .filter(|(at, _)| Some(*at) == newest)
                     .map(|(_, event)| event)
             }),
-            explained: !self.player.playing || self.weight() == Some(Weight::Major),
-            skipped: (gap >= LONG_PAUSE && self.weight().is_some()).then_some(gap),
+            explained: !self.player.playing || self.current_weight() == Some(Weight::Major),
+            skipped: (gap >= LONG_PAUSE && self.current_weight().is_some()).then_some(gap),
         }
     }
 
@@ -318,15 +318,15 @@ impl Session {
     /// The real time in ms until the next frame, before [`Session::min_frame_ms`] and the user's speed are applied.
     fn usual_frame_ms(&self) -> f64 {
         let time = if self.plays_scenes() {
-            self.duration_in_scene()
+            self.scene_frame_ms()
         } else {
-            self.duration_of_hop()
+            self.hop_frame_ms()
         };
         time / self.player.speedup
     }
 
-    fn duration_of_hop(&self) -> f64 {
-        let reading = match self.weight() {
+    fn hop_frame_ms(&self) -> f64 {
+        let reading = match self.current_weight() {
             None => return 300.0,
             Some(Weight::Routine) => 250.0,
             Some(Weight::Minor) => 800.0,
@@ -342,7 +342,7 @@ impl Session {
 
     /// The real time in ms until the next frame when playback moves by scene. A scene's hops share at most
     /// [`MAX_SCENE_MS`].
-    fn duration_in_scene(&self) -> f64 {
+    fn scene_frame_ms(&self) -> f64 {
         let (previous, next) = self.scene_ends();
         if previous == Some(self.playhead) && self.playhead > self.begin() {
             return SCENE_END_PAUSE_MS;

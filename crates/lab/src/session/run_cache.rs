@@ -18,25 +18,25 @@ pub(super) struct RunCache(Vec<Arc<RunResult>>);
 
 impl RunCache {
     /// Returns the cached run, or simulates it.
-    pub(super) fn result(&mut self, script: &Script) -> Arc<RunResult> {
-        let known = self.0.iter().find(|result| result.is_of(script));
+    pub(super) fn get_or_run(&mut self, script: &Script) -> Arc<RunResult> {
+        let known = self.0.iter().find(|result| result.is_run_of(script));
         let result = known
             .cloned()
             .unwrap_or_else(|| RunResult::of_script(script.clone()));
-        self.keep(&result);
+        self.mark_newest(&result);
         result
     }
 
     /// Marks a run as the newest and evicts old ones.
-    fn keep(&mut self, result: &Arc<RunResult>) {
+    fn mark_newest(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());
-        while self.0.len() > 1 && (self.0.len() > MAX_RUNS || self.events() > MAX_EVENTS) {
+        while self.0.len() > 1 && (self.0.len() > MAX_RUNS || self.event_count() > MAX_EVENTS) {
             self.0.remove(0);
         }
     }
 
-    fn events(&self) -> usize {
+    fn event_count(&self) -> usize {
         self.0.iter().map(|result| result.run.events.len()).sum()
     }
 }

@@ -81,7 +81,7 @@ impl RunResult {
     }
 
     /// Whether this is the run of `script`. Comments and layout make no difference.
-    pub(super) fn is_of(&self, script: &Script) -> bool {
+    pub(super) fn is_run_of(&self, script: &Script) -> bool {
         let own = &self.script;
         let actions = |script: &Script| {
             let statements = script.statements().iter();

@@ -126,7 +126,7 @@ impl Session {
             Err(errors) => (Script::default(), errors),
         };
         let mut cache = RunCache::default();
-        let result = cache.result(&script);
+        let result = cache.get_or_run(&script);
         let unfolded = Set::new();
         let mut session = Session {
             origin: Origin::Library(id),
@@ -272,7 +272,7 @@ impl Session {
     }
 
     /// Moves the playhead to its default, unless the user has placed it.
-    pub(super) fn follow_default_focus(&mut self) {
+    pub(super) fn reset_playhead_unless_positioned(&mut self) {
         if !self.player.positioned {
             self.playhead = self.clamp(self.default_focus().1);
         }

@@ -35,7 +35,7 @@ impl Addresses {
     /// Returns the URL of the widget file at `path`, escaped for use in an HTML attribute.
     pub(super) fn file_url(&self, platform: Platform, path: &str) -> String {
         match self.files() {
-            FOLDER_URL => platform.own_url(&format!("{FOLDER_URL}{path}")),
+            FOLDER_URL => platform.author_site_url(&format!("{FOLDER_URL}{path}")),
             files => platform.escape_attribute(&format!("{files}{path}")),
         }
     }
@@ -56,7 +56,7 @@ impl Embed {
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
         match platform {
             Platform::Html | Platform::WordPress => format!("{script}\n{element}"),
-            Platform::Frame | Platform::Tistory => self.frame(),
+            Platform::Frame | Platform::Tistory => self.iframe_html(),
             Platform::Hugo => {
                 format!("{{{{< highwater `{attributes}` >}}}}{fallback}{{{{< /highwater >}}}}")
             }
@@ -96,7 +96,7 @@ impl Embed {
     }
 
     /// Writes a plain `<iframe>`, preceded by the figure's text for browsers without scripts.
-    fn frame(&self) -> String {
+    fn iframe_html(&self) -> String {
         let platform = self.form.platform;
         let mut url = self.frame_url();
         if !self.form.kind.is_lesson() {
@@ -104,7 +104,7 @@ impl Embed {
         }
         format!(
             r#"<div style="container-type:inline-size"><noscript>{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
-            self.card(&platform.escape_text(&self.title)),
+            self.summary_box(&platform.escape_text(&self.title)),
             platform.escape_attribute(&url),
             platform.escape_attribute(&self.title),
             self.reserved_heights()[1],

@@ -36,7 +36,7 @@ impl Embed {
     /// Returns the figure as lines of text: its table, its open question or its answer, or else a description of its
     /// diagram.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
-        let (run, options, outcomes) = self.run(session);
+        let (run, options, outcomes) = self.run_widget(session);
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
             let settings = settings_line(text, outcomes.scenarios(), parts).join(" · ");
@@ -84,7 +84,7 @@ impl Embed {
                     r#"<a href="{link}">{}</a>"#,
                     platform.escape_text(&self.title)
                 );
-                format!("<span {reserve}>{}</span>", self.card(&title))
+                format!("<span {reserve}>{}</span>", self.summary_box(&title))
             }
         }
     }
@@ -142,7 +142,7 @@ impl Embed {
 
     /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only inline elements, because
     /// a blog may wrap the snippet in a paragraph.
-    pub(super) fn card(&self, title: &str) -> String {
+    pub(super) fn summary_box(&self, title: &str) -> String {
         let platform = self.form.platform;
         let paragraphs = [
             &self.summary,

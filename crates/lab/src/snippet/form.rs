@@ -135,10 +135,10 @@ impl EmbedForm {
         };
         if kind == FigureKind::Table && figure.rows.trim().is_empty() {
             figure.rows = kind::compared_rows(session)
-                .unwrap_or_else(|| kind::rows_for_toggle(kind::deciding_toggle(session), session));
+                .unwrap_or_else(|| kind::rows_for_toggle(kind::default_table_toggle(session), session));
         }
         self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_positioned())
-            .then(|| kind::playhead_at(session, kind::first_moment(session)));
+            .then(|| kind::playhead_at(session, kind::initial_instant(session)));
         if !self.has_diagram_options() {
             (self.figure.question, self.start, self.end) = Default::default();
         }

@@ -106,7 +106,7 @@ pub(super) fn relevant_toggles(session: &Session) -> Vec<(Toggle, Part)> {
 
 /// Chooses the toggle that a new table compares. Weakening `acks` changes almost any run, so `acks` is chosen only if
 /// it is already below `all` or no other toggle matters.
-pub(super) fn deciding_toggle(session: &Session) -> Toggle {
+pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
     }
@@ -147,7 +147,7 @@ pub fn tables(text: &Text, session: &Session) -> Vec<(String, String)> {
 
 /// Chooses the initial instant of a cluster figure: the playhead if the user has moved it, and otherwise the script's
 /// `check` step if it has one.
-pub(super) fn first_moment(session: &Session) -> Instant {
+pub(super) fn initial_instant(session: &Session) -> Instant {
     let marked = session.result().marked_instant();
     let marked = marked.filter(|_| !session.is_positioned());
     marked.unwrap_or(session.playhead())
@@ -173,7 +173,7 @@ pub fn moments(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
             (playhead_at(session, row.end), name)
         })
         .collect();
-    let first = first_moment(session);
+    let first = initial_instant(session);
     let playhead = playhead_at(session, first);
     if moments.iter().all(|(moment, _)| *moment != playhead) {
         moments.insert(

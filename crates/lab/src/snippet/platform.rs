@@ -144,14 +144,14 @@ impl Platform {
     pub(super) fn picture_source(self, file: &str) -> String {
         match self {
             Self::Hugo | Self::Mdx => format!("/highwater/{file}"),
-            Self::Jekyll => self.own_url(&format!("/assets/highwater/{file}")),
+            Self::Jekyll => self.author_site_url(&format!("/assets/highwater/{file}")),
             _ => file.to_owned(),
         }
     }
 
     /// Returns the URL of a path on the author's site. For Jekyll, this is a Liquid expression that adds the site's
     /// base path. Hugo's shortcode adds that path itself.
-    pub(super) fn own_url(self, path: &str) -> String {
+    pub(super) fn author_site_url(self, path: &str) -> String {
         match self {
             Self::Jekyll => format!("{{{{ '{path}' | relative_url }}}}"),
             _ => path.to_owned(),

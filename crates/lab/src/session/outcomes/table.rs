@@ -31,8 +31,8 @@ impl Outcomes {
         let lines = (alike.iter()).map(|part| words(&self.runs[0], *part).line(text));
         let common = lines.reduce(|a, b| say!(text, SceneAlso, a, b));
         let table = match self.columns.is_empty() {
-            true => self.list(text, &shown),
-            false => self.grid(text, shown),
+            true => self.list_table(text, &shown),
+            false => self.grid_table(text, shown),
         };
         OutcomeTable {
             common: common.map_or_else(String::new, |list| say!(text, TableEveryRun, list)),
@@ -41,12 +41,12 @@ impl Outcomes {
     }
 
     /// Builds a table with a row for each run and a column for each of `parts`.
-    fn list(&self, text: &Text, parts: &[Part]) -> OutcomeTable {
+    fn list_table(&self, text: &Text, parts: &[Part]) -> OutcomeTable {
         let row = |(run, (row, session)): (usize, (&TableVariant, &Session))| {
             let heading = OutcomeHeading {
                 label: row.label(text),
                 settings: String::new(),
-                isr: isr(text, session),
+                isr: describe_isr(text, session),
             };
             let cell = |part: &Part| cell(text, run, session.result.answer(), *part);
             (heading, parts.iter().map(cell).collect())
@@ -56,7 +56,7 @@ impl Outcomes {
                 label: column_of(*part).label(text),
                 ..OutcomeHeading::default()
             };
-            (heading, share(*part))
+            (heading, relative_width(*part))
         };
         OutcomeTable {
             is_grid: false,
@@ -68,13 +68,13 @@ impl Outcomes {
 
     /// Builds a grid with a cell for each run. If the ISR depends only on the column, or only on the row, it goes in
     /// those headings instead of the cells.
-    fn grid(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
+    fn grid_table(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
         // Start every cell with the same part of the answer: the most serious one in which the runs differ.
         let first = self.runs[0].result.answer();
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
         parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
         let width = self.columns.len();
-        let isrs: Vec<String> = self.runs.iter().map(|run| isr(text, run)).collect();
+        let isrs: Vec<String> = self.runs.iter().map(|run| describe_isr(text, run)).collect();
         let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
         let by_row =
             !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));
@@ -87,7 +87,7 @@ impl Outcomes {
             isr: isr.cloned().unwrap_or_default(),
         };
         let cell = |run: usize| {
-            let mut cell = merged(text, run, self.runs[run].result.answer(), &parts);
+            let mut cell = grid_cell(text, run, self.runs[run].result.answer(), &parts);
             (cell.notes).extend((!by_column && !by_row).then(|| isrs[run].clone()));
             cell
         };
@@ -121,7 +121,7 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
 }
 
 /// Builds a grid cell that lists several parts of a run's answer. The first part decides the colour.
-fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
+fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line =
         |part, value: &str| say!(text, AnswerLine, name = column_of(part).label(text), value);
@@ -145,7 +145,7 @@ fn column_of(part: Part) -> FigurePart {
 }
 
 /// The relative width of a part's column.
-fn share(part: Part) -> u32 {
+fn relative_width(part: Part) -> u32 {
     match part {
         Part::Data => 28,
         Part::Copies => 17,
@@ -156,7 +156,7 @@ fn share(part: Part) -> u32 {
 
 /// Describes a run's first and last ISR, such as "ISR {1, 2, 3} → {1} → {1, 2}". The smallest ISR is included if it is
 /// smaller than both, because it explains why an acknowledged record has few copies.
-fn isr(text: &Text, session: &Session) -> String {
+fn describe_isr(text: &Text, session: &Session) -> String {
     let index = session.result.index();
     let (first, last) = (&index.after(0).partition, &index.last().partition);
     let isrs = index.spans(|status| Some(status.partition.isr.clone()));
