@@ -55,7 +55,7 @@ pub fn analyze(
         config.mark_min_isr_unknown();
     }
     let cluster = Cluster::inspect(&mut reading, &config, &findings);
-    check_findings(&findings, &mut reading);
+    warn_inconsistent_and_unused(&findings, &mut reading);
 
     let mut simulator = Simulator::new(&profiles);
     for finding in &mut findings {
@@ -70,7 +70,7 @@ pub fn analyze(
     let is_running = described(&findings).next().is_some() || reading.quorum.is_described;
     let basis = if !is_running && !findings.is_empty() {
         Basis::Files
-    } else if reading.has_files {
+    } else if reading.has_file_settings {
         Basis::Both
     } else {
         Basis::Cluster
@@ -99,7 +99,7 @@ pub fn analyze(
         cluster,
         findings,
     };
-    report.assessment = assessment::one_failure(&report, loses_record, deciding);
+    report.assessment = assessment::assess_one_failure(&report, loses_record, deciding);
     Ok(ImportReport { profiles, ..report })
 }
 
@@ -108,13 +108,13 @@ pub fn analyze(
 fn example_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described
-        && !reading.has_files
+        && !reading.has_file_settings
         && config.is_unknown(DEFAULT_REPLICATION_FACTOR);
     if topics.is_empty() && reading.partitions.is_empty() && !has_only_quorum {
         topics.insert("");
     }
     let internal = INTERNAL_TOPICS.into_iter();
-    let weak = internal.filter(|topic| config.is_weak(*topic, reading));
+    let weak = internal.filter(|topic| config.is_internal_topic_at_risk(*topic, reading));
     topics.extend(weak.map(|topic| topic.name));
     for (_, partition) in &reading.partitions {
         topics.remove(partition.topic.as_str());
@@ -165,7 +165,7 @@ fn group_into_profiles(
 }
 
 /// Warns about partitions whose state is inconsistent, and about checkpoint files that match no single partition.
-fn check_findings(findings: &[PartitionHealth], reading: &mut Reading) {
+fn warn_inconsistent_and_unused(findings: &[PartitionHealth], reading: &mut Reading) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {
             reading.warn(at, Problem::Inconsistent(partition.name()));

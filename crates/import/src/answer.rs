@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::finding::Status;
 use crate::location::Location;
-use crate::problem::{Problem, UnreadForm};
+use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::Majority;
 
 /// Whether the cluster withstands one crash, or the requested shutdown. Ordered worst first.
@@ -48,7 +48,7 @@ pub enum Reason {
     /// This line belongs to a chart, wrapper, image or application whose behaviour is not known.
     UnknownSoftware(Location),
     /// This line configures known software in a way that may not take effect.
-    UnreadForm(Location, UnreadForm),
+    UncertainConfig(Location, UncertainConfig),
     /// The stop would not be safe if these nodes, whose racks are not known, were in the zone.
     UnknownRacks(Vec<u32>),
     /// Part of the input is missing or unreadable.

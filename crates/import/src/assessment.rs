@@ -29,28 +29,28 @@ impl Assessment {
         }
         self.add_majority(Trigger::Now, report.cluster.quorum.majority_without(&[]));
         for status in [Status::Offline, Status::BelowMinIsr] {
-            self.add_partitions(report, status);
+            self.add_partitions_with_status(report, status);
         }
     }
 
-    fn add_partitions(&mut self, report: &ImportReport, status: Status) {
+    fn add_partitions_with_status(&mut self, report: &ImportReport, status: Status) {
         let count = report.described_with_status(status).count();
         self.add_count(count, |n| Reason::Partitions(status, n));
     }
 
     fn add_input_problems(&mut self, report: &ImportReport) {
-        if problems(report).any(Problem::is_damage) {
+        if problems(report).any(Problem::is_incomplete_input) {
             self.add(Reason::Damaged);
         }
         if report.findings.iter().any(|it| it.partition.from_log) {
             self.add(Reason::OnlyLogs);
         }
         if report.findings.is_empty() {
-            self.add(nothing_checked(report));
+            self.add(no_partitions_reason(report));
         }
     }
 
-    fn add_unknown<'a>(&mut self, names: impl IntoIterator<Item = &'a str>) {
+    fn add_unknown_settings<'a>(&mut self, names: impl IntoIterator<Item = &'a str>) {
         for name in names {
             self.add(Reason::UnknownSetting(name.to_owned()));
         }
@@ -65,13 +65,13 @@ impl Assessment {
     fn add_majority(&mut self, trigger: Trigger, majority: Majority) {
         match majority {
             Majority::Lost | Majority::InDoubt => self.add(Reason::Quorum(trigger, majority)),
-            Majority::Uncounted => self.add_unknown([VOTERS]),
+            Majority::Uncounted => self.add_unknown_settings([VOTERS]),
             Majority::Kept => {}
         }
     }
 
     /// Adds a reason if `trigger` leaves the quorum's majority in a worse state than it is in now.
-    fn add_quorum(&mut self, report: &ImportReport, trigger: Trigger, majority: Majority) {
+    fn add_majority_if_worse(&mut self, report: &ImportReport, trigger: Trigger, majority: Majority) {
         if majority < report.cluster.quorum.majority_without(&[]) {
             self.add_majority(trigger, majority);
         }
@@ -79,15 +79,15 @@ impl Assessment {
 
     /// Adds the reason why a file's settings may have no effect. An uncertain config is preferred to unknown software,
     /// because it is more specific.
-    fn add_unverified(&mut self, report: &ImportReport, at: Location) {
-        let form = report
+    fn add_unverified_reason(&mut self, report: &ImportReport, at: Location) {
+        let uncertain = report
             .problems
             .iter()
             .find_map(|(at, problem)| match problem {
-                Problem::UnreadForm(form) => Some(Reason::UnreadForm(*at, *form)),
+                Problem::UncertainConfig(kind) => Some(Reason::UncertainConfig(*at, *kind)),
                 _ => None,
             });
-        self.add(form.unwrap_or(Reason::UnknownSoftware(at)));
+        self.add(uncertain.unwrap_or(Reason::UnknownSoftware(at)));
     }
 }
 
@@ -95,7 +95,7 @@ fn problems(report: &ImportReport) -> impl Iterator<Item = &Problem> {
     report.problems.iter().map(|(_, problem)| problem)
 }
 
-fn nothing_checked(report: &ImportReport) -> Reason {
+fn no_partitions_reason(report: &ImportReport) -> Reason {
     if report.ignored.is_empty() {
         Reason::NoPartitions
     } else {
@@ -154,18 +154,18 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
 
     let mut assessment = Assessment::default();
     assessment.add_current_problems(report);
-    let harmful = impacts.iter().filter(|impact| impact.effect.is_harm());
+    let harmful = impacts.iter().filter(|impact| impact.effect.is_outage_or_loss());
     assessment.add_count(
         harmful.map(|impact| impact.partitions.len()).sum(),
         Reason::StopHarms,
     );
     let majority = report.cluster.quorum.majority_without(brokers);
-    assessment.add_quorum(report, Trigger::Stop, majority);
+    assessment.add_majority_if_worse(report, Trigger::Stop, majority);
     // The results are discarded. The calls only record which unknown settings decide whether a partition is already
     // unavailable.
     for (_, finding) in described(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
-        simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_harm()));
+        simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_outage_or_loss()));
     }
 
     assessment.add_input_problems(report);
@@ -173,22 +173,22 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
         assessment.add(Reason::Filtered(at));
     }
     if !report.has_partitions() {
-        assessment.add(nothing_checked(report));
+        assessment.add(no_partitions_reason(report));
     }
-    assessment.add_unknown(simulator.deciding_settings());
+    assessment.add_unknown_settings(simulator.deciding_settings());
     // A controlled shutdown loses no write, whatever the producer's acks.
     let matters = |name: &&str| {
         [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
             || (*name == ACKS && report.cluster.stops_abruptly)
     };
     let unread = report.unread_settings.iter().map(String::as_str);
-    assessment.add_unknown(unread.filter(matters));
+    assessment.add_unknown_settings(unread.filter(matters));
     let mut unverified = report.unverified_settings.iter().map(String::as_str);
     if let Some(at) = report
         .unknown_software
         .filter(|_| unverified.any(|name| matters(&name)))
     {
-        assessment.add_unverified(report, at);
+        assessment.add_unverified_reason(report, at);
     }
     if let Some(impact) = impacts
         .iter()
@@ -205,7 +205,7 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
 }
 
 /// Answers "does the cluster withstand the crash of any one node?".
-pub(crate) fn one_failure(
+pub(crate) fn assess_one_failure(
     report: &ImportReport,
     loses_record: bool,
     deciding: BTreeSet<&str>,
@@ -213,12 +213,12 @@ pub(crate) fn one_failure(
     let mut assessment = Assessment::default();
     let findings = || report.findings.iter();
     assessment.add_current_problems(report);
-    assessment.add_partitions(report, Status::OneFailureAway);
+    assessment.add_partitions_with_status(report, Status::OneFailureAway);
     let quorum = &report.cluster.quorum;
     match quorum.too_few_voters() {
         Some(count) => assessment.add(Reason::Hazard(Problem::FragileQuorum(count))),
         None if problems(report).any(|problem| matches!(problem, Problem::FragileQuorum(_))) => {}
-        None => assessment.add_quorum(
+        None => assessment.add_majority_if_worse(
             report,
             Trigger::Failure,
             quorum.majority_after_one_failure(),
@@ -234,18 +234,18 @@ pub(crate) fn one_failure(
         assessment.add(Reason::Hazard(problem.clone()));
     }
     // A running cluster reports its own state, so a file of unknown software matters only if a setting comes from it.
-    let rests_on_files =
+    let depends_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
-    if let Some(at) = report.unknown_software.filter(|_| rests_on_files) {
-        assessment.add_unverified(report, at);
+    if let Some(at) = report.unknown_software.filter(|_| depends_on_files) {
+        assessment.add_unverified_reason(report, at);
     }
     assessment.add_input_problems(report);
-    assessment.add_unknown(deciding);
+    assessment.add_unknown_settings(deciding);
     let unread = report.unread_settings.iter().map(String::as_str);
     // Controlled shutdown and the voters matter only for stopping a node, which needs a running cluster.
     let matters =
         |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
-    assessment.add_unknown(unread.filter(matters));
+    assessment.add_unknown_settings(unread.filter(matters));
     if let Some(finding) = findings().find(|finding| finding.status == Status::NotSimulated) {
         assessment.add_not_simulated(finding, &[]);
     }

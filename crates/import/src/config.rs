@@ -19,7 +19,7 @@ use crate::reading::{Reading, ShownConfigs};
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
-const DECISIVE: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
+const DURABILITY_SETTINGS: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
 /// The replication factor assumed for a typical topic. It is also Kafka's default for internal topics.
 pub const TYPICAL_REPLICAS: usize = 3;
@@ -117,7 +117,7 @@ impl Config {
         let name = edit.canonical_name();
         let value = keys::canonical_value(name, &edit.value);
         if !matches!(edit.target, Target::Topics(_)) {
-            self.assume(name, &value, Origin::Edited);
+            self.set_if_absent(name, &value, Origin::Edited);
         }
         for (index, row) in self.rows.iter_mut().enumerate() {
             if row.name == name && (edit.target == Target::Everywhere || edit.target == row.target)
@@ -157,13 +157,13 @@ impl Config {
             (false, _, true) => (TYPICAL_REPLICAS, Origin::Typical),
             _ => (TYPICAL_REPLICAS, Origin::Unknown),
         };
-        self.assume(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
+        self.set_if_absent(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
         // If the input has only the settings of an unrecognized client, its default `acks` is unknown.
         if only_clients
             && !reading.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
         {
-            self.assume(ACKS, "1", Origin::Unknown);
+            self.set_if_absent(ACKS, "1", Origin::Unknown);
         }
         if only_clients
             && !self.is_unread(MIN_ISR)
@@ -171,13 +171,13 @@ impl Config {
                 .replication_factor("")
                 .is_none_or(|factor| factor >= TYPICAL_REPLICAS)
         {
-            self.assume(MIN_ISR, "2", Origin::Typical);
+            self.set_if_absent(MIN_ISR, "2", Origin::Typical);
         }
     }
 
     fn add_release_defaults(&mut self, reading: &Reading) {
         if self.is_unread(ACKS) || reading.has_ambiguous_client {
-            self.assume(ACKS, "1", Origin::Unknown);
+            self.set_if_absent(ACKS, "1", Origin::Unknown);
         }
         let defaults = self.shared_query();
         let is_guessed = self.row(VERSION).is_none_or(SettingRow::is_assumed);
@@ -189,21 +189,21 @@ impl Config {
         };
         self.oldest_release = is_guessed.then_some(oldest);
         if is_guessed && oldest < Version::V0_11 {
-            self.assume(UNCLEAN, "false", Origin::Unknown);
+            self.set_if_absent(UNCLEAN, "false", Origin::Unknown);
         }
         // These releases run with ZooKeeper or with KRaft. Only KRaft reports an ELR.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
             && !reading.reports_elr
         {
-            self.assume(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
+            self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
         // ELR is on by default only in new clusters, and a running one may have been upgraded.
         if defaults.value(ELR) == "on" && (is_guessed || !reading.partitions.is_empty()) {
-            self.assume(ELR, "off", Origin::Unknown);
+            self.set_if_absent(ELR, "off", Origin::Unknown);
         }
-        for name in DECISIVE {
-            self.assume(name, &defaults.value(name), Origin::Default);
+        for name in DURABILITY_SETTINGS {
+            self.set_if_absent(name, &defaults.value(name), Origin::Default);
         }
     }
 
@@ -230,7 +230,7 @@ impl Config {
         self.unread.iter().any(|other| other == name)
     }
 
-    fn own_row(&self, topic: &str, name: &str) -> Option<usize> {
+    fn topic_override_index(&self, topic: &str, name: &str) -> Option<usize> {
         self.topics
             .get(topic)?
             .iter()
@@ -240,7 +240,7 @@ impl Config {
 
     /// The settings of a topic. `is_running` is true if the input describes its partitions.
     pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
-        let index = |name| self.own_row(topic, name).unwrap_or(self.shared[name]);
+        let index = |name| self.topic_override_index(topic, name).unwrap_or(self.shared[name]);
         let shown = reading
             .topics
             .get(topic)
@@ -268,7 +268,7 @@ impl Config {
         // Kafka creates these topics with a min ISR of their own.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
             && shown == ShownConfigs::Hidden
-            && self.own_row(topic, MIN_ISR).is_none()
+            && self.topic_override_index(topic, MIN_ISR).is_none()
         {
             config.min_isr = self.row(internal.min_isr).map_or("2", |row| &row.value);
             config.lowest_min_isr = None;
@@ -307,9 +307,9 @@ impl Config {
         query
     }
 
-    fn factor_row(&self, topic: &str) -> Option<&SettingRow> {
+    fn replication_factor_row(&self, topic: &str) -> Option<&SettingRow> {
         let own = self
-            .own_row(topic, REPLICATION_FACTOR)
+            .topic_override_index(topic, REPLICATION_FACTOR)
             .map(|index| &self.rows[index]);
         own.or_else(|| match keys::internal_topic(topic) {
             Some(internal) => self.row(internal.factor),
@@ -321,7 +321,7 @@ impl Config {
 
     /// The replication factor of a topic whose partitions are not in the input, if it is known.
     pub fn replication_factor(&self, topic: &str) -> Option<usize> {
-        match (self.factor_row(topic), keys::internal_topic(topic)) {
+        match (self.replication_factor_row(topic), keys::internal_topic(topic)) {
             (Some(row), _) => row.known_value()?.parse().ok(),
             (None, internal) => (!self.is_unread(internal?.factor)).then_some(TYPICAL_REPLICAS),
         }
@@ -329,7 +329,7 @@ impl Config {
 
     /// Whether an internal topic has fewer than three replicas, no more replicas than its min ISR, or more replicas
     /// than there are brokers.
-    pub fn is_weak(&self, topic: InternalTopic, reading: &Reading) -> bool {
+    pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, reading: &Reading) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
         };
@@ -350,7 +350,7 @@ impl Config {
     pub fn unverified_settings(&self, findings: &[PartitionHealth]) -> Vec<String> {
         let is_used = |index: usize, row: &SettingRow| match row.name.as_str() {
             MIN_ISR | UNCLEAN => findings.iter().any(|finding| {
-                let own = self.own_row(&finding.partition.topic, &row.name);
+                let own = self.topic_override_index(&finding.partition.topic, &row.name);
                 own.unwrap_or(self.shared[&row.name]) == index
             }),
             name => [ACKS, CONTROLLED_SHUTDOWN, VOTERS].contains(&name),
@@ -377,26 +377,26 @@ impl Config {
                 DEFAULT_REPLICATION_FACTOR => {
                     at.is_some()
                         || self
-                            .factor_row(&partition.topic)
+                            .replication_factor_row(&partition.topic)
                             .is_none_or(|row| row.name != name)
                 }
-                _ => self.own_row(&partition.topic, name).is_some(),
+                _ => self.topic_override_index(&partition.topic, name).is_some(),
             });
         }
         self.rows
             .retain(|row| !(row.is_assumed() && unused.contains(row.name.as_str())));
         self.rows.sort_by_cached_key(|row| {
-            let rank = DECISIVE
+            let rank = DURABILITY_SETTINGS
                 .iter()
                 .position(|name| *name == row.name)
-                .unwrap_or(DECISIVE.len());
+                .unwrap_or(DURABILITY_SETTINGS.len());
             (rank, row.name.clone(), row.target.clone())
         });
         self.rows
     }
 
     /// Adds a cluster-wide value, unless the setting already has one.
-    fn assume(&mut self, name: &str, value: &str, origin: Origin) {
+    fn set_if_absent(&mut self, name: &str, value: &str, origin: Origin) {
         if self.row(name).is_none() {
             self.push(name, value, origin, Target::Cluster);
         }

@@ -48,7 +48,7 @@ pub struct Layer {
     /// For a Spring property, the order in which Spring merges it into the client's config.
     pub spring_rank: Option<u8>,
     /// Whether a broker would ignore the key as written.
-    pub unknown_to_broker: bool,
+    pub is_ignored_by_broker: bool,
     /// Whether no known software reads the key, so that it may have no effect.
     pub is_unverified: bool,
     /// Whether the software's default differs between versions. The value is then the least safe of those defaults.

@@ -56,11 +56,11 @@ pub enum OutageEffect {
 
 impl OutageEffect {
     /// Whether the partition is known to go offline, fall below min ISR or lose records.
-    pub fn is_harm(self) -> bool {
+    pub fn is_outage_or_loss(self) -> bool {
         self <= OutageEffect::LosesLatest
     }
 
-    /// Like [`OutageEffect::is_harm`], but also true if the effect is unknown or was not simulated.
+    /// Like [`OutageEffect::is_outage_or_loss`], but also true if the effect is unknown or was not simulated.
     pub fn is_risk(self) -> bool {
         self <= OutageEffect::NotSimulated
     }

@@ -117,7 +117,7 @@ impl<'a> ReportJson<'a> {
             partitions: partitions(report),
             settings: stated.into_iter().map(pair).collect(),
             assumed: rows().filter(|row| row.is_assumed()).map(pair).collect(),
-            setting_sources: rows().map(source).collect(),
+            setting_sources: rows().map(setting_source).collect(),
             epochs: report.epochs.as_ref().map_or(&[], |(_, epochs)| epochs),
             warnings: report
                 .problems
@@ -206,7 +206,7 @@ fn findings(report: &ImportReport) -> Vec<FindingJson<'_>> {
         .collect()
 }
 
-fn source(row: &SettingRow) -> Value {
+fn setting_source(row: &SettingRow) -> Value {
     let (origin, at) = match row.origin {
         Origin::Read(at) => ("read", Some(at)),
         Origin::Inferred(at) => ("inferred", Some(at)),

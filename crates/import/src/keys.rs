@@ -138,7 +138,7 @@ const ALIASES: [(&str, &str); 4] = [
 
 /// The words that may precede a setting's name in a key. After any other word the key is a different setting, such as
 /// `config.storage.replication.factor`.
-const CONTAINERS: [&str; 14] = [
+const PARENT_WORDS: [&str; 14] = [
     "streams",
     "kafka",
     "cfg",
@@ -191,14 +191,14 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
 fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
-    let in_container = words()
+    let has_parent_word = words()
         .next()
-        .is_some_and(|last| CONTAINERS.contains(&last));
+        .is_some_and(|last| PARENT_WORDS.contains(&last));
     // The word nearest to the name decides, because a service called "consumer" may configure a producer.
     let client = words()
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
-        (Owner::Broker, _) => in_container,
+        (Owner::Broker, _) => has_parent_word,
         // Only a producer has `acks`, so any key below `kafka` counts, whatever the application calls its parent.
         (_, Some("producer") | None)
             if name == ACKS && has("kafka") && !has("commit") && !has("spring") =>
@@ -206,11 +206,11 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
             true
         }
         (Owner::Producer, Some("outgoing")) | (Owner::Consumer, Some("incoming")) => true,
-        (Owner::Producer, Some("producer")) | (Owner::Consumer, Some("consumer")) => in_container,
+        (Owner::Producer, Some("producer")) | (Owner::Consumer, Some("consumer")) => has_parent_word,
         (_, Some(_)) => false,
         // Brokers have a `request.timeout.ms` too, so the key counts as the producer's only in a Spring config.
-        (_, None) if name == "request.timeout.ms" => in_container && has("spring"),
-        (_, None) => in_container && (name != "retries" || has("kafka")),
+        (_, None) if name == "request.timeout.ms" => has_parent_word && has("spring"),
+        (_, None) => has_parent_word && (name != "retries" || has("kafka")),
     }
 }
 

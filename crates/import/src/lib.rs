@@ -44,7 +44,7 @@ pub use finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
 pub use limit::InputLimit;
 pub use location::Location;
 pub use partition::Partition;
-pub use problem::{Problem, UnreadForm};
+pub use problem::{Problem, UncertainConfig};
 pub use profile::Profile;
 pub use quorum::{Majority, Quorum};
 pub use reading::Format;

@@ -139,7 +139,7 @@ fn keep_last_of_each_key(
     entries.reverse();
     entries.retain(|&entry| {
         let layer = &entry.layer;
-        if layer.key.is_none() || reading.joined_sections.contains(&layer.section) {
+        if layer.key.is_none() || reading.concatenated_sections.contains(&layer.section) {
             return true;
         }
         let Some(next) = later.insert((layer.section, &layer.key), entry) else {

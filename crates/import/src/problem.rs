@@ -6,7 +6,7 @@ use crate::keys::{ACKS, MIN_ISR};
 
 /// A way of configuring known software whose effect is not known, so that the settings in it may not apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum UnreadForm {
+pub enum UncertainConfig {
     /// Settings as a string, a list or a map, where the software expects another of these.
     WrongType,
     /// A key is repeated or replaces another, so the settings under one of them may be dropped.
@@ -35,7 +35,7 @@ pub enum Problem {
     /// A container takes its settings from a file that is not in the input.
     MountedConfig,
     /// Known software is configured in a way that may not take effect.
-    UnreadForm(UnreadForm),
+    UncertainConfig(UncertainConfig),
     /// The line seems to be about this setting, but was not understood.
     NotUnderstood(String),
     /// A block comment or a multi-line string mentions this setting.
@@ -105,7 +105,7 @@ pub enum Problem {
 
 impl Problem {
     /// Whether part of the input is missing or unreadable, which rules out "safe".
-    pub(crate) fn is_damage(&self) -> bool {
+    pub(crate) fn is_incomplete_input(&self) -> bool {
         matches!(
             self,
             Problem::InvalidSetting(..)

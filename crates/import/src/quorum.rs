@@ -177,12 +177,12 @@ fn absent_brokers(
         let partition = &finding.partition;
         down.extend(&partition.offline);
         for id in &partition.replicas {
-            let is_here = partition.leader.is_some() && partition.isr.contains(id);
-            let known = in_sync.entry(*id).or_insert(is_here);
+            let is_in_isr = partition.leader.is_some() && partition.isr.contains(id);
+            let known = in_sync.entry(*id).or_insert(is_in_isr);
             *known = if is_repeated {
-                *known && is_here
+                *known && is_in_isr
             } else {
-                *known || is_here
+                *known || is_in_isr
             };
         }
     }

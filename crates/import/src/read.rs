@@ -17,7 +17,7 @@ mod deployment;
 mod describe;
 mod document;
 mod fields;
-mod form;
+mod uncertain_config;
 mod hcl;
 mod identify;
 mod image;
@@ -70,7 +70,7 @@ pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     reading.entries.sort_by_key(|entry| entry.at);
     attachment::check(&mut reading);
     sections::apply(&mut reading);
-    quorum::count_controllers(&mut reading);
+    quorum::infer_dynamic_voters(&mut reading);
     producer::check(&mut reading);
     completeness::check_counts(&mut reading);
     Ok(reading)

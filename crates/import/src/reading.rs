@@ -13,7 +13,7 @@ use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::node_values::NodeValues;
 use crate::partition::Partition;
-use crate::problem::{Problem, UnreadForm};
+use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::QuorumReading;
 use crate::software::Software;
 
@@ -116,14 +116,14 @@ pub struct NodeRoles {
 pub struct Profiles {
     pub activated: BTreeSet<String>,
     /// Whether profiles are also chosen in a way that is not evaluated, such as a variable or a group.
-    pub undecided: bool,
-    pub of_section: BTreeMap<Section, Rc<str>>,
+    pub is_undecided: bool,
+    pub by_section: BTreeMap<Section, Rc<str>>,
 }
 
 impl Profiles {
     /// The active profiles. `None` if the input activates none, or does so in a way that is not evaluated.
     pub fn active(&self) -> Option<&BTreeSet<String>> {
-        (!self.undecided && !self.activated.is_empty()).then_some(&self.activated)
+        (!self.is_undecided && !self.activated.is_empty()).then_some(&self.activated)
     }
 }
 
@@ -147,7 +147,7 @@ pub struct Reading {
     /// The sections that hold a broker's config, so that Kafka's defaults apply to what they omit.
     pub broker_sections: BTreeSet<Section>,
     /// The sections that hold several blocks, or several files without a separator.
-    pub joined_sections: BTreeSet<Section>,
+    pub concatenated_sections: BTreeSet<Section>,
     /// The keys that occur once per file, such as `broker.id`, with their sections. A repeat shows that files were
     /// joined.
     pub signatures: BTreeSet<(Section, &'static str)>,
@@ -159,7 +159,7 @@ pub struct Reading {
     /// are.
     pub controller_omissions: BTreeMap<&'static str, Location>,
     /// Keys that resemble a broker setting. A broker would ignore them, but another program may read them.
-    pub stray_keys: Vec<(Section, Location, &'static str)>,
+    pub lookalike_keys: Vec<(Section, Location, &'static str)>,
     /// The name of each known software in the input, with its [`Software::source`].
     pub software: BTreeMap<&'static str, &'static str>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
@@ -174,16 +174,16 @@ pub struct Reading {
     pub mounted_config: Option<Location>,
     /// The first StatefulSet without a known image. It may be the program that reads a `server.properties` in the
     /// input.
-    pub other_stateful_set: Option<Location>,
+    pub unknown_stateful_set: Option<Location>,
     /// The first workload without a known image. It may be the program that reads a `server.properties` in a ConfigMap.
-    pub other_workload: Option<Location>,
+    pub unknown_workload: Option<Location>,
     /// Whether a ConfigMap or a Secret holds a `server.properties`.
-    pub has_config_map: bool,
+    pub has_config_map_properties: bool,
     pub has_known_image: bool,
     /// Whether a broker's own config file is in the input.
     pub has_broker_file: bool,
     /// Whether a setting that can change the answer comes from a file rather than from a tool.
-    pub has_files: bool,
+    pub has_file_settings: bool,
     /// The lowest `inter.broker.protocol.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
     pub racks: NodeValues,
@@ -201,9 +201,9 @@ pub struct Reading {
     /// Whether a client's default `acks` depends on a version that the input does not show.
     pub has_ambiguous_client: bool,
     /// Whether the input names kafka-python's major version.
-    pub has_python_version: bool,
+    pub has_kafka_python_version: bool,
     /// The producers in code that seem to leave `acks` at a default which may not be `all`.
-    pub default_producers: Vec<Location>,
+    pub producers_without_acks: Vec<Location>,
     /// Whether the brokers report an ELR, even an empty one.
     pub reports_elr: bool,
     /// The first limit that was exceeded. Nothing more is stored after that.
@@ -214,13 +214,13 @@ pub struct Reading {
     replica_count: usize,
     last_section: Section,
     /// The implied settings that were recorded, each with the index of its source.
-    hints: BTreeSet<(usize, Scope, &'static str, String)>,
+    implied_settings: BTreeSet<(usize, Scope, &'static str, String)>,
     warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
 
 impl Reading {
     /// Records `limit` as exceeded if `count` is above it. Returns whether the input is still within every limit.
-    pub fn allows(&mut self, limit: InputLimit, count: usize) -> bool {
+    pub fn check_limit(&mut self, limit: InputLimit, count: usize) -> bool {
         if count > limit.max() {
             self.exceeded.get_or_insert(limit);
         }
@@ -253,8 +253,8 @@ impl Reading {
         self.unknown_software = Some(self.unknown_software.map_or(at, |first| first.min(at)));
     }
 
-    pub fn add_unread_form(&mut self, at: Location, form: UnreadForm) {
-        self.warn(at, Problem::UnreadForm(form));
+    pub fn add_uncertain_config(&mut self, at: Location, kind: UncertainConfig) {
+        self.warn(at, Problem::UncertainConfig(kind));
         self.add_unknown_software(at);
     }
 
@@ -270,7 +270,7 @@ impl Reading {
 
     /// Records the rack that a tool printed for a node.
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {
-        if self.allows(InputLimit::Brokers, self.racks.listed_count()) {
+        if self.check_limit(InputLimit::Brokers, self.racks.listed_count()) {
             self.racks.add_listed(node, rack);
         }
     }
@@ -281,7 +281,7 @@ impl Reading {
             || format!("unnamed{}", self.topics.len() + 1).into(),
             Rc::from,
         );
-        if self.allows(InputLimit::Partitions, self.topics.len() + 1) {
+        if self.check_limit(InputLimit::Partitions, self.topics.len() + 1) {
             let topic = self.topics.entry(name.clone()).or_default();
             topic.configs = topic.configs.max(configs);
         }
@@ -331,7 +331,7 @@ impl Reading {
 
     pub fn add_broker(&mut self, id: u32) {
         if self.exceeded.is_none() && self.brokers.insert(id) {
-            self.allows(InputLimit::Brokers, self.brokers.len());
+            self.check_limit(InputLimit::Brokers, self.brokers.len());
         }
     }
 
@@ -340,8 +340,8 @@ impl Reading {
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replica_count += partition.replicas.len();
-        if !self.allows(InputLimit::Partitions, self.partitions.len() + 1)
-            || !self.allows(InputLimit::Replicas, self.replica_count)
+        if !self.check_limit(InputLimit::Partitions, self.partitions.len() + 1)
+            || !self.check_limit(InputLimit::Replicas, self.replica_count)
         {
             return;
         }
@@ -396,7 +396,7 @@ impl Reading {
         }
         if keys::validate(name, &value).is_ok() {
             self.formats.insert(format);
-            self.has_files |= matches!(
+            self.has_file_settings |= matches!(
                 format,
                 Format::Properties | Format::Yaml | Format::Terraform
             ) && layer.scope != Scope::ClusterDefault
@@ -406,22 +406,22 @@ impl Reading {
             self.formats.insert(format);
             self.warn(at, Problem::Unresolved(name.to_owned()));
         } else {
-            let is_harmless =
+            let is_safe_to_show =
                 value.len() <= 5 && value.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
-            let shown = if is_harmless { value } else { "…".to_owned() };
+            let shown = if is_safe_to_show { value } else { "…".to_owned() };
             self.warn(at, Problem::InvalidSetting(name.to_owned(), shown));
         }
     }
 
     /// Records an implied setting, such as the release, once per source. Unlike `add_setting`, this does not mark a
     /// format as recognized.
-    pub fn add_hint(&mut self, at: Location, scope: Scope, name: &'static str, value: &str) {
-        let hint = (at.source, scope.clone(), name, value.to_owned());
+    pub fn add_implied_setting(&mut self, at: Location, scope: Scope, name: &'static str, value: &str) {
+        let implied = (at.source, scope.clone(), name, value.to_owned());
         if self.exceeded.is_none()
-            && !self.hints.contains(&hint)
+            && !self.implied_settings.contains(&implied)
             && keys::validate(name, value).is_ok()
         {
-            self.hints.insert(hint);
+            self.implied_settings.insert(implied);
             self.add_entry(at, scope.into(), name, value);
         }
     }
@@ -432,7 +432,7 @@ impl Reading {
     }
 
     fn add_entry(&mut self, at: Location, layer: Layer, name: &'static str, value: &str) {
-        if self.allows(InputLimit::Settings, self.entries.len() + 1) {
+        if self.check_limit(InputLimit::Settings, self.entries.len() + 1) {
             self.entries.push(Entry {
                 name,
                 value: value.to_owned(),

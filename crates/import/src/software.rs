@@ -111,7 +111,7 @@ pub const TOOLS: Software = Software {
 };
 
 /// A broker's container that starts from the user's `server.properties` instead of from its variables.
-pub const OWN_CONFIG: Software = Software {
+pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     name: "A container with its own server.properties",
     source: "apache/kafka: Kafka.getPropsFromArgs; bitnami/charts: README.md, \"To 24.0.0\"",
     configs: COMMANDS,
@@ -614,7 +614,7 @@ impl Software {
     }
 
     /// Whether a text has one of this application's markers. Always true for an application without markers.
-    pub fn may_own(&self, text: &str) -> bool {
+    pub fn matches_markers(&self, text: &str) -> bool {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }
 

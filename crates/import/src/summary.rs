@@ -53,7 +53,7 @@ impl ImportSummary {
         let affected = affected(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
         let mut causes = missing_brokers(report, &findings);
-        causes.extend(weak_topics(report, &findings));
+        causes.extend(replication_causes(report, &findings));
         match stop {
             Some(stop) => {
                 causes.extend(stop_causes(stop, &findings));
@@ -169,7 +169,7 @@ fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<
     brokers.into_iter().map(cause).chain(others).collect()
 }
 
-fn weak_topics(
+fn replication_causes(
     report: &ImportReport,
     affected: &[&PartitionHealth],
 ) -> impl Iterator<Item = CommonCause> {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::mem::{replace, take};
 
 use crate::entry::Scope;
-use crate::problem::UnreadForm;
+use crate::problem::UncertainConfig;
 use crate::reading::Reading;
 
 /// Marks the settings of an unmatched configuration or cluster as unverified, and drops their defaults. If the input
@@ -24,10 +24,10 @@ pub fn check(reading: &mut Reading) {
         name.is_some_and(|name| !defined.contains(name))
     });
     let mut doubtful = BTreeSet::new();
-    let unused = unused.map(|it| (it, UnreadForm::Unattached));
-    for (resource, form) in unused.chain(undefined.map(|it| (it, UnreadForm::UnseenConfiguration)))
+    let unused = unused.map(|it| (it, UncertainConfig::Unattached));
+    for (resource, kind) in unused.chain(undefined.map(|it| (it, UncertainConfig::UnseenConfiguration)))
     {
-        reading.add_unread_form(resource.at, form);
+        reading.add_uncertain_config(resource.at, kind);
         doubtful.insert(resource.section);
     }
     // Settings are merged across clusters, so one cluster's configuration would hide the defaults of a cluster without
@@ -35,7 +35,7 @@ pub fn check(reading: &mut Reading) {
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {
-        reading.add_unread_form(unconfigured.at, UnreadForm::Unattached);
+        reading.add_uncertain_config(unconfigured.at, UncertainConfig::Unattached);
     }
     reading.entries.retain_mut(|entry| {
         let layer = &mut entry.layer;

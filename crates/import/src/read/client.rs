@@ -63,7 +63,7 @@ pub fn read_mirror_maker(source: &str, lines: &[Line], reading: &mut Reading) {
         let mut keys = text.split([' ', '"', '\'', '=', ':', '{', ',']);
         keys.any(|key| key == REPLICATION_FACTOR)
     };
-    if !source.contains("ourceConnector") && !MIRROR_MAKER.may_own(source) {
+    if !source.contains("ourceConnector") && !MIRROR_MAKER.matches_markers(source) {
         return;
     }
     let mut lines = lines.iter().filter(|line| !line.is_comment());
@@ -72,7 +72,7 @@ pub fn read_mirror_maker(source: &str, lines: &[Line], reading: &mut Reading) {
     {
         reading.add_software(&MIRROR_MAKER);
         for (name, value) in MIRROR_MAKER.defaults {
-            reading.add_hint(line.at, Scope::SoftwareDefault, name, value);
+            reading.add_implied_setting(line.at, Scope::SoftwareDefault, name, value);
         }
     }
 }
@@ -91,7 +91,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
             reading.has_client = true;
             reading.add_software(&software::LIBRARIES);
-            reading.has_python_version |=
+            reading.has_kafka_python_version |=
                 matches!(client, Client::KafkaPython | Client::KafkaPython2);
             if previous.replace((line.section, mark)) != Some((line.section, mark)) {
                 let layer = Layer::new(Scope::SoftwareDefault, line.section);
@@ -187,7 +187,7 @@ pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
 }
 
 /// Whether Spring Boot ignores this key. Most client settings work only below `properties`.
-pub fn spring_ignores(path: &str) -> bool {
+pub fn is_ignored_by_spring(path: &str) -> bool {
     match path.strip_prefix("spring.kafka.producer.") {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
         None => path == "spring.kafka.acks",
@@ -278,8 +278,8 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
     match path {
         "spring.profiles.active" | "quarkus.profile" => {
             // If profiles are activated twice, the input does not show which activation wins.
-            profiles.undecided |= !is_plain || !profiles.activated.is_empty();
-            if !profiles.undecided {
+            profiles.is_undecided |= !is_plain || !profiles.activated.is_empty();
+            if !profiles.is_undecided {
                 profiles
                     .activated
                     .extend(value.split(',').map(|name| name.trim().to_owned()));
@@ -287,14 +287,14 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
             return true;
         }
         "spring.profiles" | "spring.config.activate.on.profile" => {
-            profiles.undecided |= !is_plain
+            profiles.is_undecided |= !is_plain
                 || profiles
-                    .of_section
+                    .by_section
                     .insert(layer.section, value.into())
                     .is_some();
         }
         _ => {
-            profiles.undecided |= path.starts_with("spring.profiles.include")
+            profiles.is_undecided |= path.starts_with("spring.profiles.include")
                 || path.starts_with("spring.profiles.group")
         }
     }

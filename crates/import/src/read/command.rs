@@ -35,7 +35,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     {
         image.read_tag(tag, at, reading);
         if has("run") && context.is_verbatim() {
-            run_container(command, image.software(tag), at, context, reading);
+            enter_docker_run(command, image.software(tag), at, context, reading);
         }
     }
     if !command.contains("--") {
@@ -84,7 +84,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
 }
 
 /// Updates the context so that the `key=value` pairs of a `docker run` are read as the environment of a broker.
-fn run_container(
+fn enter_docker_run(
     command: &str,
     software: Option<&'static Software>,
     at: Location,

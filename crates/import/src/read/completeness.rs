@@ -163,7 +163,7 @@ pub fn check_counts(reading: &mut Reading) {
             .insert(partition.number);
     }
     let mut problems = Vec::new();
-    let mut headless = std::mem::take(&mut reading.expected_headers);
+    let mut without_header = std::mem::take(&mut reading.expected_headers);
     for (name, topic) in &reading.topics {
         let found = numbers.get(&**name).map_or(0, BTreeSet::len);
         let Some((at, total)) = topic.partition_count else {
@@ -172,7 +172,7 @@ pub fn check_counts(reading: &mut Reading) {
             }
             continue;
         };
-        headless.remove(&**name);
+        without_header.remove(&**name);
         if found < total {
             problems.push((
                 at,
@@ -181,7 +181,7 @@ pub fn check_counts(reading: &mut Reading) {
         }
     }
     problems.extend(
-        headless
+        without_header
             .into_values()
             .min()
             .map(|at| (at, Problem::MissingHeader)),

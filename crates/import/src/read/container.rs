@@ -81,7 +81,7 @@ pub fn starts_kafka_itself(node: &Node) -> bool {
 }
 
 /// Whether a container has environment variables, but starts with a custom command that may not read them.
-pub fn has_own_script(node: &Node) -> bool {
+pub fn has_custom_command(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     node.has_any(&["environment", "env"])
         && commands(node).next().is_some()

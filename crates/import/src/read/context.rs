@@ -37,7 +37,7 @@ impl Context {
             root: 0,
             prefix: None,
             embedded: false,
-            applications: applications.filter(|app| app.may_own(source)).collect(),
+            applications: applications.filter(|app| app.matches_markers(source)).collect(),
         }
     }
 

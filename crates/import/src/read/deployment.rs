@@ -9,14 +9,14 @@ use super::context::Context;
 use super::identify::is_chart;
 use super::release::{self, leading_version};
 use super::tree::Node;
-use super::{compose, container, form};
+use super::{compose, container, uncertain_config};
 use crate::entry::{Layer, Scope};
 use crate::keys::{DECIDED_BY_CONTROLLER, MIN_ISR, VERSION};
 use crate::location::Location;
-use crate::problem::{Problem, UnreadForm};
+use crate::problem::{Problem, UncertainConfig};
 use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
 use crate::software::{
-    CONFLUENT_OPERATOR, CP_HELM, KAFKA, OWN_CONFIG, PLATFORM, Software, TOOLS,
+    CONFLUENT_OPERATOR, CP_HELM, KAFKA, CUSTOM_CONFIG_CONTAINER, PLATFORM, Software, TOOLS,
     confluent_operator_defaults,
 };
 pub use msk::MSK_CONFIGURATION;
@@ -110,7 +110,7 @@ impl Deployment<'_> {
         });
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
             self.warn_unseen_file(file);
-        } else if mount.is_some() || self.context.is(&OWN_CONFIG) {
+        } else if mount.is_some() || self.context.is(&CUSTOM_CONFIG_CONTAINER) {
             let at = (self.locate)(mount.unwrap_or(image));
             self.reading.mounted_config.get_or_insert(at);
         } else if node.has_any(&["environment", "env"]) {
@@ -148,9 +148,9 @@ impl Deployment<'_> {
             .get("spec/kafka")
             .or(node.get("spec/dependencies/kRaftController"));
         if let Some(zookeeper) = zookeeper {
-            release::uses_zookeeper((self.locate)(zookeeper), self.reading);
+            release::record_zookeeper((self.locate)(zookeeper), self.reading);
         } else if let Some(kraft) = kraft {
-            release::uses_kraft((self.locate)(kraft), self.reading);
+            release::record_kraft((self.locate)(kraft), self.reading);
         }
         let annotations = node.get("metadata/annotations");
         if !annotations.is_some_and(|annotations| annotations.has_any(&["strimzi.io/node-pools"])) {
@@ -158,7 +158,7 @@ impl Deployment<'_> {
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));
             self.add_pool(self.standalone_id(node), "", count, BROKER);
-            self.check_storage(node.get("spec/kafka/storage"));
+            self.warn_if_ephemeral_storage(node.get("spec/kafka/storage"));
         }
     }
 
@@ -201,10 +201,10 @@ impl Deployment<'_> {
         let cluster = label.and_then(Node::scalar).unwrap_or_default();
         let id = DeploymentId::NodePools(namespace(node), cluster.to_owned());
         self.add_pool(id, &self.name(node), node.get("spec/replicas"), roles);
-        self.check_storage(node.get("spec/storage"));
+        self.warn_if_ephemeral_storage(node.get("spec/storage"));
     }
 
-    fn check_storage(&mut self, storage: Option<&Node>) {
+    fn warn_if_ephemeral_storage(&mut self, storage: Option<&Node>) {
         let volumes = storage
             .into_iter()
             .flat_map(|storage| storage.items("volumes").iter().chain([storage]));
@@ -222,15 +222,15 @@ impl Deployment<'_> {
             .any(|item| container::broker_image(item).is_some())
         {
             let at = (self.locate)(pod);
-            self.reading.other_workload.get_or_insert(at);
+            self.reading.unknown_workload.get_or_insert(at);
             if node.text("kind") == Some("StatefulSet") {
-                self.reading.other_stateful_set.get_or_insert(at);
+                self.reading.unknown_stateful_set.get_or_insert(at);
             }
             return;
         }
-        if let Some(status) = form::unready_status(node) {
+        if let Some(status) = uncertain_config::unready_status(node) {
             self.reading
-                .add_unread_form((self.locate)(status), UnreadForm::NotReady);
+                .add_uncertain_config((self.locate)(status), UncertainConfig::NotReady);
         }
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
@@ -269,7 +269,7 @@ impl Deployment<'_> {
     fn read_release(&mut self, node: Option<&Node>) {
         if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
             let (at, version) = ((self.locate)(node), leading_version(version));
-            self.reading.add_hint(at, Scope::Static, VERSION, version);
+            self.reading.add_implied_setting(at, Scope::Static, VERSION, version);
         }
     }
 

@@ -22,13 +22,13 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut topic = String::new();
     let mut index = 0;
     // With `--zookeeper`, the tool omits the values that a topic inherits from the brokers.
-    let mut asks_brokers = false;
+    let mut uses_bootstrap_server = false;
     let mut has_header = false;
     let mut placeholders = BTreeMap::new();
     while let Some(&Line { at, text, .. }) = lines.get(index) {
         if !starts_record(text) {
             if text.contains("kafka-topics") {
-                asks_brokers = text.contains("--bootstrap-server");
+                uses_bootstrap_server = text.contains("--bootstrap-server");
             }
             index += 1;
             continue;
@@ -56,7 +56,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 record
                     .0
                     .extend(unlabelled_number(&joined).map(|number| (Field::Partition, number)));
-                read_partition(&record, &topic, at, asks_brokers, reading);
+                read_partition(&record, &topic, at, uses_bootstrap_server, reading);
             } else if let Some(count) = record
                 .get(Field::PartitionCount)
                 .and_then(|count| count.parse().ok())
@@ -185,7 +185,7 @@ fn read_partition(
     record: &Fields,
     topic: &str,
     at: Location,
-    asks_brokers: bool,
+    uses_bootstrap_server: bool,
     reading: &mut Reading,
 ) {
     // A record without a number counts as partition 0, so it must not replace one that was already read.
@@ -201,7 +201,7 @@ fn read_partition(
     // Only `--zookeeper` hides inherited values, and a tool that is new enough to print the ELR lacks that option.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ShownConfigs::Overrides
-        && (asks_brokers || record.get(Field::Elr).is_some())
+        && (uses_bootstrap_server || record.get(Field::Elr).is_some())
     {
         topic.configs = ShownConfigs::Effective;
     }
@@ -240,9 +240,9 @@ fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
     reading.reports_elr |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
     match record.get(Field::Elr) {
         // Output without an ELR implies at most 3.9, the newest release that lacks it.
-        None | Some("N/A") => reading.add_hint(at, Scope::Inferred, keys::VERSION, "3.9"),
+        None | Some("N/A") => reading.add_implied_setting(at, Scope::Inferred, keys::VERSION, "3.9"),
         Some(elr) if elr.starts_with(|c: char| c.is_ascii_digit()) => {
-            reading.add_hint(at, Scope::Inferred, keys::ELR, "on")
+            reading.add_implied_setting(at, Scope::Inferred, keys::ELR, "on")
         }
         Some(_) => {}
     }

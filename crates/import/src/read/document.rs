@@ -7,7 +7,7 @@ use super::identify::{MapOwner, identify, is_chart};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
-use super::{client, form, kcat, mention, properties, yaml};
+use super::{client, uncertain_config, kcat, mention, properties, yaml};
 use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
@@ -58,7 +58,7 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     if kcat::is_json(root) {
         return kcat::read_json(root, |node| locate(lines, node.line), reading);
     }
-    if format == Format::Yaml && !context.embedded && may_be_values(root) {
+    if format == Format::Yaml && !context.embedded && may_be_helm_values(root) {
         reading.chart_sources.insert(lines[0].at.source);
     }
     let mut context = Context {
@@ -76,7 +76,7 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
 }
 
 /// Whether a document may be the values of a Helm chart.
-fn may_be_values(root: &Node) -> bool {
+fn may_be_helm_values(root: &Node) -> bool {
     let others = [
         "services",
         "kind",
@@ -215,7 +215,7 @@ impl<'a> Visitor<'a> {
             // A topic resource of a managed service, such as Confluent Cloud, implies that service's defaults.
             for (name, value) in identified.iter().flat_map(|software| software.defaults) {
                 self.reading
-                    .add_hint(at, Scope::ServiceDefault, name, value);
+                    .add_implied_setting(at, Scope::ServiceDefault, name, value);
             }
             self.enter_topic(node, &mut context);
         } else if context.layer.topic().is_none() {
@@ -230,8 +230,8 @@ impl<'a> Visitor<'a> {
             }
             .read(node);
         }
-        if let Some((part, form)) = form::find(node, &self.path, &context) {
-            self.reading.add_unread_form(locate(lines, part.line), form);
+        if let Some((part, kind)) = uncertain_config::find(node, &self.path, &context) {
+            self.reading.add_uncertain_config(locate(lines, part.line), kind);
             context.software = None;
         }
         let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
@@ -348,7 +348,7 @@ impl<'a> Visitor<'a> {
             context.layer.profile = client::profile_of_file(self.key(0));
             let parent = outer.parent(&self.path, self.key(0));
             let is_data = outer.is(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
-            self.reading.has_config_map |= is_data && self.key(0).ends_with("server.properties");
+            self.reading.has_config_map_properties |= is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is(&KAFKA) && parent.is_empty()) {
                 (context.software, context.prefix) = (Some(&KAFKA), None);
             }

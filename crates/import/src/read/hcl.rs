@@ -53,7 +53,7 @@ pub fn read(lines: &mut [Line], context: &Context, reading: &mut Reading) {
 
 fn read_file(lines: &mut [Line], context: &Context, reading: &mut Reading) {
     let text: String = lines.iter().flat_map(|line| [line.text, "\n"]).collect();
-    if !reading.allows(InputLimit::ItemLength, text.len()) {
+    if !reading.check_limit(InputLimit::ItemLength, text.len()) {
         return;
     }
     match hcl_edit::parser::parse_body(&text) {
@@ -178,7 +178,7 @@ impl Converter<'_> {
                 Some((node, size))
                     if self
                         .reading
-                        .allows(InputLimit::Values, self.reading.values + size) =>
+                        .check_limit(InputLimit::Values, self.reading.values + size) =>
                 {
                     self.reading.values += size;
                     return node.clone();

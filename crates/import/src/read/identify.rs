@@ -40,22 +40,22 @@ impl From<Option<&'static Software>> for MapOwner {
 pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
     // kubectl wraps several resources in the `items` of a `kind: List`, which is skipped.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
-        [] if node.has_any(&["kind"]) => resource(node),
-        [] if is_chart(node) => chart(node).into(),
+        [] if node.has_any(&["kind"]) => identify_resource(node),
+        [] if is_chart(node) => identify_chart(node).into(),
         [] if container::image_name(node).is_some() => MapOwner::Unknown,
-        ["cp-kafka"] => cp_helm(node).into(),
+        ["cp-kafka"] => identify_cp_helm(node).into(),
         // The other components of Confluent's umbrella chart run no broker.
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
             MapOwner::Known(&known::TOOLS)
         }
-        ["services", _] if node.has_any(&["image", "build", "environment"]) => service(node),
+        ["services", _] if node.has_any(&["image", "build", "environment"]) => identify_container(node),
         // A Compose file of the first version has no `services`.
         [_] if node.has_any(&["environment"])
             && node.has_any(&["container_name", "depends_on", "links"]) =>
         {
-            service(node)
+            identify_container(node)
         }
-        ["spec", pod @ .., list, _] if is_pod(pod) && *list == "containers" => service(node),
+        ["spec", pod @ .., list, _] if is_pod(pod) && *list == "containers" => identify_container(node),
         ["spec", pod @ .., list, _] if is_pod(pod) && *list == "initContainers" => {
             MapOwner::Known(&known::TOOLS)
         }
@@ -81,13 +81,13 @@ fn is_pod(keys: &[&str]) -> bool {
     )
 }
 
-fn resource(node: &Node) -> MapOwner {
+fn identify_resource(node: &Node) -> MapOwner {
     let kind = node.text("kind").unwrap_or_default();
     let api = node.text("apiVersion");
     match api.map(|api| api.split('/').next().unwrap_or_default()) {
         _ if ["ConfigMap", "Secret"].contains(&kind) => MapOwner::Known(&known::PLATFORM),
-        Some("kafka.strimzi.io") => strimzi(kind, node).into(),
-        None if kind.starts_with("Kafka") => strimzi(kind, node).into(),
+        Some("kafka.strimzi.io") => identify_strimzi(kind, node).into(),
+        None if kind.starts_with("Kafka") => identify_strimzi(kind, node).into(),
         Some("platform.confluent.io") => {
             let is_known = ["Kafka", "KafkaTopic", "KRaftController"].contains(&kind)
                 && node
@@ -101,7 +101,7 @@ fn resource(node: &Node) -> MapOwner {
     }
 }
 
-fn strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
+fn identify_strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
     let annotations = node.get("metadata/annotations").map(Node::entries);
     let is_unmanaged = annotations.unwrap_or_default().iter().any(|(key, value)| {
         matches!(
@@ -125,7 +125,7 @@ fn strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
 }
 
 /// Identifies the software of a Compose service or a Kubernetes container.
-fn service(node: &Node) -> MapOwner {
+fn identify_container(node: &Node) -> MapOwner {
     if container::runs_tool(node) {
         return MapOwner::Known(&known::TOOLS);
     }
@@ -140,10 +140,10 @@ fn service(node: &Node) -> MapOwner {
     if container::starts_kafka_itself(node)
         || (image == Image::Bitnami && container::mounted_config(node).is_some())
     {
-        return MapOwner::Known(&known::OWN_CONFIG);
+        return MapOwner::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
     let software = image.software(tag);
-    software.filter(|_| !container::has_own_script(node)).into()
+    software.filter(|_| !container::has_custom_command(node)).into()
 }
 
 /// Whether a map looks like the values of a Kafka chart.
@@ -164,14 +164,14 @@ pub fn is_chart(node: &Node) -> bool {
     }
 }
 
-fn chart(node: &Node) -> Option<&'static Software> {
+fn identify_chart(node: &Node) -> Option<&'static Software> {
     // Other charts have borrowed these charts' keys, but count their brokers differently.
     if node.has_any(&["replicas"]) {
         None
     } else if node.has_any(&["configurationOverrides", "imageTag", "brokers"]) {
-        cp_helm(node)
+        identify_cp_helm(node)
     } else {
-        bitnami(node)
+        identify_bitnami_chart(node)
     }
 }
 
@@ -181,13 +181,13 @@ fn uses_image(node: &Node, wanted: Image) -> bool {
         .is_none_or(|name| Image::parse(name).is_some_and(|(image, _)| image == wanted))
 }
 
-fn cp_helm(node: &Node) -> Option<&'static Software> {
+fn identify_cp_helm(node: &Node) -> Option<&'static Software> {
     uses_image(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
 /// Identifies the generation of Bitnami's chart. If the keys of several are mixed, the newest counts, because it
 /// ignores older keys.
-fn bitnami(node: &Node) -> Option<&'static Software> {
+fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
 

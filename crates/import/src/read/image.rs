@@ -4,7 +4,7 @@ use super::release::{after_scala, leading_version};
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
-use crate::problem::UnreadForm;
+use crate::problem::UncertainConfig;
 use crate::reading::Reading;
 use crate::software::{self as known, Software};
 
@@ -78,8 +78,8 @@ impl Image {
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
         // A variable such as `${TAG:-7.6.1}` counts as its default.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
-        if self == Image::Debezium && !reads_voters(tag) {
-            reading.add_unread_form(at, UnreadForm::OwnQuorum);
+        if self == Image::Debezium && !uses_configured_voters(tag) {
+            reading.add_uncertain_config(at, UncertainConfig::OwnQuorum);
         }
         let release = match self {
             Image::Confluent | Image::ConfluentLocal => confluent_release(leading_version(tag)),
@@ -93,11 +93,11 @@ impl Image {
         };
         match release.as_deref() {
             // A tag with only a major version points to the newest release of that version.
-            Some("1") => reading.add_hint(at, Scope::Inferred, VERSION, "1.1"),
-            Some("2") => reading.add_hint(at, Scope::Inferred, VERSION, "2.8"),
-            Some("3") => reading.add_hint(at, Scope::Inferred, VERSION, "3.9"),
+            Some("1") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "1.1"),
+            Some("2") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "2.8"),
+            Some("3") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "3.9"),
             Some(release) if release.contains('.') => {
-                reading.add_hint(at, Scope::Static, VERSION, release)
+                reading.add_implied_setting(at, Scope::Static, VERSION, release)
             }
             _ => {}
         }
@@ -106,7 +106,7 @@ impl Image {
 
 /// Whether Debezium's image uses the configured voters. From 3.4 it ignores them and formats every node with
 /// `--standalone`.
-fn reads_voters(debezium_tag: &str) -> bool {
+fn uses_configured_voters(debezium_tag: &str) -> bool {
     let mut numbers = leading_version(debezium_tag).split('.');
     let mut next = || numbers.next()?.parse::<u32>().ok();
     next().is_some_and(|major| (major, next().unwrap_or(u32::MAX)) < (3, 4))

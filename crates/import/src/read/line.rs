@@ -74,7 +74,7 @@ pub fn split<'a>(
         .filter(|(_, text)| !text.trim().is_empty())
     {
         let text = without_prefix(text);
-        if !reading.allows(InputLimit::Lines, lines.len() + 1) {
+        if !reading.check_limit(InputLimit::Lines, lines.len() + 1) {
             return Vec::new();
         }
         if starts_section(text.trim()) {

@@ -139,7 +139,7 @@ pub fn read(
     }
 
     let Some((name, owner)) = find_setting(path, &own_key, &layer) else {
-        read_similar(mention::in_key(key)?, &own_key, &pair, reading);
+        warn_lookalike_key(mention::in_key(key)?, &own_key, &pair, reading);
         return None;
     };
     let usage = pair.usage(name, owner, reading);
@@ -147,7 +147,7 @@ pub fn read(
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
-    if is_misspelt || client::spring_ignores(path) || usage == Usage::Ignored {
+    if is_misspelt || client::is_ignored_by_spring(path) || usage == Usage::Ignored {
         // Brokers have a few settings with a client's name, such as `retry.backoff.ms`.
         if usage != Usage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             reading.formats.insert(context.format);
@@ -158,12 +158,12 @@ pub fn read(
     if layer.topic().is_some() && ![REPLICATION_FACTOR, MIN_ISR, UNCLEAN].contains(&name) {
         layer.scope = Scope::Static;
     }
-    let is_respelt =
+    let is_other_spelling =
         context.format == Format::Properties && !is_variable && own_key == name && key != name;
-    layer.unknown_to_broker = layer.scope == Scope::Static
+    layer.is_ignored_by_broker = layer.scope == Scope::Static
         && owner == Owner::Broker
         && layer.spring_rank.is_none()
-        && (is_respelt || (name == REPLICATION_FACTOR && (is_variable || key == name)));
+        && (is_other_spelling || (name == REPLICATION_FACTOR && (is_variable || key == name)));
     layer.is_unverified |= usage == Usage::Unknown;
     reading.has_client |= owner != Owner::Broker;
     reading.add_setting(context.format, at, layer, name, value);
@@ -171,7 +171,7 @@ pub fn read(
 }
 
 /// Warns about a key that only resembles a setting.
-fn read_similar(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
+fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
     let (context, at) = (pair.context, pair.at);
     let prefix = BROKER_PREFIXES
         .into_iter()
@@ -190,7 +190,7 @@ fn read_similar(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Re
     {
         if context.is(&KAFKA) {
             reading
-                .stray_keys
+                .lookalike_keys
                 .push((context.layer.section, at, intended));
         } else {
             reading.warn(at, Problem::IgnoredKey(intended.to_owned()));
@@ -271,7 +271,7 @@ fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
         reading.quorum.roles.add_id(section, id);
     }
     if !reading.signatures.insert((section, signature)) {
-        reading.joined_sections.insert(section);
+        reading.concatenated_sections.insert(section);
     }
 }
 

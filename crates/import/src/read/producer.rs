@@ -46,7 +46,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             }
         });
         reading
-            .default_producers
+            .producers_without_acks
             .extend(hidden.map(|(line, _)| line.at));
     }
 }
@@ -73,10 +73,10 @@ fn sets_acks(text: &str) -> bool {
 pub fn check(reading: &mut Reading) {
     let has_other_value = reading.entries.iter().any(|entry| {
         entry.name == ACKS
-            && !(reading.has_python_version && entry.layer.scope == Scope::SoftwareDefault)
+            && !(reading.has_kafka_python_version && entry.layer.scope == Scope::SoftwareDefault)
     });
     if has_other_value {
-        for at in std::mem::take(&mut reading.default_producers) {
+        for at in std::mem::take(&mut reading.producers_without_acks) {
             reading.warn(at, Problem::ProducerWithoutAcks);
         }
     }

@@ -25,7 +25,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         }
         // In code, TOML or INI, a repeated key belongs to another block and replaces nothing.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
-            reading.joined_sections.insert(line.section);
+            reading.concatenated_sections.insert(line.section);
         }
         let mut context = outer.clone();
         context.format = Format::Properties;
@@ -36,7 +36,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             context.software = None;
         }
 
-        let pair = assignment(text).or_else(|| pair_without_equals(text, line.indent()));
+        let pair = parse_assignment(text).or_else(|| pair_without_equals(text, line.indent()));
         let builds_topic = mention::builds_topic(text);
         if builds_topic {
             reading.formats.insert(context.format);
@@ -126,7 +126,7 @@ fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut 
 }
 
 /// The key and value of a line that is a single property or environment variable.
-fn assignment(line: &str) -> Option<(&str, &str)> {
+fn parse_assignment(line: &str) -> Option<(&str, &str)> {
     let (key, value) = line.split_once('=')?;
     let (key, value) = (key.trim_end(), value.trim_start());
     let is_code = value.ends_with([',', ';', ')']) || key.contains("RequiredAcks");

@@ -136,7 +136,7 @@ fn last_caught_up(row: &Line) -> Option<i64> {
 
 fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
     reading.quorum.is_described = true;
-    release::uses_kraft(at, reading);
+    release::record_kraft(at, reading);
     reading.add_setting(
         Format::Properties,
         at,
@@ -159,7 +159,7 @@ pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Readin
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };
-    release::uses_kraft(at, reading);
+    release::record_kraft(at, reading);
     let longest = reading.quorum.bootstrap.get_or_insert((at, count));
     if count > longest.1 {
         *longest = (at, count);
@@ -168,7 +168,7 @@ pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Readin
 }
 
 /// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include all of them.
-pub fn count_controllers(reading: &mut Reading) {
+pub fn infer_dynamic_voters(reading: &mut Reading) {
     let Some((at, addresses)) = reading.quorum.bootstrap else {
         return;
     };
@@ -180,7 +180,7 @@ pub fn count_controllers(reading: &mut Reading) {
     // An input with fewer nodes than a quorum needs may be just one host's part of the cluster.
     let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
     if seems_whole && controllers.len() >= addresses {
-        reading.add_hint(at, Scope::Inferred, VOTERS, &ids(&controllers));
+        reading.add_implied_setting(at, Scope::Inferred, VOTERS, &ids(&controllers));
     } else {
         reading.quorum.may_be_small =
             (1..MIN_VOTERS).contains(&addresses) || (seems_whole && controllers.len() < MIN_VOTERS);

@@ -15,10 +15,10 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let words = || Vec::from_iter(text.split_whitespace().take(MAX_WORDS));
         if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
             trailing_columns = Some(words().len() - 4);
-        } else if let Some((node, rack)) = trailing_columns.and_then(|n| endpoint(&words(), n)) {
-            add(node, &rack, words().contains(&"fenced"), reading);
-        } else if let Some((node, rack)) = api_heading(text) {
-            add(node, rack, text.contains("isFenced: true"), reading);
+        } else if let Some((node, rack)) = trailing_columns.and_then(|n| parse_endpoint(&words(), n)) {
+            add_node(node, &rack, words().contains(&"fenced"), reading);
+        } else if let Some((node, rack)) = parse_api_heading(text) {
+            add_node(node, rack, text.contains("isFenced: true"), reading);
             in_api_list = text.contains("->");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
@@ -30,14 +30,14 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-fn add(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
+fn add_node(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
     reading.quorum.fenced.extend(is_fenced.then_some(node));
     reading.formats.insert(Format::Nodes);
     reading.add_listed_rack(node, rack);
 }
 
 /// Parses a row such as `1  host  9092  az1  unfenced  broker` into the node and its rack. A rack may contain spaces.
-fn endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, String)> {
+fn parse_endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, String)> {
     let [node, _host, port, rest @ ..] = words else {
         return None;
     };
@@ -47,7 +47,7 @@ fn endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, String)> {
 
 /// Parses `host:9092 (id: 1 rack: az1 isFenced: false) -> (` into the node and its rack. Releases before 4.0 end after
 /// the rack.
-fn api_heading(text: &str) -> Option<(u32, &str)> {
+fn parse_api_heading(text: &str) -> Option<(u32, &str)> {
     if !text.contains("(id: ") {
         return None;
     }

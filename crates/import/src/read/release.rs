@@ -28,7 +28,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         // `kafka-topics.sh` lost `--zookeeper` in 3.0. Comments are checked too, because a leading `#` may be a root
         // prompt.
         if text.contains("--zookeeper") && text.contains("kafka-topics") {
-            reading.add_hint(at, Scope::Inferred, VERSION, "2.8");
+            reading.add_implied_setting(at, Scope::Inferred, VERSION, "2.8");
         }
         if line.is_comment() {
             continue;
@@ -42,10 +42,10 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             if text.trim_start().starts_with("Kafka version")
                 || (has_broker_log && text.contains("AppInfoParser)"))
             {
-                reading.add_hint(at, Scope::Static, VERSION, version);
+                reading.add_implied_setting(at, Scope::Static, VERSION, version);
             } else if let Some(release) = Release::parse(version) {
                 let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
-                reading.add_hint(
+                reading.add_implied_setting(
                     at,
                     Scope::Inferred,
                     ACKS,
@@ -58,7 +58,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 || text.contains("kafka-server-start")
                 || text.contains("log.dir")
             {
-                reading.add_hint(at, Scope::Static, VERSION, leading_version(version));
+                reading.add_implied_setting(at, Scope::Static, VERSION, leading_version(version));
             }
         } else if let Some(level) =
             after("FinalizedVersionLevel:").map(|level| leading_version(level.trim()))
@@ -67,8 +67,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             if text.contains("eligible.leader.replicas.version") {
                 read_elr(level, at, reading);
             } else if text.contains("metadata.version") {
-                reading.add_hint(at, Scope::Static, VERSION, level);
-                uses_kraft(at, reading);
+                reading.add_implied_setting(at, Scope::Static, VERSION, level);
+                record_kraft(at, reading);
             }
             line.text = "";
         }
@@ -78,7 +78,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
 /// Infers the release, the controller type or ELR from a broker's setting. The key is dotted.
 pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
-        uses_zookeeper(at, reading);
+        record_zookeeper(at, reading);
     } else if key.ends_with("inter.broker.protocol.version") {
         let versions = Version::of_release(leading_version(value)).into_iter();
         reading.protocol_version = versions.chain(reading.protocol_version).min();
@@ -88,26 +88,26 @@ pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading)
         reading.quorum.has_combined_nodes |=
             value.contains("broker") && value.contains("controller");
         if value.contains("broker") || value.contains("controller") {
-            uses_kraft(at, reading);
+            record_kraft(at, reading);
         }
     } else if key.ends_with("controller.quorum.voters") && value.contains('@') {
-        uses_kraft(at, reading);
+        record_kraft(at, reading);
     }
 }
 
-pub fn uses_zookeeper(at: Location, reading: &mut Reading) {
-    reading.add_hint(at, Scope::Inferred, VERSION, "3.9");
-    reading.add_hint(at, Scope::Inferred, CONTROLLER, "zookeeper");
+pub fn record_zookeeper(at: Location, reading: &mut Reading) {
+    reading.add_implied_setting(at, Scope::Inferred, VERSION, "3.9");
+    reading.add_implied_setting(at, Scope::Inferred, CONTROLLER, "zookeeper");
 }
 
-pub fn uses_kraft(at: Location, reading: &mut Reading) {
-    reading.add_hint(at, Scope::Inferred, CONTROLLER, "kraft");
+pub fn record_kraft(at: Location, reading: &mut Reading) {
+    reading.add_implied_setting(at, Scope::Inferred, CONTROLLER, "kraft");
 }
 
 fn read_elr(level: &str, at: Location, reading: &mut Reading) {
     match level {
-        "0" => reading.add_hint(at, Scope::Static, ELR, "off"),
-        "1" => reading.add_hint(at, Scope::Static, ELR, "on"),
+        "0" => reading.add_implied_setting(at, Scope::Static, ELR, "off"),
+        "1" => reading.add_implied_setting(at, Scope::Static, ELR, "on"),
         _ => {}
     }
 }

@@ -13,7 +13,7 @@ use crate::reading::Reading;
 
 pub fn apply(reading: &mut Reading) {
     drop_ignored_keys(reading);
-    check_software(reading);
+    record_unknown_software(reading);
     for name in DECIDED_BY_CONTROLLER {
         add_omitted_default(name, reading);
     }
@@ -23,11 +23,11 @@ fn drop_ignored_keys(reading: &mut Reading) {
     let mut entries = take(&mut reading.entries);
     entries.retain_mut(|entry| {
         let layer = &mut entry.layer;
-        if let Some(profile) = reading.profiles.of_section.get(&layer.section) {
+        if let Some(profile) = reading.profiles.by_section.get(&layer.section) {
             layer.profile = Some(profile.clone());
         }
         let is_ignored =
-            layer.unknown_to_broker && reading.broker_sections.contains(&layer.section);
+            layer.is_ignored_by_broker && reading.broker_sections.contains(&layer.section);
         if is_ignored {
             let name = if entry.name == REPLICATION_FACTOR {
                 DEFAULT_REPLICATION_FACTOR
@@ -44,7 +44,7 @@ fn drop_ignored_keys(reading: &mut Reading) {
     });
     reading.entries = entries;
 
-    for (section, at, name) in take(&mut reading.stray_keys) {
+    for (section, at, name) in take(&mut reading.lookalike_keys) {
         let problem = if reading.broker_sections.contains(&section) {
             Problem::IgnoredKey(name.to_owned())
         } else {
@@ -55,14 +55,14 @@ fn drop_ignored_keys(reading: &mut Reading) {
 }
 
 /// Records where unknown software may read the settings, and warns about a mounted config that is not in the input.
-fn check_software(reading: &mut Reading) {
+fn record_unknown_software(reading: &mut Reading) {
     let unverified = reading.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)
     });
     let reader_of_file = reading
-        .other_stateful_set
+        .unknown_stateful_set
         .filter(|_| reading.has_broker_file)
-        .or(reading.other_workload.filter(|_| reading.has_config_map))
+        .or(reading.unknown_workload.filter(|_| reading.has_config_map_properties))
         .filter(|_| !reading.has_known_image);
     let unverified = unverified.map(|entry| entry.at);
     for at in unverified.into_iter().chain(reader_of_file) {

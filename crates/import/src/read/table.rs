@@ -19,8 +19,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             line.text = "";
         } else if !columns.is_empty() && line.text.contains(char::is_alphanumeric) {
             let mut cells = cells(line.text);
-            let is_tight = cells.len() == 1;
-            if is_tight {
+            let is_single_spaced = cells.len() == 1;
+            if is_single_spaced {
                 cells = words(line.text);
             }
             let row = Fields(columns.iter().copied().zip(cells.iter().copied()).collect());
@@ -28,7 +28,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 columns.clear();
                 continue;
             }
-            if is_tight && cells.len() != columns.len() {
+            if is_single_spaced && cells.len() != columns.len() {
                 // Single spaces do not show which cell is empty, or where a list ends.
                 reading.warn(line.at, Problem::UnreadPartition);
             } else {

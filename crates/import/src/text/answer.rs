@@ -91,7 +91,7 @@ pub fn reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
         ),
         Reason::UnknownRacks(ids) => say!(text, ImportUnknownRacks, names = some_ids(text, ids)),
         Reason::Hazard(hazard) => problem(text, hazard),
-        Reason::UnreadForm(_, form) => problem(text, &Problem::UnreadForm(*form)),
+        Reason::UncertainConfig(_, kind) => problem(text, &Problem::UncertainConfig(*kind)),
         Reason::NoPartitions => say!(text, ImportNoPartitions),
         Reason::Damaged => say!(text, ImportDamaged),
         Reason::Filtered(at) => say!(text, ImportFiltered, place = location(text, report, *at)),

@@ -35,7 +35,7 @@ pub fn next_steps(
         if are_several_behind && is_behind(cause) {
             Some(say!(text, ImportNextCatchUpAll))
         } else {
-            remedy(text, report, cause)
+            step_for_cause(text, report, cause)
         }
     });
     let for_files = assessment.reasons.is_empty() && !report.has_partitions();
@@ -50,7 +50,7 @@ pub fn next_steps(
     steps
 }
 
-fn remedy(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
+fn step_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
     Some(match cause {
         CommonCause::Down(broker, _) => say!(text, ImportNextStart, broker),
         CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
@@ -58,11 +58,11 @@ fn remedy(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<Str
         CommonCause::SingleReplica(topics) | CommonCause::NoSpareReplica(topics) => {
             let findings = report.findings.iter();
             let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
-            return replication(text, report, weak);
+            return replication_step(text, report, weak);
         }
         CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
         CommonCause::AbruptStop => say!(text, ImportNextControlled),
-        CommonCause::UncleanElection | CommonCause::UncleanByDefault => clean_election(text),
+        CommonCause::UncleanElection | CommonCause::UncleanByDefault => disable_unclean_step(text),
     })
 }
 
@@ -70,8 +70,8 @@ fn remedy(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<Str
 pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
-        Reason::LosesRecord if has_unclean_election(report) => clean_election(text),
-        Reason::LosesRecord => return replication(text, report, report.findings.iter()),
+        Reason::LosesRecord if has_unclean_election(report) => disable_unclean_step(text),
+        Reason::LosesRecord => return replication_step(text, report, report.findings.iter()),
         Reason::Quorum(..) => quorum::next_step(text, &report.cluster.quorum),
         Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),
         Reason::Hazard(Problem::TooFewBrokers(_, n) | Problem::TooFewForInternal(_, _, n)) => {
@@ -83,7 +83,7 @@ pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<
         }
         Reason::Hazard(Problem::NoQuorumLeader) => say!(text, ImportNextMajority),
         Reason::Hazard(_) => say!(text, ImportNextVoters),
-        Reason::UnknownSoftware(at) | Reason::UnreadForm(at, _) => {
+        Reason::UnknownSoftware(at) | Reason::UncertainConfig(at, _) => {
             let unverified = &report.unverified_settings;
             if unverified.iter().any(|name| name == ACKS) {
                 say!(text, ImportNextProducerConfig)
@@ -105,12 +105,12 @@ pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<
     })
 }
 
-fn clean_election(text: &Text) -> String {
+fn disable_unclean_step(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
 /// The changes that give these partitions at least three replicas, a min ISR above 1, and a replica to spare.
-fn replication<'a>(
+fn replication_step<'a>(
     text: &Text,
     report: &ImportReport,
     findings: impl Iterator<Item = &'a PartitionHealth>,

@@ -6,7 +6,7 @@ use highwater_i18n::{Text, kafka_names, say};
 use super::location::line;
 use crate::keys;
 use crate::limit::InputLimit;
-use crate::problem::{Problem, UnreadForm};
+use crate::problem::{Problem, UncertainConfig};
 use crate::source::{ImportError, MAX_BYTES};
 
 /// Explains why nothing could be imported.
@@ -91,21 +91,21 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
             say!(text, ImportTooFewForInternal, name, n, total = factor)
         }
         Problem::MountedConfig => say!(text, ImportMountedConfig),
-        Problem::UnreadForm(form) => unread_form(text, *form),
+        Problem::UncertainConfig(kind) => uncertain_config_message(text, *kind),
         Problem::FragileQuorum(n) => say!(text, ImportFragileQuorum, n),
         Problem::InvalidCheckpoint => say!(text, ImportInvalidCheckpoint),
         Problem::UnusedCheckpoint => say!(text, ImportUnusedCheckpoint),
     }
 }
 
-fn unread_form(text: &Text, form: UnreadForm) -> String {
-    match form {
-        UnreadForm::WrongType => say!(text, ImportFormWrongType),
-        UnreadForm::CompetingKeys => say!(text, ImportFormCompeting),
-        UnreadForm::NewerKey => say!(text, ImportFormNewerKey),
-        UnreadForm::NotReady => say!(text, ImportFormNotReady),
-        UnreadForm::Unattached => say!(text, ImportFormUnattached),
-        UnreadForm::UnseenConfiguration => say!(text, ImportFormUnseen),
-        UnreadForm::OwnQuorum => say!(text, ImportFormOwnQuorum),
+fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
+    match kind {
+        UncertainConfig::WrongType => say!(text, ImportFormWrongType),
+        UncertainConfig::CompetingKeys => say!(text, ImportFormCompeting),
+        UncertainConfig::NewerKey => say!(text, ImportFormNewerKey),
+        UncertainConfig::NotReady => say!(text, ImportFormNotReady),
+        UncertainConfig::Unattached => say!(text, ImportFormUnattached),
+        UncertainConfig::UnseenConfiguration => say!(text, ImportFormUnseen),
+        UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
     }
 }

@@ -14,7 +14,7 @@ fn nodes(ids: &[u32]) -> Vec<BrokerId> {
 }
 
 /// The voters that are down or behind.
-fn absences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
+fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
     let some = |ids: &[u32]| (!ids.is_empty()).then(|| nodes(ids));
     let sentences = [
         some(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
@@ -37,7 +37,7 @@ pub(super) fn reason(text: &Text, quorum: &Quorum, trigger: Trigger, majority: M
         (Trigger::Failure, Majority::Lost) => say!(text, ImportQuorumNoSpare),
         (Trigger::Failure, Majority::InDoubt) => say!(text, ImportQuorumMayHaveNoSpare),
     };
-    text.sentences(absences(text, quorum).chain([effect]))
+    text.sentences(absent_voter_sentences(text, quorum).chain([effect]))
 }
 
 pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
@@ -67,7 +67,7 @@ pub fn quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> St
     };
     let mut reasons = assessment.reasons.iter();
     let are_named = reasons.any(|reason| matches!(reason, Reason::Quorum(..)));
-    let absences = absences(text, quorum).filter(|_| !are_named);
+    let absences = absent_voter_sentences(text, quorum).filter(|_| !are_named);
     let lag = (!quorum.shows_lag).then(|| say!(text, ImportVotersLagUnseen));
     text.sentences([voters].into_iter().chain(absences).chain(lag))
 }

@@ -23,17 +23,17 @@ pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> Str
     match report
         .problems
         .iter()
-        .find(|(_, problem)| is_about(cause, problem))
+        .find(|(_, problem)| states_problem(cause, problem))
     {
         Some((at, _)) => format!("{sentence} ({})", location(text, report, *at)),
         None => sentence,
     }
 }
 
-fn is_about(reason: &Reason, problem: &Problem) -> bool {
+fn states_problem(reason: &Reason, problem: &Problem) -> bool {
     match reason {
         Reason::Hazard(hazard) => hazard == problem,
-        Reason::UnreadForm(_, form) => Problem::UnreadForm(*form) == *problem,
+        Reason::UncertainConfig(_, kind) => Problem::UncertainConfig(*kind) == *problem,
         _ => false,
     }
 }
@@ -81,7 +81,7 @@ pub fn warnings<'a>(
 ) -> impl Iterator<Item = &'a (Location, Problem)> {
     let is_reason = |problem: &Problem| {
         let mut reasons = assessment.reasons.iter();
-        reasons.any(|reason| is_about(reason, problem))
+        reasons.any(|reason| states_problem(reason, problem))
     };
     report
         .problems
@@ -106,7 +106,7 @@ pub fn warnings_by_kind(
             None => kinds.push((warning, 0)),
         }
     }
-    kinds.sort_by_key(|((_, problem), _)| !problem.is_damage());
+    kinds.sort_by_key(|((_, problem), _)| !problem.is_incomplete_input());
     let line = |((at, first), others): (&(Location, Problem), usize)| {
         let similar = (others > 0).then(|| say!(text, ImportSimilarWarnings, n = others));
         let message = text.sentences([problem(text, first)].into_iter().chain(similar));

@@ -11,8 +11,8 @@ use crate::reading::NodeRoles;
 use crate::software::{BITNAMI_CHART_23, BITNAMI_CHART_24, BITNAMI_CHART_32, CP_HELM};
 
 /// The Helm values that refer to a config file outside the chart.
-const OTHER_FILES: [&str; 2] = ["existingConfigmap", "existingSecretConfig"];
-const OTHER_VARIABLES: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
+const EXTERNAL_CONFIG_KEYS: [&str; 2] = ["existingConfigmap", "existingSecretConfig"];
+const EXTERNAL_ENV_KEYS: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
 
 impl Deployment<'_> {
     pub(super) fn read_chart(&mut self, node: &Node) {
@@ -39,10 +39,10 @@ impl Deployment<'_> {
             Image::Bitnami.read_tag(text, (self.locate)(tag), self.reading);
         }
         self.read_controller_type(node);
-        let variables = OTHER_VARIABLES
+        let variables = EXTERNAL_ENV_KEYS
             .iter()
             .filter(|_| self.context.is(&BITNAMI_CHART_23));
-        let file = OTHER_FILES.iter().chain(variables).find_map(|key| {
+        let file = EXTERNAL_CONFIG_KEYS.iter().chain(variables).find_map(|key| {
             chart_groups(node)
                 .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
         });
@@ -59,9 +59,9 @@ impl Deployment<'_> {
             || kraft == Some("false")
             || node.text("zookeeper/enabled") == Some("true")
         {
-            release::uses_zookeeper(at, self.reading);
+            release::record_zookeeper(at, self.reading);
         } else if kraft.is_some() || self.context.is(&BITNAMI_CHART_24) {
-            release::uses_kraft(at, self.reading);
+            release::record_kraft(at, self.reading);
         }
     }
 

@@ -41,9 +41,9 @@ impl Deployment<'_> {
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));
         if text.ends_with(".kraft") {
-            release::uses_kraft(at, self.reading);
+            release::record_kraft(at, self.reading);
         } else if leading_version(text).starts_with(['1', '2', '3']) {
-            release::uses_zookeeper(at, self.reading);
+            release::record_zookeeper(at, self.reading);
         }
         if !is_known {
             return;

@@ -58,12 +58,12 @@ struct TreeBuilder<'a, T: Input> {
 
 impl<'a, T: Input> TreeBuilder<'a, T> {
     fn event(&mut self) -> Option<(Event<'a>, Span)> {
-        if self.error.is_some() || !self.reading.allows(InputLimit::Values, self.reading.values) {
+        if self.error.is_some() || !self.reading.check_limit(InputLimit::Values, self.reading.values) {
             return None;
         }
         let event = self.parser.next()?;
         self.reading
-            .allows(InputLimit::ItemLength, self.buffered.take());
+            .check_limit(InputLimit::ItemLength, self.buffered.take());
         event
             .inspect_err(|error| self.error = Some(error.marker().line().saturating_sub(1)))
             .ok()

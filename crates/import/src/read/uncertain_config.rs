@@ -9,7 +9,7 @@ use super::identify::is_set;
 use super::release::leading_version;
 use super::tree::{EXPRESSION, Node, Value};
 use crate::keys;
-use crate::problem::UnreadForm;
+use crate::problem::UncertainConfig;
 use crate::reading::Format;
 use crate::software::{
     BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_WITH_CONFIG, KAFKA, PLATFORM, TOOLS,
@@ -24,7 +24,7 @@ const BITNAMI_KEYS: [(&str, Version); 3] = [
 ];
 
 /// The first node in the map at `path` that may not take effect, and the reason.
-pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Node, UnreadForm)> {
+pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Node, UncertainConfig)> {
     context.software?;
     if [&KAFKA, &PLATFORM, &TOOLS]
         .iter()
@@ -33,13 +33,13 @@ pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Nod
         return None;
     }
     let is_root = path.len() == context.root && context.prefix.is_none();
-    let as_form = |form| move |node| (node, form);
+    let with_kind = |kind| move |node| (node, kind);
     wrong_type(map, path, context)
-        .map(as_form(UnreadForm::WrongType))
-        .or_else(|| repeated_key(map, context).map(as_form(UnreadForm::CompetingKeys)))
+        .map(with_kind(UncertainConfig::WrongType))
+        .or_else(|| repeated_key(map, context).map(with_kind(UncertainConfig::CompetingKeys)))
         .or_else(|| {
             let root = Some(map).filter(|_| is_root)?;
-            let status = unready_status(root).map(as_form(UnreadForm::NotReady));
+            let status = unready_status(root).map(with_kind(UncertainConfig::NotReady));
             status.or_else(|| in_bitnami_chart(root, context))
         })
 }
@@ -106,7 +106,7 @@ pub fn unready_status(resource: &Node) -> Option<&Node> {
     is_unready.then_some(status)
 }
 
-fn in_bitnami_chart<'a>(values: &'a Node, context: &Context) -> Option<(&'a Node, UnreadForm)> {
+fn in_bitnami_chart<'a>(values: &'a Node, context: &Context) -> Option<(&'a Node, UncertainConfig)> {
     let charts = [
         &BITNAMI_CHART_24,
         &BITNAMI_CHART_32,
@@ -119,7 +119,7 @@ fn in_bitnami_chart<'a>(values: &'a Node, context: &Context) -> Option<(&'a Node
     let in_group = |key| stated(&format!("controller/{key}")).or(stated(&format!("broker/{key}")));
     // A group's `config` replaces the shared one instead of adding to it.
     if let Some(own) = stated("config").and(in_group("config")) {
-        return Some((own, UnreadForm::CompetingKeys));
+        return Some((own, UncertainConfig::CompetingKeys));
     }
     let tag = leading_version(values.text("image/tag")?);
     let release = Version::of_release(tag)?;
@@ -129,5 +129,5 @@ fn in_bitnami_chart<'a>(values: &'a Node, context: &Context) -> Option<(&'a Node
     };
     let mut newer = BITNAMI_KEYS.into_iter().filter(is_newer);
     let key = newer.find_map(|(key, _)| stated(key).or(in_group(key)))?;
-    Some((key, UnreadForm::NewerKey))
+    Some((key, UncertainConfig::NewerKey))
 }
