@@ -147,17 +147,17 @@ impl Ladder {
     pub fn finish(mut self, shared: &SharedSearches) -> LadderReport {
         while let Some(task) = self.next_task() {
             let search = || self.search(&task).last().unwrap_or_default();
-            let mut is_own = false;
+            let mut searched_here = false;
             let mut result = shared
                 .slot(task.failure, task.max_events(), &task.settings)
                 .get_or_init(|| {
-                    is_own = true;
+                    searched_here = true;
                     search()
                 })
                 .clone();
             // A counterexample from the cache has another ladder's broker ids, so this ladder repeats the search with
             // its own.
-            if !is_own && task.purpose == Purpose::Rung && result.is_violated() {
+            if !searched_here && task.purpose == Purpose::Rung && result.is_violated() {
                 result = search();
             }
             self.record_result(task, result);
@@ -237,7 +237,7 @@ impl Ladder {
         if task.purpose == Purpose::Rung {
             search
         } else {
-            search.without_script().up_to(task.max_events())
+            search.without_script().with_max_events(task.max_events())
         }
     }
 }

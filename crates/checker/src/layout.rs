@@ -43,7 +43,7 @@ pub(crate) fn broker_zones(cluster: &Script) -> Vec<&str> {
 }
 
 /// Returns all of the brokers' zones. If there are fewer than three, pads them with the voters' zones, then with new ones.
-fn three_zones(cluster: &Script) -> Vec<&str> {
+fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
     let mut unused = Vec::from_iter(ZONES.into_iter().filter(|zone| !zones.contains(zone)));
     let missing = ZONES.len().saturating_sub(zones.len());
@@ -53,7 +53,7 @@ fn three_zones(cluster: &Script) -> Vec<&str> {
 }
 
 /// The brokers without a rack, if others have one.
-pub(crate) fn without_rack(cluster: &Script) -> Vec<BrokerId> {
+pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let lacks_rack = |broker: &BrokerId| {
         !settings.broker_racks.is_empty() && cluster.placement().zone_of(*broker).is_none()
@@ -70,15 +70,15 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
         let label = Vec::from_iter(counts.iter().map(usize::to_string)).join(" + ");
         Some((placed.get(RACKS)?, label)).filter(|_| !counts.is_empty())
     };
-    let own = choice(cluster).filter(|_| without_rack(cluster).is_empty());
-    let usual = |zones| {
+    let own = choice(cluster).filter(|_| brokers_without_rack(cluster).is_empty());
+    let evenly_spread = |zones| {
         let mut placed = cluster.clone();
         placed.set(RACKS, &spread_racks(cluster, zones)).ok()?;
-        let usual = choice(&placed)?;
-        Some(own.clone().filter(|own| own.1 == usual.1).unwrap_or(usual))
+        let generated = choice(&placed)?;
+        Some(own.clone().filter(|own| own.1 == generated.1).unwrap_or(generated))
     };
     let most = cluster.settings().replicas.len().min(ZONES.len());
-    (1..=most).rev().filter_map(usual).collect()
+    (1..=most).rev().filter_map(evenly_spread).collect()
 }
 
 /// The zones that hold a replica, each with its replicas.
@@ -107,7 +107,7 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
 
 /// A value for `voters` with three dedicated controllers, spread over `sites` zones. The brokers' zones are used first.
 pub fn separate_voters(cluster: &Script, sites: usize) -> String {
-    let zones = three_zones(cluster);
+    let zones = at_least_three_zones(cluster);
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
 }
 
@@ -118,7 +118,7 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
     let settings = cluster.settings();
     let (zones, per_zone) = match spread {
         true => {
-            let zones = three_zones(cluster);
+            let zones = at_least_three_zones(cluster);
             let per_zone = factor.div_ceil(zones.len());
             (zones, per_zone)
         }

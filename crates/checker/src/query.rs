@@ -149,7 +149,7 @@ impl Query {
 
     /// Returns a cluster with every valid setting, and the error of the first invalid one.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
-        let (cluster, error) = self.valid_settings();
+        let (cluster, error) = self.apply_valid_settings();
         match error.as_ref().and_then(|_| self.with_implied_brokers()) {
             Some(cluster) => (cluster, None),
             None => (cluster, error),
@@ -162,7 +162,7 @@ impl Query {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
             let pair = Query::from_iter([("brokers", layout::list(&brokers))]);
-            let (cluster, error) = pair.with(self).valid_settings();
+            let (cluster, error) = pair.with(self).apply_valid_settings();
             let is_named = |broker: &BrokerId| {
                 let placement = cluster.placement();
                 cluster.settings().replicas.contains(broker)
@@ -174,7 +174,7 @@ impl Query {
         (2..=names::MAX_BROKERS).find_map(with_count)
     }
 
-    fn valid_settings(&self) -> (Script, Option<InvalidParameter>) {
+    fn apply_valid_settings(&self) -> (Script, Option<InvalidParameter>) {
         let mut pairs: Vec<_> = self.setting_pairs().collect();
         let (mut cluster, mut first) = (Script::default(), None);
         while let Err(mut errors) = cluster.set_all(&pairs) {

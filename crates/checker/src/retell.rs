@@ -15,30 +15,30 @@ pub fn retell(replay: &str, settings: &Settings) -> Option<String> {
     if replay.settings.fetch_mode != FetchMode::Manual {
         return None;
     }
-    let loses = |story: &Scenario| {
-        sim::verdict(&sim::run(story))
+    let loses = |retold: &Scenario| {
+        sim::verdict(&sim::run(retold))
             .acknowledged_lost()
             .next()
             .is_some()
     };
-    let mut stories = [Restarts::Last, Restarts::Stalled]
+    let mut candidates = [RestartStrategy::AfterLastFault, RestartStrategy::WithFetchPaused]
         .into_iter()
         .map(|restarts| build_scenario(&replay, settings, restarts));
-    stories.find(loses).as_ref().map(print)
+    candidates.find(loses).as_ref().map(print)
 }
 
 /// How to keep a restarted broker from catching up before the next fault.
 #[derive(Clone, Copy, PartialEq)]
-enum Restarts {
+enum RestartStrategy {
     /// The broker restarts after the last fault.
-    Last,
+    AfterLastFault,
     /// The broker restarts at once, but its fetching is paused.
-    Stalled,
+    WithFetchPaused,
 }
 
-fn build_scenario(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario {
+fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrategy) -> Scenario {
     let mut postponed = Vec::new();
-    let mut story = RetoldScript {
+    let mut retold = RetoldScript {
         scenario: Scenario {
             settings: Settings {
                 replicas: replay.settings.replicas.clone(),
@@ -60,38 +60,38 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: Restarts) ->
                 let leader = call.to.or(partition.leader);
                 let mut behind = non_fetching_replicas(replay, index);
                 behind.retain(|broker| Some(*broker) != leader);
-                story.send(&behind);
+                retold.send(&behind);
             }
-            Action::ProposeIsr(isr) => story.change_isr(&partition.isr, isr),
+            Action::ProposeIsr(isr) => retold.change_isr(&partition.isr, isr),
             fault @ (Action::Kill(broker) | Action::PowerLoss { broker, .. }) => {
-                story.down.insert(broker);
-                story.fail_and_await_fencing(fault, broker);
+                retold.down.insert(broker);
+                retold.fail_and_await_fencing(fault, broker);
             }
-            Action::Fence(broker) if !story.down.contains(broker) => {
-                story.fail_and_await_fencing(Action::Isolate(broker), broker);
+            Action::Fence(broker) if !retold.down.contains(broker) => {
+                retold.fail_and_await_fencing(Action::Isolate(broker), broker);
             }
-            Action::Unfence(broker) => story.then(Action::Heal(broker)),
+            Action::Unfence(broker) => retold.then(Action::Heal(broker)),
             Action::Start { broker, .. } => {
                 let start = Action::Start {
                     broker,
                     clean: None,
                     wait: true,
                 };
-                if restarts == Restarts::Last {
+                if restarts == RestartStrategy::AfterLastFault {
                     postponed.push(start);
                     continue;
                 }
-                story.down.remove(broker);
+                retold.down.remove(broker);
                 if non_fetching_replicas(replay, index).contains(&broker) {
-                    story.pause(&[broker]);
+                    retold.pause(&[broker]);
                 }
-                story.then(start);
+                retold.then(start);
             }
             _ => {}
         }
     }
-    postponed.into_iter().for_each(|start| story.then(start));
-    story.scenario
+    postponed.into_iter().for_each(|start| retold.then(start));
+    retold.scenario
 }
 
 /// The replicas that do not fetch between the step at `index` and the next fault.

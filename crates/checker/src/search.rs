@@ -7,7 +7,7 @@ use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
 /// The number of states that one call to `Search::next` expands.
-const SLICE: u64 = 10_000;
+const STATES_PER_SLICE: u64 = 10_000;
 
 /// The result of a finished search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,7 +133,7 @@ impl Search {
     }
 
     /// Makes the search give up once it has ruled out every counterexample of up to `events` events.
-    pub(crate) fn up_to(mut self, events: Option<u32>) -> Search {
+    pub(crate) fn with_max_events(mut self, events: Option<u32>) -> Search {
         if let SearchState::Running { max_depth, .. } = &mut self.0 {
             *max_depth = events;
         }
@@ -163,9 +163,9 @@ impl Iterator for Search {
                 max_depth,
             } => {
                 // A depth-limited search takes smaller slices, because a usual one would run far past its limit.
-                let progress = checker.advance(max_depth.map_or(SLICE, |_| SLICE / 20));
-                let is_deep_enough = max_depth.is_some_and(|depth| progress.depth >= depth);
-                let has_ended = progress.done || is_deep_enough || progress.states >= *max_states;
+                let progress = checker.advance(max_depth.map_or(STATES_PER_SLICE, |_| STATES_PER_SLICE / 20));
+                let reached_max_depth = max_depth.is_some_and(|depth| progress.depth >= depth);
+                let has_ended = progress.done || reached_max_depth || progress.states >= *max_states;
                 let found = (checker.found().iter())
                     .find(|found| has_ended && *with_script && found.property == *property);
                 let example = found.map(|found| checker.counterexample(found));

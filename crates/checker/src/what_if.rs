@@ -119,9 +119,9 @@ impl WhatIf {
                 script: Some(script),
                 ..
             }) = &mut new.outcome
-                && let Some(story) = retell(script, self.cluster.settings())
+                && let Some(retold) = retell(script, self.cluster.settings())
             {
-                *script = story;
+                *script = retold;
             }
         }
         self.report.ladder = ladder;

@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use clients::{consumer_cause, consumer_fetch_wait};
+pub(crate) use clients::{explain_stopped_reads, explain_consumer_fetch_wait};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::{Facts, NOTICEABLE};
@@ -140,7 +140,7 @@ impl Cause {
 
 impl WaitCause {
     /// The timeout after which a client gives up on a former leader, if this cause has one.
-    fn client_timer(&self) -> Option<Millis> {
+    fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
             Cause::WrongLeader { .. }
@@ -162,12 +162,12 @@ impl From<Cause> for WaitCause {
 /// Explains an interval in which the partition was unavailable, or in which a record waited.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
-        &Blocker::LeaderDown(broker) => leader::unavailable_leader(facts, interval, broker, true),
+        &Blocker::LeaderDown(broker) => leader::explain_unavailable_leader(facts, interval, broker, true),
         &Blocker::LeaderUnresponsive(broker) => {
-            leader::unavailable_leader(facts, interval, broker, false)
+            leader::explain_unavailable_leader(facts, interval, broker, false)
         }
-        Blocker::ControllerDown => leader::no_controller(facts, interval),
-        Blocker::NoEligibleLeader(awaited) => leader::no_candidate(facts, interval, awaited),
+        Blocker::ControllerDown => leader::explain_no_controller(facts, interval),
+        Blocker::NoEligibleLeader(awaited) => leader::explain_no_candidate(facts, interval, awaited),
         Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker).into(),
         &Blocker::BelowMinIsr {
             ref isr,
@@ -182,26 +182,26 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             }
         },
         Blocker::Followers(brokers) if !brokers.is_empty() => {
-            followers::holding_hw(facts, interval, brokers.clone())
+            followers::explain_held_hw(facts, interval, brokers.clone())
         }
         &Blocker::OpenTransaction {
             transaction,
             offset,
             ..
-        } => transaction::holding_lso(facts, interval, transaction, offset),
-        &Blocker::FollowerHw(broker) => followers::unaware_of_hw(facts, interval, broker),
+        } => transaction::explain_held_lso(facts, interval, transaction, offset),
+        &Blocker::FollowerHw(broker) => followers::explain_stale_follower_hw(facts, interval, broker),
         Blocker::FetchWait(_) => {
             Cause::ConsumerFetchWait.limited_by(clients::fetch_wait_limit(facts))
         }
         &Blocker::WrongLeader(broker) => {
-            clients::producer_at_former_leader(facts, interval, broker)
+            clients::explain_send_to_former_leader(facts, interval, broker)
         }
         Blocker::Unreachable(broker) => Cause::Unreachable(*broker).into(),
         &Blocker::Connecting(broker) => {
             Cause::Connecting(broker).limited_by(Limit::CONNECTION_SETUP)
         }
         Blocker::Network => Cause::Network.into(),
-        Blocker::ProducerQueue => clients::producer_queue(facts, interval),
+        Blocker::ProducerQueue => clients::explain_producer_queue(facts, interval),
         _ => return None,
     })
 }
@@ -218,7 +218,7 @@ pub(crate) fn causes_of(
     let Some(total) = wait.duration() else {
         return Vec::from_iter(intervals.last().and_then(|last| explain(facts, last)));
     };
-    let mut intervals = deciding_intervals(facts, intervals);
+    let mut intervals = reassign_blockers(facts, intervals);
     let mut causes = Vec::new();
     while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
         let (by, mut time) = (span.by.clone(), Millis(0));
@@ -242,7 +242,7 @@ pub(crate) fn causes_of(
         .iter()
         .filter(|found| matches!(found.cause, Cause::LeaderSession { .. }));
     let election = elections.map(share).max().unwrap_or_default();
-    causes.sort_by_key(|found| match found.client_timer() {
+    causes.sort_by_key(|found| match found.client_timeout() {
         Some(_) => Reverse(share(found).plus(election)),
         None => Reverse(share(found)),
     });
@@ -251,7 +251,7 @@ pub(crate) fn causes_of(
     }
     if let Some(first) = causes.first_mut()
         && first
-            .client_timer()
+            .client_timeout()
             .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / 4)
     {
         first.share = None;
@@ -270,11 +270,11 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
 /// The wait for a dead leader's session counts as a wait for a candidate if no other replica could replace it, because
 /// a shorter session timeout would not have helped. A new controller restarts a follower's session, so the time before
 /// its election counts as a wait for the controller.
-fn deciding_intervals(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
+fn reassign_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
         if let Blocker::Followers(_) = interval.by
-            && let Some(elected) = leader::controller_elected(facts, interval)
+            && let Some(elected) = leader::controller_election_time(facts, interval)
             && leader::waited_for_session(facts, interval)
         {
             let election = interval.clipped(interval.start, elected);

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
-use crate::cause::{Cause, WaitCause, causes_of, consumer_fetch_wait, explain, is_major_share};
+use crate::cause::{Cause, WaitCause, causes_of, explain_consumer_fetch_wait, explain, is_major_share};
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period};
 use crate::stops::ServiceStop;
@@ -86,7 +86,7 @@ impl RecordWait<'_> {
 
     /// The causes of a wait for the consumer, longest first.
     pub fn read_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
-        let mut causes = self.causes(facts, why_hidden);
+        let mut causes = self.causes(facts, explain_unreadable_record);
         let total = self.period.length();
         let delivery = self.wait.end.map(|start| Interval {
             start,
@@ -94,7 +94,7 @@ impl RecordWait<'_> {
             by: Blocker::Network,
         });
         if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
-            && let Some(cause) = why_undelivered(facts, &delivery)
+            && let Some(cause) = explain_delivery_delay(facts, &delivery)
         {
             let share = |cause: &WaitCause| cause.share.unwrap_or(total);
             causes.retain(|cause| is_major_share(share(cause), total));
@@ -120,18 +120,18 @@ impl RecordWait<'_> {
 }
 
 /// Explains the time between a record becoming readable and the consumer receiving it.
-fn why_undelivered(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+fn explain_delivery_delay(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut stops = facts.index.stops.reads.iter();
     let stop =
         stops.find(|stop| (stop.period.start..stop.period.until()).contains(&interval.middle()));
     match stop {
         Some(stop) => stop.causes.first().cloned(),
-        None => consumer_fetch_wait(facts, interval),
+        None => explain_consumer_fetch_wait(facts, interval),
     }
 }
 
 /// Explains an interval in which an appended record was not yet readable.
-fn why_hidden(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+fn explain_unreadable_record(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
         Blocker::BelowMinIsr { min, .. } => Some(Cause::HwFrozen { min }.into()),
         _ => explain(facts, interval),

@@ -86,7 +86,7 @@ impl Interval {
     }
 
     /// Whether `at` lies in the second half of the interval, including its end.
-    pub fn is_near_end(&self, at: Millis) -> bool {
+    pub fn second_half_contains(&self, at: Millis) -> bool {
         (self.middle()..=self.until()).contains(&at)
     }
 
@@ -127,7 +127,7 @@ pub fn flatten(mut intervals: Vec<Interval>) -> Vec<Interval> {
 }
 
 /// The intervals of all `waits`, sorted and without overlaps. See [`flatten`].
-pub fn of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
+pub fn intervals_of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
     let holds = waits.flat_map(|wait| &wait.holds);
     flatten(holds.map(Interval::from).collect())
 }
@@ -278,7 +278,7 @@ mod tests {
             end: Some(Millis(20)),
             by: Blocker::Network,
         };
-        let near_end = (0..HORIZON).filter(|at| interval.is_near_end(Millis(*at)));
+        let near_end = (0..HORIZON).filter(|at| interval.second_half_contains(Millis(*at)));
         assert_eq!(Vec::from_iter(near_end), [15, 16, 17, 18, 19, 20]);
         assert_eq!(interval.extended_back(Millis(30)).start, Millis(0));
     }

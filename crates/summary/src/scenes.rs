@@ -18,13 +18,13 @@ use highwater_core::sim::{Impact, Instant, Run, Verdict};
 use crate::{Prominence, Service, Summary};
 
 /// A run with more sends than this has steady traffic.
-const MAX_SENDS_IN_STORY: usize = 20;
+const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
 /// Whether a run has so many sends that they are treated as steady traffic, and get no scenes of their own.
 pub fn has_traffic(run: &Run) -> bool {
     let steps = run.scenario.steps.iter();
     let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
-    sends.count() > MAX_SENDS_IN_STORY
+    sends.count() > MAX_SENDS_WITH_OWN_SCENES
 }
 
 /// A scene that begins at least this long after the previous one is labelled with the pause.
@@ -183,9 +183,9 @@ fn changes_cluster_view(event: &Event) -> bool {
             | EventKind::RegistrationRefused { .. }
             | EventKind::Step { .. }
     );
-    let is_role = matches!(
+    let updates_role_or_isr = matches!(
         event.kind,
         EventKind::BecameFollower { .. } | EventKind::IsrLearned { .. }
     );
-    is_role || (!is_attempt && Prominence::Change.includes(event))
+    updates_role_or_isr || (!is_attempt && Prominence::Change.includes(event))
 }

@@ -8,7 +8,7 @@ use highwater_core::scenario::names::VOTERS;
 use serde::{Deserialize, Serialize};
 
 use super::defaults::{self, MAIN_SETTINGS};
-use super::lagging::exposed_zones;
+use super::lagging::zones_that_can_ack_alone;
 use super::{Incident, RowChange, Simulated, WhatIfReport, WhatIfRow, effects, scripts};
 use crate::query::Query;
 use crate::{fix, layout};
@@ -42,12 +42,12 @@ pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec
     let outage = [Incident::Zone, Incident::Crash]
         .into_iter()
         // No advice about zones is given while some broker's zone is unknown.
-        .filter(|incident| !incident.is_of_zone() || layout::without_rack(cluster).is_empty())
+        .filter(|incident| !incident.is_of_zone() || layout::brokers_without_rack(cluster).is_empty())
         .find_map(|incident| {
             let is_listed = report.rows.iter().any(|row| row.incident == incident);
-            (is_listed && !withstands(cluster, incident)).then_some(())?;
+            (is_listed && !withstands_failure(cluster, incident)).then_some(())?;
             let mut candidates = outage_candidates(query, cluster, incident).into_iter();
-            let (change, _) = candidates.find(|(_, new)| withstands(new, incident))?;
+            let (change, _) = candidates.find(|(_, new)| withstands_failure(new, incident))?;
             Some((incident, AdviceGoal::Outage, change))
         });
     let with_costs = |(incident, problem, change)| {
@@ -73,9 +73,9 @@ pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec
 }
 
 /// Whether writes resume after the failure, and no failed zone can hold every copy of a record.
-fn withstands(cluster: &Script, incident: Incident) -> bool {
+fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
     let resumes = |script: &String| Simulated::of(script).is_some_and(|run| !run.stays_stopped());
-    (incident != Incident::Zone || exposed_zones(cluster).is_empty())
+    (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())
         && scripts::variants(incident, cluster).iter().all(resumes)
 }
 

@@ -33,7 +33,7 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
 /// The release's default for each main setting that the user left unset and that the table sets to another value.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
-    let own = Settings::kafka_defaults(settings.release());
+    let release_defaults = Settings::kafka_defaults(settings.release());
     let is_chosen = |name: &str| match name {
         "acks" if cluster.client().is_some() => true,
         "eligible.leader.replicas" if !settings.elr_enabled() => true,
@@ -43,7 +43,7 @@ pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     // Topics usually state their replication factor, so the release's default is not worth mentioning.
     names.retain(|name| *name != "replication.factor" && !is_chosen(name));
     let differing = names.into_iter().filter_map(|name| {
-        let default = names::get(&own, name)?;
+        let default = names::get(&release_defaults, name)?;
         (cluster.get(name)? != default).then_some((name, default))
     });
     differing.collect()

@@ -6,9 +6,9 @@ use highwater_core::scenario::{Script, time};
 use serde::{Deserialize, Serialize};
 
 use super::incident::Incident;
-use super::scripts::{led_by, recovery_time};
+use super::scripts::{with_preferred_leader, recovery_time};
 use super::simulated::Simulated;
-use crate::layout::{list, replicas_by_zone, without_rack};
+use crate::layout::{list, replicas_by_zone, brokers_without_rack};
 
 /// The outcome for a record that is acknowledged while the followers in other zones lag. Each `String` is a script that
 /// shows the outcome.
@@ -31,14 +31,14 @@ impl Lagging {
             Incident::Split => "isolate",
             _ => return None,
         };
-        let zones = exposed_zones(cluster);
+        let zones = zones_that_can_ack_alone(cluster);
         if zones.is_empty() {
             // A broker without a rack may be in any zone.
-            return without_rack(cluster).is_empty().then_some(Lagging::Spread);
+            return brokers_without_rack(cluster).is_empty().then_some(Lagging::Spread);
         }
         let mut offline = None;
         for (zone, inside) in zones {
-            let run = Simulated::of(&script(cluster, verb, zone, &inside))?;
+            let run = Simulated::of(&lagging_script(cluster, verb, zone, &inside))?;
             if !run.answer.data.lost().is_empty() {
                 return Some(Lagging::Lost(run.script));
             }
@@ -60,7 +60,7 @@ impl Lagging {
 }
 
 /// The zones with enough replicas to acknowledge a record without any other zone, each with its replicas.
-pub(super) fn exposed_zones(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
+pub(super) fn zones_that_can_ack_alone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     let settings = cluster.settings();
     let copies = match settings.acks {
         Acks::All => settings.effective_min_isr(settings.min_insync_replicas) as usize,
@@ -73,11 +73,11 @@ pub(super) fn exposed_zones(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
 
 /// Returns a script that pauses the followers outside the zone until they leave the ISR, writes a record, and fails the
 /// zone with the action `verb`.
-fn script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId]) -> String {
+fn lagging_script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId]) -> String {
     let mut outside = cluster.settings().replicas.clone();
     outside.retain(|broker| !inside.contains(broker));
     let (cluster, pause) = (
-        led_by(cluster, inside[0]),
+        with_preferred_leader(cluster, inside[0]),
         time::print(recovery_time(cluster.settings())),
     );
     let fault = format!("then {verb} zone:{zone}\n");

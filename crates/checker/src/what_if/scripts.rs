@@ -16,22 +16,22 @@ use crate::layout::list;
 pub const RESTART_TIME: Millis = Millis(10_000);
 /// A final step that runs the script past `metadata.max.age.ms`. Until their metadata expires, clients keep using a
 /// replaced leader that still acts as leader.
-const METADATA_REFRESH: &str = "at 310s check\n";
+const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
 pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
     let scripts = fault_scripts(incident, cluster).into_iter();
-    scripts.map(activate_failed_voter).collect()
+    scripts.map(make_failed_voter_active).collect()
 }
 
 /// The scripts in which a zone is blackholed instead of crashing.
 pub fn silent_zones(cluster: &Script) -> Vec<String> {
     let scripts = zone_failures(cluster, "blackhole").into_iter();
-    scripts.map(activate_failed_voter).collect()
+    scripts.map(make_failed_voter_active).collect()
 }
 
 /// If the script fails a voter, makes that voter the active controller, whose loss takes longest to recover from.
-fn activate_failed_voter(text: String) -> String {
+fn make_failed_voter_active(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
         let voters = 0..script.placement().voters().len();
@@ -49,14 +49,14 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
         let script = |broker| probe_script(cluster, "", &[format!("{verb} {broker}")]);
         Vec::from_iter(brokers.iter().map(script))
     };
-    let single = |verb| of_each(&representative_brokers(cluster), verb);
+    let fail_each_broker = |verb| of_each(&representative_brokers(cluster), verb);
     let replicas = &cluster.settings().replicas;
     match incident {
         Incident::Restart => vec![rolling_restart(cluster)],
-        Incident::Crash => single("kill"),
+        Incident::Crash => fail_each_broker("kill"),
         // A machine without power does not respond. The loss of its unflushed records matters only after a restart,
         // which the exhaustive searches cover.
-        Incident::Silent | Incident::PowerLoss => single("blackhole"),
+        Incident::Silent | Incident::PowerLoss => fail_each_broker("blackhole"),
         Incident::Hang => {
             let mut followers = representative_brokers(cluster);
             followers.retain(|broker| replicas[1..].contains(broker));
@@ -68,8 +68,8 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
             .flat_map(|pair| in_both_orders(cluster, pair, &format!("kill {}", list(pair))))
             .collect(),
         Incident::Zone => zone_failures(cluster, "kill"),
-        Incident::Split => extend_to_refresh(zone_failures(cluster, "isolate")),
-        Incident::NetworkPartition => extend_to_refresh(single("isolate")),
+        Incident::Split => extend_past_metadata_refresh(zone_failures(cluster, "isolate")),
+        Incident::NetworkPartition => extend_past_metadata_refresh(fail_each_broker("isolate")),
         Incident::CrashesAndPowerLoss => {
             let crashed = replicas[1..].iter().take(2);
             let mut faults = Vec::from_iter(crashed.map(|broker| format!("kill {broker}")));
@@ -90,7 +90,7 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
             let mut replicas = cluster.settings().replicas.iter();
             if let Some(&leader) = replicas.find(|broker| brokers.contains(broker) == is_inside) {
                 let fault = format!("{verb} zone:{zone}");
-                scripts.extend(in_both_orders(&led_by(cluster, leader), &brokers, &fault));
+                scripts.extend(in_both_orders(&with_preferred_leader(cluster, leader), &brokers, &fault));
             }
         }
     }
@@ -103,7 +103,7 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
 }
 
 /// The same cluster with another preferred leader.
-pub fn led_by(cluster: &Script, leader: BrokerId) -> Script {
+pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     let mut replicas = cluster.settings().replicas.clone();
     replicas.sort_by_key(|broker| *broker != leader);
     let kept = ["brokers", "broker.rack", "consumer.reads.from", VOTERS]
@@ -153,9 +153,9 @@ fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<St
     preludes.iter().map(script).collect()
 }
 
-fn extend_to_refresh(scripts: Vec<String>) -> Vec<String> {
+fn extend_past_metadata_refresh(scripts: Vec<String>) -> Vec<String> {
     let extended = |script: String| {
-        let longer = format!("{script}{METADATA_REFRESH}");
+        let longer = format!("{script}{METADATA_REFRESH_STEP}");
         // With very long timeouts the script already lasts longer, which makes the added step invalid.
         if Script::parse(&longer).is_ok() {
             longer

@@ -57,7 +57,7 @@ fn fewest_holders(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
     let run = facts.run;
     let records = facts.verdict.records.iter();
     let mut acks: Vec<(EventId, u64)> = records
-        .filter_map(|record| Some((ack_sent(run, record)?, record.record)))
+        .filter_map(|record| Some((ack_response_event(run, record)?, record.record)))
         .collect();
     acks.sort();
     let mut logs: Map<BrokerId, ReplayedLog> = Map::new();
@@ -89,7 +89,7 @@ fn fewest_holders(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
 }
 
 /// The event in which the leader sent the response that acknowledged a record.
-fn ack_sent(run: &Run, record: &RecordVerdict) -> Option<EventId> {
+fn ack_response_event(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let received = record.acknowledged?.event;
     let response = || {
         let trigger = run.events.get(received.0 as usize)?.cause.trigger?;
@@ -117,20 +117,20 @@ impl ReplayedLog {
     }
 
     fn append(&mut self, batch: Batch) {
-        self.occurrences_of(batch).iter_mut().for_each(|n| *n += 1);
+        self.occurrences_mut(batch).iter_mut().for_each(|n| *n += 1);
         self.batches.push(batch);
     }
 
     fn truncate(&mut self, end: Offset) {
         while let Some(batch) = self.batches.pop_if(|batch| batch.end() > end) {
-            self.occurrences_of(batch).iter_mut().for_each(|n| *n -= 1);
+            self.occurrences_mut(batch).iter_mut().for_each(|n| *n -= 1);
             if let Some(kept) = batch.up_to(end) {
                 self.append(kept);
             }
         }
     }
 
-    fn occurrences_of(&mut self, batch: Batch) -> &mut [u32] {
+    fn occurrences_mut(&mut self, batch: Batch) -> &mut [u32] {
         let Payload::Records { first } = batch.payload else {
             return &mut [];
         };

@@ -2,7 +2,7 @@
 
 use super::failures::failures;
 use super::harm::DataHarm;
-use super::leader_changes::{is_handover, lost_contact};
+use super::leader_changes::{is_handover, leader_lost_contact};
 use super::loss::lossless_election;
 use super::reason::cause_findings;
 use super::service::ServiceDelays;
@@ -44,7 +44,7 @@ impl FullVerdict {
         problems.extend(controller_down(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment(facts).map(|finding| vec![finding]));
         problems.extend(wait_findings(facts, writes, reads));
-        problems.extend(lost_contact(facts));
+        problems.extend(leader_lost_contact(facts));
         problems.extend(notes::unenforced_min_isr(facts));
 
         let uneventful = problems.is_empty();

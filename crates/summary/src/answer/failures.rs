@@ -79,16 +79,16 @@ fn explain_failure(
     }
     // The reason for the wait is omitted after a broken connection, which the wait did not cause, and during a stop,
     // whose causes are reported separately.
-    let is_broken = matches!(
+    let is_connection_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
     );
     let mut stops = facts.index.stops.writes.iter();
-    let met_stop = stops.any(|stop| stop.period.overlap(wait.into()) > Millis(0));
+    let overlaps_stop = stops.any(|stop| stop.period.overlap(wait.into()) > Millis(0));
     let hold = wait.main_hold().filter(|hold| {
         hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. })
     });
-    if let Some(hold) = hold.filter(|_| !is_broken && !met_stop) {
+    if let Some(hold) = hold.filter(|_| !is_connection_broken && !overlaps_stop) {
         findings.extend(explain(facts, &hold.into()).map(Finding::Because));
     }
     Some(findings)

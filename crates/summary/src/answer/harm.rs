@@ -82,14 +82,14 @@ fn marker_lost(facts: Facts<'_>) -> Option<DataHarm> {
     Some(DataHarm::new(data, causes))
 }
 
-fn is_idempotent(facts: Facts<'_>) -> bool {
+fn uses_idempotence(facts: Facts<'_>) -> bool {
     let mut calls = facts.calls().iter();
     calls.any(|call| call.batch.producer.is_some())
 }
 
 fn duplicated(facts: Facts<'_>) -> Option<DataHarm> {
     let records = facts.records(&|r| r.duplicated)?;
-    let (copies, idempotent) = (facts.most_copies(&records), is_idempotent(facts));
+    let (copies, idempotent) = (facts.most_copies(&records), uses_idempotence(facts));
     let timeout = facts.settings().request_timeout;
     let wait = (facts.impact.record(records[0])).and_then(|write| write.ack.as_ref());
     let outlasted_timeout = wait.is_some_and(|wait| {
@@ -108,7 +108,7 @@ fn reordered(facts: Facts<'_>) -> Option<DataHarm> {
     let data = Data::Reordered(facts.records(&|r| r.reordered)?);
     let cause = Finding::Overtaken {
         in_flight: facts.settings().max_in_flight,
-        idempotence: is_idempotent(facts),
+        idempotence: uses_idempotence(facts),
     };
     Some(DataHarm::new(data, [cause]))
 }

@@ -10,12 +10,12 @@ use crate::finding::Finding;
 use crate::limit::Limit;
 
 /// Whether an outage is only the brief gap while brokers learn of a leader change.
-fn is_brief(outage: &Outage) -> bool {
+fn is_brief_leader_change(outage: &Outage) -> bool {
     matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
 }
 
 /// The events of the millisecond in which an outage began.
-fn first_events<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] {
+fn events_at_outage_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] {
     let events = &facts.run.events;
     let later = &events[events.partition_point(|event| event.at < outage.wait.start)..];
     &later[..later.partition_point(|event| event.at == outage.wait.start)]
@@ -30,7 +30,7 @@ fn expired_leader(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
         broker: leader,
         session_expired: true,
     };
-    first_events(facts, outage)
+    events_at_outage_start(facts, outage)
         .iter()
         .any(|event| event.kind == expired)
         .then_some(leader)
@@ -47,19 +47,19 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
             }
         )
     };
-    is_brief(outage)
+    is_brief_leader_change(outage)
         && expired_leader(facts, outage).is_none()
-        && !first_events(facts, outage).iter().any(is_unclean)
+        && !events_at_outage_start(facts, outage).iter().any(is_unclean)
 }
 
 /// Reports a leader whose session expired while clients could still reach it. The leader kept responding, so clients
 /// saw only the brief gap of a leader change.
-pub fn lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
+pub fn leader_lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut brief = facts
         .impact
         .outages
         .iter()
-        .filter(|outage| is_brief(outage));
+        .filter(|outage| is_brief_leader_change(outage));
     let (broker, at) =
         brief.find_map(|outage| Some((expired_leader(facts, outage)?, outage.wait.start)))?;
     let (status, node) = (facts.index.at(at), Node::Broker(broker));

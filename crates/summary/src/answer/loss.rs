@@ -157,13 +157,13 @@ fn elections(events: &[Event]) -> impl DoubleEndedIterator<Item = (BrokerId, Ele
     })
 }
 
-pub fn lost_committed(facts: Facts<'_>) -> bool {
+pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
 
 /// Reports a leader elected from outside the ISR, if no committed record was lost.
 pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
-    if lost_committed(facts) || facts.run.cut_off {
+    if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;
     }
     let events = &facts.run.events;

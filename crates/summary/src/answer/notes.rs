@@ -8,7 +8,7 @@ use highwater_core::scenario::Action;
 
 use super::Data;
 use super::leader_changes::handover;
-use super::loss::lost_committed;
+use super::loss::has_lost_committed_records;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 
@@ -23,7 +23,7 @@ pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding
         finished_reassignment(facts),
         handover(facts),
         unconfirmed(facts),
-        is_counterexample(facts).then_some(Finding::ForcedOrder),
+        forces_event_order(facts).then_some(Finding::ForcedOrder),
     ];
     if uneventful {
         notes.extend([
@@ -124,7 +124,7 @@ fn latency(facts: Facts<'_>) -> Option<Finding> {
 }
 
 /// Whether the script drives fetches, ISR changes and metadata itself, as the checker's scripts do.
-fn is_counterexample(facts: Facts<'_>) -> bool {
+fn forces_event_order(facts: Facts<'_>) -> bool {
     let (settings, steps) = (facts.settings(), &facts.run.scenario.steps);
     settings.fetch_mode == FetchMode::Manual
         && settings.isr_mode == IsrMode::Manual
@@ -148,7 +148,7 @@ pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
         if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
             && to < from
         {
-            let stale = !facts.settings().rules.offset_not_available && !lost_committed(facts);
+            let stale = !facts.settings().rules.offset_not_available && !has_lost_committed_records(facts);
             let mut findings = vec![Finding::LatestOffsetFell { from, to }];
             findings.extend(stale.then_some(Finding::StaleLatestOffset));
             return Some(findings);

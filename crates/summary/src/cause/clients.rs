@@ -11,7 +11,7 @@ use crate::facts::Facts;
 use crate::interval::Interval;
 use crate::limit::Limit;
 
-pub fn producer_at_former_leader(
+pub fn explain_send_to_former_leader(
     facts: Facts<'_>,
     interval: &Interval,
     broker: BrokerId,
@@ -28,7 +28,7 @@ pub fn producer_at_former_leader(
 }
 
 /// Explains an interval in which a batch waited in the producer although the partition had a leader.
-pub fn producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
+pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     let settings = facts.settings();
     let since = interval.extended_back(settings.retry_backoff.max(settings.retry_backoff_max));
     let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
@@ -48,7 +48,7 @@ pub fn producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
 
 /// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
 /// from the leader.
-pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+pub fn explain_stopped_reads(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut events = facts.events_during(interval).iter();
     let broker = match interval.by {
         Blocker::Unreachable(broker) => broker,
@@ -91,7 +91,7 @@ pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
 
 /// Attributes the time between a record becoming readable and its delivery to `fetch.max.wait.ms`, if a fetch waited
 /// that long.
-pub fn consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let limit = fetch_wait_limit(facts);
     (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))
         .then(|| Cause::ConsumerFetchWait.limited_by(limit))
@@ -107,7 +107,7 @@ pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Limit {
 /// Whether the broker held a fetch of `client` for its maximum wait, and responded in the second half of the interval.
 pub(super) fn fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: Node) -> bool {
     let is_response = |event: &&Event| {
-        interval.is_near_end(event.at)
+        interval.second_half_contains(event.at)
             && matches!(event.kind, EventKind::FetchServed { by, .. } if by == client)
     };
     let mut responses = facts.events_during(interval).iter().filter(is_response);

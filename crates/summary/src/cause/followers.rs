@@ -13,13 +13,13 @@ use crate::interval::Interval;
 use crate::limit::Limit;
 
 /// Explains an interval in which `brokers` held the leader's HW back.
-pub fn holding_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> WaitCause {
+pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> WaitCause {
     let settings = facts.settings();
     let are_outside_isr = |at| brokers.minus(&facts.index.at(at).partition.isr) == brokers;
     if are_outside_isr(interval.start) {
         return Cause::JoiningFollowers(brokers).into();
     }
-    if let Some(broker) = replaced_leader(facts, interval) {
+    if let Some(broker) = leader_with_expired_session(facts, interval) {
         let cause = Cause::LeaderSession {
             broker,
             dead: false,
@@ -54,12 +54,12 @@ pub fn holding_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> 
 }
 
 /// Explains an interval in which the consumer's read replica had a lower HW than the leader.
-pub fn unaware_of_hw(facts: Facts<'_>, interval: &Interval, broker: BrokerId) -> WaitCause {
+pub fn explain_stale_follower_hw(facts: Facts<'_>, interval: &Interval, broker: BrokerId) -> WaitCause {
     Cause::FollowerHw(broker).limited_by(fetch_delay(facts, interval, broker))
 }
 
 /// The leader, if its own session expired during the interval. In that case the leader was cut off, not its followers.
-fn replaced_leader(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
+fn leader_with_expired_session(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
     let leader = facts.index.at(interval.middle()).partition.leader?;
     let expired = EventKind::BrokerFenced {
         broker: leader,
@@ -113,7 +113,7 @@ fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Opt
     let mut events = events.take_while(|event| !matches!(event.kind, EventKind::BecameFollower { broker, .. } if broker == follower));
     let backed_off = events.any(|event| {
         matches!(event.kind, EventKind::FetchBackedOff { broker, until, .. }
-            if broker == follower && until == event.at.plus(backoff) && interval.is_near_end(until))
+            if broker == follower && until == event.at.plus(backoff) && interval.second_half_contains(until))
     });
     Some(Limit::new("replica.fetch.backoff.ms", backoff))
         .filter(|limit| backed_off && limit.can_explain(interval))

@@ -10,7 +10,7 @@ use crate::interval::Interval;
 use crate::limit::Limit;
 
 /// Explains an interval in which the leader `broker` was down (if `dead`) or unresponsive.
-pub fn unavailable_leader(
+pub fn explain_unavailable_leader(
     facts: Facts<'_>,
     interval: &Interval,
     broker: BrokerId,
@@ -34,13 +34,13 @@ pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
 }
 
 /// The time at which the voters elected a new active controller, if they did during the interval.
-pub fn controller_elected(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
+pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
     let mut events = facts.events_during(interval).iter();
     Some(events.rfind(|event| event.elects_controller())?.at)
 }
 
-pub fn no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
-    if controller_elected(facts, interval).is_some() && Limit::QUORUM_FETCH.can_explain(interval) {
+pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
+    if controller_election_time(facts, interval).is_some() && Limit::QUORUM_FETCH.can_explain(interval) {
         return Cause::ControllerElection.limited_by(Limit::QUORUM_FETCH);
     }
     let quorum = !facts.uses_zookeeper();
@@ -68,7 +68,7 @@ pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
 }
 
 /// Explains an interval in which no replica could be elected. `awaited` are the brokers that would have been eligible.
-pub fn no_candidate(facts: Facts<'_>, interval: &Interval, awaited: &BrokerSet) -> WaitCause {
+pub fn explain_no_candidate(facts: Facts<'_>, interval: &Interval, awaited: &BrokerSet) -> WaitCause {
     let settings = facts.settings();
     let unclean_timer = Cause::UncleanTimer.limited_by(Limit::new(
         "unclean.leader.election.interval.ms",

@@ -61,7 +61,7 @@ impl LostMarker {
 }
 
 /// Explains an interval in which transaction `number` held the LSO at `offset`.
-pub fn holding_lso(
+pub fn explain_held_lso(
     facts: Facts<'_>,
     interval: &Interval,
     number: u32,

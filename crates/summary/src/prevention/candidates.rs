@@ -21,7 +21,7 @@ pub(super) struct Candidate {
 ///
 /// Every change is tried alone. Only those that work against this kind of harm are combined.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
-    let (mut helpful, mut opposite) = (for_durability(settings), for_availability(settings));
+    let (mut helpful, mut opposite) = (durability_changes(settings), availability_changes(settings));
     if matches!(harm, Harm::Stall { .. }) {
         std::mem::swap(&mut helpful, &mut opposite);
     }
@@ -62,7 +62,7 @@ fn single_change(name: &str, value: impl ToString) -> SettingsChange {
 }
 
 /// The changes that protect records.
-fn for_durability(settings: &Settings) -> Vec<SettingsChange> {
+fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let mut changes = Vec::new();
     if settings.acks != Acks::All {
         changes.push(single_change("acks", "all"));
@@ -79,7 +79,7 @@ fn for_durability(settings: &Settings) -> Vec<SettingsChange> {
 }
 
 /// The changes that keep a partition writable. `acks=0` is not among them, because it only hides failures.
-fn for_availability(settings: &Settings) -> Vec<SettingsChange> {
+fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let min = (settings.min_insync_replicas as usize).min(settings.replicas.len() + 1);
     let mut changes = Vec::from_iter(
         (1..min)

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
-use super::harm::{Harm, hides_records};
+use super::harm::{Harm, has_unreadable_records};
 use crate::Records;
 use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
 use crate::trial::{AnswerDiff, PartChange};
@@ -140,7 +140,7 @@ impl Harm {
                 costs.extend(reads.map(|how| ChangeCost::Slower(Traffic::Reads, how)));
             }
         }
-        if hides_records(after) && !hides_records(before) && !after.reads.endless {
+        if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless {
             costs.push(ChangeCost::Hidden);
         }
         if after.failed > explained {

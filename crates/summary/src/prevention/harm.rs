@@ -36,7 +36,7 @@ impl Harm {
             _ if answer.cut_off => None,
             _ => {
                 let (writes, reads) = (answer.writes.endless, answer.reads.endless);
-                let hidden = hides_records(answer) && !answer.awaits_transaction_timeout;
+                let hidden = has_unreadable_records(answer) && !answer.awaits_transaction_timeout;
                 (writes || reads || hidden).then_some(Harm::Stall {
                     writes,
                     reads,
@@ -69,7 +69,7 @@ impl Harm {
             ) => {
                 !((writes && other.writes.is_still_stopped())
                     || (reads && other.reads.is_still_stopped())
-                    || (hidden && hides_records(other)))
+                    || (hidden && has_unreadable_records(other)))
             }
             (_, Data::Lost { .. })
             | (Harm::LostMarker | Harm::Duplicate(_) | Harm::Skip(_), Data::MarkerLost { .. })
@@ -81,6 +81,6 @@ impl Harm {
 }
 
 /// Whether a record in the log is still unreadable when the run ends.
-pub(super) fn hides_records(answer: &Answer) -> bool {
+pub(super) fn has_unreadable_records(answer: &Answer) -> bool {
     (answer.reads.longest_wait).is_some_and(|wait| wait.end.is_none())
 }

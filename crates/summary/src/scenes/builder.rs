@@ -35,7 +35,7 @@ pub fn scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
 }
 
 /// Whether a step only lets time pass.
-pub(super) fn only_waits(action: &Action) -> bool {
+pub(super) fn is_wait_step(action: &Action) -> bool {
     matches!(
         action,
         Action::AwaitFenced(_)
@@ -64,7 +64,7 @@ fn timed_out_client(event: &Event) -> Option<usize> {
 }
 
 /// Whether a send is scripted to lose a message or repeats another send, which makes it a scene of its own.
-fn is_special_send(action: &Action) -> bool {
+fn is_lossy_or_repeated_send(action: &Action) -> bool {
     matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
 }
 
@@ -185,16 +185,16 @@ impl<'a> SceneBuilder<'a> {
         let action = self.action(step);
         let statement = self.statement(step);
         let zone = statement.and_then(zone_change);
-        let is_of_quorum = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
+        let is_quorum_step = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
         // Skip waiting steps, except in a zone action: if the zone holds only a voter, a wait is the action's only step.
-        if only_waits(action) && zone.is_none() {
+        if is_wait_step(action) && zone.is_none() {
             return;
         }
         let scene = &self.scenes[self.scenes.len() - 1];
         let is_send = matches!(action, Action::Produce(_));
         let continues = match scene.opening {
             Opening::Start => false,
-            _ if is_special_send(action) && !self.has_traffic => false,
+            _ if is_lossy_or_repeated_send(action) && !self.has_traffic => false,
             _ if is_send && self.has_traffic => true,
             Opening::Timer(_) | Opening::Recovery(_) => false,
             Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
@@ -202,13 +202,13 @@ impl<'a> SceneBuilder<'a> {
             }
             // A step that the parser added for the controller quorum stays in the scene of the statement that caused
             // it.
-            Opening::Step(_) if is_of_quorum || !scene.quorum_steps.is_empty() => {
+            Opening::Step(_) if is_quorum_step || !scene.quorum_steps.is_empty() => {
                 let mut earlier = scene.steps.iter().rev();
                 earlier.any(|step| self.statement(*step) == statement)
             }
             Opening::Step(first) => {
                 is_same_kind(self.action(first), action)
-                    && !is_special_send(self.action(first))
+                    && !is_lossy_or_repeated_send(self.action(first))
                     && !self.has_changed
                     && event.at.since(self.last_action) < LONG_PAUSE
             }
@@ -221,7 +221,7 @@ impl<'a> SceneBuilder<'a> {
         }
         if let Some(scene) = self.scenes.last_mut() {
             scene.steps.push(step);
-            scene.quorum_steps.extend(is_of_quorum.then_some(step));
+            scene.quorum_steps.extend(is_quorum_step.then_some(step));
             if !continues {
                 scene.zone = zone;
             }
@@ -267,10 +267,10 @@ impl<'a> SceneBuilder<'a> {
 
     fn open(&mut self, opening: Opening, mut first: EventId, event: &Event) {
         // An empty cluster needs no scene of its own.
-        let is_plain_start = self.run.scenario.start.is_none();
+        let starts_empty = self.run.scenario.start.is_none();
         if self
             .scenes
-            .pop_if(|last| last.opening == Opening::Start && is_plain_start)
+            .pop_if(|last| last.opening == Opening::Start && starts_empty)
             .is_some()
         {
             first = EventId(0);

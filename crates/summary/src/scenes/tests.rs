@@ -2,7 +2,7 @@ use highwater_core::check::random;
 use highwater_core::kafka::broker::Broker;
 use highwater_core::sim;
 
-use super::builder::only_waits;
+use super::builder::is_wait_step;
 use super::*;
 
 fn scenes(run: &Run) -> Scenes {
@@ -24,7 +24,7 @@ fn every_send_and_fault_is_in_exactly_one_scene() {
         let scenes = scenes(&run);
         let acts = |step: &u32| {
             run.steps[*step as usize].event.is_some()
-                && !only_waits(&run.scenario.steps[*step as usize].action)
+                && !is_wait_step(&run.scenario.steps[*step as usize].action)
         };
         let expected: Vec<u32> = (0..run.steps.len() as u32).filter(acts).collect();
         let found: Vec<u32> = scenes

@@ -7,9 +7,9 @@ use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
 use super::ServiceStop;
-use crate::cause::{Cause, HangingTransaction, consumer_cause};
+use crate::cause::{Cause, HangingTransaction, explain_stopped_reads};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
-use crate::interval::{FOREVER, Gap, Interval, Period, flatten, of_waits, outside};
+use crate::interval::{FOREVER, Gap, Interval, Period, flatten, intervals_of_waits, outside};
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
 const FETCH_MARGIN: Millis = Millis(1_000);
@@ -17,7 +17,7 @@ const FETCH_MARGIN: Millis = Millis(1_000);
 pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let outages = facts.impact.outages.iter();
     let outages = outages.filter(|outage| outage.kind == OutageKind::NoLeader);
-    let outages = of_waits(outages.map(|outage| &outage.wait));
+    let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
 
     let mut waits = outside(&consumer_waits(facts), &outages);
     // After any leader change the consumer backs off once before it finds the new leader.
@@ -28,7 +28,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let gaps = Gap::all(&flatten([outages, waits].concat()), reads);
     let mut stops: Vec<ServiceStop> = (gaps.iter())
         .filter(|gap| gap.period().length() >= NOTICEABLE)
-        .map(|gap| ServiceStop::new(facts, gap, consumer_cause))
+        .map(|gap| ServiceStop::new(facts, gap, explain_stopped_reads))
         .collect();
     if let Some(mut hanging) = stop_at_transaction(facts, reads.last().copied()) {
         while let Some(stop) = stops.pop_if(|stop| stop.period.until() >= hanging.period.start) {
@@ -90,14 +90,14 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         let is_late = end.unwrap_or(run.end).since(start) > longest_normal_fetch;
         let fault = (is_late || end.is_none()).then(|| first_fault(facts, &request, broker));
         match fault.flatten() {
-            Some(at) if is_late || is_stuck(facts, broker) => {
+            Some(at) if is_late || is_consumer_stuck(facts, broker) => {
                 request.start = at;
                 waits.push(request);
             }
             // A slow response without a fault during the request is due to an earlier fault, such as held messages.
             None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
-            None if end.is_none() && is_stuck(facts, broker) => waits.push(request),
-            None if let Some(replica) = silent_read_replica(facts).filter(|_| end.is_none()) => {
+            None if end.is_none() && is_consumer_stuck(facts, broker) => waits.push(request),
+            None if let Some(replica) = unresponsive_read_replica(facts).filter(|_| end.is_none()) => {
                 request.by = Blocker::Unreachable(replica);
                 waits.push(request);
             }
@@ -118,7 +118,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
 }
 
 /// Whether the consumer has thrown an exception, or gets no response from this broker, at the end of the run.
-fn is_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
+fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     let mut events = facts.run.events.iter().rev();
     let has_stopped = events.find_map(|event| match event.kind {
         EventKind::ConsumerStopped { .. } => Some(true),
@@ -129,7 +129,7 @@ fn is_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
 }
 
 /// The replica that the script makes the consumer read from, if it is frozen or blackholed at the end of the run.
-fn silent_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
+fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     let (status, settings) = (facts.index.last(), facts.settings());
     let replica = settings
         .consumer_reads_from

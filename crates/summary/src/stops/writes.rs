@@ -13,7 +13,7 @@ use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::index::ClusterStatus;
-use crate::interval::{FOREVER, Gap, Interval, Period, flatten, of_waits, overlay};
+use crate::interval::{FOREVER, Gap, Interval, Period, flatten, intervals_of_waits, overlay};
 
 pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let waits_for_isr = facts.uses_acks_all();
@@ -48,7 +48,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
 /// The periods without an ack that are long enough, or have a clear enough cause, to count as stops.
 fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
-    let outages = of_waits(outages.map(|outage| &outage.wait));
+    let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
     let acked = writes
         .iter()
         .filter(|w| w.delivery == Delivery::Acknowledged);
@@ -56,7 +56,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     acks.sort();
 
     // Waits in the producer's queue or on the network explain little, so a simultaneous fault takes precedence.
-    let waits = of_waits(writes.iter().flat_map(|write| &write.ack));
+    let waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
     let faults = follower_faults(facts);
@@ -64,7 +64,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
         specific,
         unreachable_leader(facts),
         uncommitted_after_failure(facts, writes),
-        stalls_that_stop_sends(facts, &faults),
+        follower_faults_that_block_sends(facts, &faults),
         vague,
     ];
     let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| overlay(upper, lower));
@@ -114,7 +114,7 @@ fn uncommitted_after_failure(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interva
     let failed = writes
         .iter()
         .filter(|w| w.delivery != Delivery::Acknowledged);
-    let mut held = of_waits(failed.flat_map(|write| &write.hidden));
+    let mut held = intervals_of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
     held
 }
@@ -142,7 +142,7 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
 }
 
 /// The periods in which a follower's fault would have held up a send, even if the script sent nothing.
-fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
+fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
     // Without writes, a stalled follower can stay in the ISR indefinitely. With a write, the leader would have removed
     // it within `longest`, so a longer stall does not count as a stop.
     let settings = facts.settings();

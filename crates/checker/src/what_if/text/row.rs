@@ -75,14 +75,14 @@ pub struct RowText {
     /// The Data cell according to the simulated runs alone, without the searches.
     data: CellText,
     notes: Vec<NoteText>,
-    is_spread: bool,
+    has_copies_in_two_zones: bool,
 }
 
 impl RowText {
     /// Runs a row's scripts and formats the results. Returns `None` if the row's script is invalid.
     pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
         let (run, client) = (Simulated::of(&row.script)?, cluster.client());
-        let [(writes, of_writes), (reads, of_reads)] = [Part::Writes, Part::Reads].map(|part| {
+        let [(writes, write_timeout), (reads, read_timeout)] = [Part::Writes, Part::Reads].map(|part| {
             let other = row.worst_for(part).and_then(Simulated::of);
             let (mut cell, timeout) =
                 service_cell(text, client, other.as_ref().unwrap_or(&run), part);
@@ -94,7 +94,7 @@ impl RowText {
             )
         });
         let line = |name, value| say!(text, WhatIfTimeout, name, value);
-        let timeouts = match (of_writes, of_reads) {
+        let timeouts = match (write_timeout, read_timeout) {
             (Some(a), Some(b)) if a == b => line(say!(text, WhatIfWritesAndReads), a),
             (a, b) => text.sentences(
                 (a.map(|a| line(say!(text, AnswerWrites), a)).into_iter())
@@ -110,7 +110,7 @@ impl RowText {
             client: client.map(differences).unwrap_or_default(),
             data: data(text, row, &run),
             notes: notes(text, cluster, row, &run),
-            is_spread: row.lagging == Some(Lagging::Spread),
+            has_copies_in_two_zones: row.lagging == Some(Lagging::Spread),
         })
     }
 
@@ -140,8 +140,8 @@ impl RowText {
     /// Returns the notes under the row, given the searches so far.
     pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
         // The note about copies in two zones is omitted if a search may find a loss anyway.
-        let is_spread = self.is_spread && self.incident.deciding_search(ladder).is_none();
-        let spread = is_spread.then(|| NoteText {
+        let has_copies_in_two_zones = self.has_copies_in_two_zones && self.incident.deciding_search(ladder).is_none();
+        let spread = has_copies_in_two_zones.then(|| NoteText {
             text: say!(text, WhatIfSpread),
             script: None,
         });
@@ -202,7 +202,7 @@ fn service_cell(
         return (CellText::new(value, note, Severity::Loss), None);
     }
     let limit = of.limit;
-    let is_of_client = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
+    let is_client_timeout = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
     if run.stays_stopped() {
         // While writes are stopped, the record that the consumer waits for was never acknowledged, so its wait is not
@@ -217,12 +217,12 @@ fn service_cell(
         cell.note = say!(text, WhatIfSendsFail);
     }
     if let Some(client) = client.filter(|client| *client != Client::Java)
-        && (is_of_client || is_writes && other_clients::spends_retries(client, &run.run))
+        && (is_client_timeout || is_writes && other_clients::spends_retries(client, &run.run))
     {
         cell.value = say!(text, WhatIfDependsOnClient, name = client.name());
         (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
     }
-    let limit = limit.filter(|_| !(is_of_client && cell.depends_on_client));
+    let limit = limit.filter(|_| !(is_client_timeout && cell.depends_on_client));
     (cell, limit.map(|limit| timeout(text, run, limit)))
 }
 

@@ -42,11 +42,11 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
         (_, None) => say!(text, WhatIfJavaDefaults, version),
         (_, Some(client)) => say!(text, WhatIfClientDefaults, version, name = client.name()),
     };
-    let own = overridden_defaults(query, cluster);
-    let own = Vec::from_iter(own.pairs().map(|(name, value)| setting(text, name, value)));
-    let own =
-        (!own.is_empty()).then(|| say!(text, WhatIfOwnDefaults, version, list = list(text, own)));
-    text.sentences([others].into_iter().chain(own))
+    let overridden = overridden_defaults(query, cluster);
+    let overridden = Vec::from_iter(overridden.pairs().map(|(name, value)| setting(text, name, value)));
+    let overridden =
+        (!overridden.is_empty()).then(|| say!(text, WhatIfOwnDefaults, version, list = list(text, overridden)));
+    text.sentences([others].into_iter().chain(overridden))
 }
 
 /// The settings that Kafka would reject or ignore, and the brokers without a rack.
@@ -56,7 +56,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));
     all.retain(|warning| warning.severity == WarningSeverity::Warning);
-    let brokers = layout::without_rack(cluster);
+    let brokers = layout::brokers_without_rack(cluster);
     let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers));
     let all = all.into_iter().map(|warning| warning.text);
     all.chain(no_rack).collect()
