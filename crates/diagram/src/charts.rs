@@ -105,12 +105,12 @@ pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
 pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
     let mut parts = Vec::new();
     if let Some(send) = send_at(timeline, at) {
-        let missing = |why| series::missing(text, why);
+        let missing_label = |why| series::missing_label(text, why);
         let mut values = vec![
-            send.ack.map_or_else(missing, |wait| {
+            send.ack.map_or_else(missing_label, |wait| {
                 say!(text, ChartAckValue, wait = duration(wait))
             }),
-            send.readable.map_or_else(missing, |wait| {
+            send.readable.map_or_else(missing_label, |wait| {
                 say!(text, ChartReadValue, wait = duration(wait))
             }),
         ];

@@ -20,15 +20,15 @@ use crate::svg::{Tenths, px};
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_HEIGHT: Tenths = px(12_000);
 /// An idle period of up to this many ms is never collapsed.
-const LONGEST_PAUSE: u64 = 20;
+const MAX_UNFOLDED_PAUSE: u64 = 20;
 /// The margin before the first event of an uncollapsed part of the time axis, in ms.
-const LEAD: u64 = 2;
+const MARGIN_BEFORE: u64 = 2;
 /// The margin after the last event of an uncollapsed part of the time axis, in ms.
-const REST: u64 = 3;
+const MARGIN_AFTER: u64 = 3;
 /// The height of a collapsed idle period on the time axis.
-const FOLDED: Tenths = px(30);
+const FOLDED_HEIGHT: Tenths = px(30);
 /// The height on the time axis of an idle period that the user has expanded.
-const OPENED: Tenths = px(240);
+const OPENED_HEIGHT: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
@@ -145,17 +145,17 @@ impl Segment {
 }
 
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let longest = LONGEST_PAUSE.max(u64::from((2 * FOLDED / rate.max(1)).unsigned_abs()));
+    let longest = MAX_UNFOLDED_PAUSE.max(u64::from((2 * FOLDED_HEIGHT / rate.max(1)).unsigned_abs()));
     let mut list: Vec<Segment> = Vec::new();
     let mut y = 0_i64;
     let mut add = |list: &mut Vec<Segment>, from: u64, to: u64, height: i64, kind| {
-        let top = narrow(y);
+        let top = clamp_y(y);
         y = y.saturating_add(height).min(MAX_Y);
         list.push(Segment {
             from: Millis(from),
             to: Millis(to),
             top,
-            bottom: narrow(y),
+            bottom: clamp_y(y),
             kind,
         });
     };
@@ -166,28 +166,28 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
         if pause <= longest {
             continue;
         }
-        let (rest, lead) = (before.saturating_add(REST), after.saturating_sub(LEAD));
-        let span = i64::from(rate).saturating_mul(wide(Millis(rest.saturating_sub(start))));
+        let (rest, lead) = (before.saturating_add(MARGIN_AFTER), after.saturating_sub(MARGIN_BEFORE));
+        let span = i64::from(rate).saturating_mul(saturating_i64(Millis(rest.saturating_sub(start))));
         add(&mut list, start, rest, span, SegmentKind::Span);
         let open = unfolded.contains(&Millis(rest));
         let (height, kind) = if open {
-            (OPENED, SegmentKind::Opened)
+            (OPENED_HEIGHT, SegmentKind::Opened)
         } else {
-            (FOLDED, SegmentKind::Folded)
+            (FOLDED_HEIGHT, SegmentKind::Folded)
         };
         add(&mut list, rest, lead, i64::from(height), kind);
         start = lead;
     }
-    let end = times.last().copied().unwrap_or(0).saturating_add(REST);
-    let span = i64::from(rate).saturating_mul(wide(Millis(end.saturating_sub(start))));
+    let end = times.last().copied().unwrap_or(0).saturating_add(MARGIN_AFTER);
+    let span = i64::from(rate).saturating_mul(saturating_i64(Millis(end.saturating_sub(start))));
     add(&mut list, start, end, span, SegmentKind::Span);
     list
 }
 
-fn wide(t: Millis) -> i64 {
+fn saturating_i64(t: Millis) -> i64 {
     i64::try_from(t.0).unwrap_or(i64::MAX)
 }
 
-fn narrow(y: i64) -> Tenths {
+fn clamp_y(y: i64) -> Tenths {
     Tenths::try_from(y.clamp(-MAX_Y, MAX_Y)).unwrap_or(0)
 }

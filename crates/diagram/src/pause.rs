@@ -10,14 +10,14 @@ use highwater_i18n::{Text, say};
 use crate::steps::labels::duration;
 
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
-const RECENT: Millis = Millis(100);
+const MAX_TRIGGER_AGE: Millis = Millis(100);
 
 /// Names the timer that led to an event, by following its triggers back. The idle period began at `from`.
 pub fn reason(text: &Text, run: &Run, from: Millis, event: EventId) -> Option<String> {
     let find = |id: EventId| run.events.get(id.0 as usize);
     let last = find(event)?;
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))
-        .take_while(|event| last.at.since(event.at) < RECENT)
+        .take_while(|event| last.at.since(event.at) < MAX_TRIGGER_AGE)
         .find_map(|event| match event.kind {
             // The decision to send a message is not recorded as the trigger of `MessageSent`. It is the event just
             // before, so look there.
@@ -33,15 +33,15 @@ pub fn reason(text: &Text, run: &Run, from: Millis, event: EventId) -> Option<St
                         )
                 })
                 .and_then(|decision| {
-                    empty_fetches(text, run, from, decision).or_else(|| timer(text, decision))
+                    describe_expired_fetches(text, run, from, decision).or_else(|| describe_timer(text, decision))
                 }),
-            _ => timer(text, event),
+            _ => describe_timer(text, event),
         })
 }
 
 /// If `last` answers an expired fetch, describes how many of that node's fetches have expired since `from`. Returns
 /// `None` if there was only one.
-fn empty_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
+fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {
             Some(by)
@@ -59,7 +59,7 @@ fn empty_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<S
     (n > 1).then(|| say!(text, PauseFetchWaits, n = n, wait = duration(wait)))
 }
 
-fn timer(text: &Text, event: &Event) -> Option<String> {
+fn describe_timer(text: &Text, event: &Event) -> Option<String> {
     Some(match (&event.kind, event.cause.rule) {
         (
             EventKind::BrokerFenced {

@@ -10,7 +10,7 @@ mod log;
 mod partition;
 mod replica;
 mod rows;
-mod stops;
+mod outages;
 #[cfg(test)]
 mod tests;
 mod title;

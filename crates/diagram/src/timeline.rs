@@ -271,7 +271,7 @@ impl Timeline {
                 !same_ms.any(|event| Prominence::Activity.includes(event)),
             )))
         });
-        let known = VisibleRun {
+        let visible_run = VisibleRun {
             run,
             verdict,
             impact,
@@ -284,12 +284,12 @@ impl Timeline {
             end: until.map_or(run.end, |until| until.at.min(run.end)),
             ..Timeline::default()
         };
-        events::add(&mut timeline, &known);
-        let acks = producer::add(&mut timeline, &known);
-        consumer::add(&mut timeline, &known, &acks);
-        replicas::add(&mut timeline, &known);
-        timeline.add_outages(&known);
-        stalls::add(&mut timeline, &known);
+        events::add(&mut timeline, &visible_run);
+        let acks = producer::add(&mut timeline, &visible_run);
+        consumer::add(&mut timeline, &visible_run, &acks);
+        replicas::add(&mut timeline, &visible_run);
+        timeline.add_outages(&visible_run);
+        stalls::add(&mut timeline, &visible_run);
         timeline.marks.sort_by_key(|mark| {
             // Among events with the same timestamp, sort only those of the `Story` column by event id. The others keep
             // their insertion order.
@@ -320,13 +320,13 @@ impl Timeline {
         end.since(hold.start) <= Millis(10)
     }
 
-    fn add_outages(&mut self, known: &VisibleRun<'_>) {
-        let outages = known.impact.outages.iter();
-        for outage in outages.filter(|outage| known.covers(outage.wait.start)) {
+    fn add_outages(&mut self, visible_run: &VisibleRun<'_>) {
+        let outages = visible_run.impact.outages.iter();
+        for outage in outages.filter(|outage| visible_run.covers(outage.wait.start)) {
             self.spans.push(Span {
                 lane: Lane::Story,
                 start: outage.wait.start,
-                end: outage.wait.end.filter(|end| known.covers(*end)),
+                end: outage.wait.end.filter(|end| visible_run.covers(*end)),
                 kind: match outage.kind {
                     OutageKind::BelowMinIsr => SpanKind::BelowMinIsr,
                     _ => SpanKind::NoLeader,

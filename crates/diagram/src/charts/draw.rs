@@ -6,7 +6,7 @@ use std::ops::Range;
 use highwater_core::kafka::ids::Millis;
 
 use super::Charts;
-use super::incidents::{LabelledBar, WARNING};
+use super::incidents::{LabelledBar, WARNING_CLASS};
 use super::series::{Chart, MAX_SENDS_AS_ROWS, Point, Series, SeriesStyle};
 use crate::figure::{Font, TextStyle};
 use crate::svg::escape;
@@ -77,7 +77,7 @@ impl Charts {
         {
             let top = 2 + row * ROW_HEIGHT;
             writer.text("", x, top + 12, &incident.label);
-            let path = writer.rectangles(&incident.intervals, top + LINE_HEIGHT, 4);
+            let path = writer.rectangles_path(&incident.intervals, top + LINE_HEIGHT, 4);
             writer.path("chart-bar", incident.class, &path);
         }
         let positions = self
@@ -88,12 +88,12 @@ impl Charts {
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
             writer.has_time_labels = !self.compact || index + 1 == own.charts.len();
-            let most_rows = if self.compact {
+            let max_rows = if self.compact {
                 MAX_COMPACT_ROWS
             } else {
                 MAX_SENDS_AS_ROWS
             };
-            y = if peers.iter().all(|peer| peer.sends <= most_rows) {
+            y = if peers.iter().all(|peer| peer.send_count <= max_rows) {
                 writer.draw_rows(chart, &peers, &own.incidents, y + 4)
             } else {
                 writer.draw_plot(chart, &peers, &own.incidents, y + 4)
@@ -154,12 +154,12 @@ impl ChartWriter<'_> {
         self.out.push_str("</text>");
     }
 
-    fn path(&mut self, form: &str, class: &str, path: &str) {
-        let _ = write!(self.out, r#"<path class="{form} {class}" d="{path}"/>"#);
+    fn path(&mut self, base_class: &str, class: &str, path: &str) {
+        let _ = write!(self.out, r#"<path class="{base_class} {class}" d="{path}"/>"#);
     }
 
     /// Returns the path data of a rectangle for each interval.
-    fn rectangles(&self, intervals: &[(Millis, Millis)], top: i32, height: i32) -> String {
+    fn rectangles_path(&self, intervals: &[(Millis, Millis)], top: i32, height: i32) -> String {
         let mut path = String::new();
         for &(from, to) in intervals {
             let (left, width) = (self.x(from), (self.x(to) - self.x(from)).max(2));
@@ -203,12 +203,12 @@ impl ChartWriter<'_> {
         top: i32,
     ) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
-        let (x, line, unit, _) = self.legend(chart)[0];
+        let (x, line, unit, _) = self.layout_legend(chart)[0];
         self.text("", x, top + line * LINE_HEIGHT + 13, unit);
         let top = top + (line + 1) * LINE_HEIGHT + 4;
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
         let bottom = top + count as i32 * ROW_HEIGHT + DOT_RADIUS + 2;
-        self.background(incidents, top..bottom);
+        self.begin_plot(incidents, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
             let start = row.intervals.first().map_or(LEFT, |(at, _)| self.x(*at));
             let x = (start + DOT_RADIUS + 3)
@@ -216,7 +216,7 @@ impl ChartWriter<'_> {
                 .max(0);
             let y = top + index * ROW_HEIGHT;
             self.text("chart-row", x, y + 13, &row.label);
-            let mut path = self.rectangles(&row.intervals, y + LINE_HEIGHT + 1, 4);
+            let mut path = self.rectangles_path(&row.intervals, y + LINE_HEIGHT + 1, 4);
             for &(from, to) in &row.intervals {
                 if self.x(to) - self.x(from) < 2 * DOT_RADIUS {
                     let (x, y) = (self.x(from), y + LINE_HEIGHT + 3 - DOT_RADIUS);
@@ -225,20 +225,20 @@ impl ChartWriter<'_> {
             }
             self.path("chart-bar", row.class, &path);
         }
-        self.time_axis(bottom);
+        self.draw_time_axis(bottom);
         bottom + self.time_axis_height()
     }
 
     /// Records the plot's vertical range and shades the times at which clients wait. All waits share one path, so that
     /// overlaps are not darker.
-    fn background(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
+    fn begin_plot(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
         let waits = incidents
             .iter()
-            .filter(|incident| incident.class == WARNING);
+            .filter(|incident| incident.class == WARNING_CLASS);
         let path: String = waits
-            .map(|wait| self.rectangles(&wait.intervals, plot.start, plot.end - plot.start))
+            .map(|wait| self.rectangles_path(&wait.intervals, plot.start, plot.end - plot.start))
             .collect();
-        self.path("chart-band", WARNING, &path);
+        self.path("chart-band", WARNING_CLASS, &path);
         self.plots.push(plot);
     }
 
@@ -252,11 +252,11 @@ impl ChartWriter<'_> {
         top: i32,
     ) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
-        for (x, line, name, series) in self.legend(chart) {
+        for (x, line, name, series) in self.layout_legend(chart) {
             let y = top + line * LINE_HEIGHT + 13;
             self.text("", x + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH), y, name);
             if let Some(series) = series {
-                let shape = if let SeriesStyle::Symbol(symbol) = series.form {
+                let shape = if let SeriesStyle::Symbol(symbol) = series.style {
                     symbol
                 } else {
                     "m-8 0h14"
@@ -270,7 +270,7 @@ impl ChartWriter<'_> {
         }
         let last_line = peers
             .iter()
-            .filter_map(|peer| Some(self.legend(peer).last()?.1))
+            .filter_map(|peer| Some(self.layout_legend(peer).last()?.1))
             .max()
             .unwrap_or(0);
         let strips = peers
@@ -289,7 +289,7 @@ impl ChartWriter<'_> {
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
-        self.background(incidents, top..bottom);
+        self.begin_plot(incidents, top..bottom);
 
         let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
         let y = move |value: u64| {
@@ -309,15 +309,15 @@ impl ChartWriter<'_> {
             };
             self.text("chart-value", LEFT - 6, y(value) + 3, &label);
         }
-        self.time_axis(bottom);
+        self.draw_time_axis(bottom);
         let mut strip = top + SYMBOL_STRIP_HEIGHT / 2;
         let mut lines = 0;
         for series in &chart.series {
             // Followers often have the same lag. A small shift keeps each of their lines visible.
             let shift = lines % 3 * LINE_SHIFT;
-            self.series(series, &|value| y(value) - shift, strip);
-            lines += i32::from(series.form == SeriesStyle::Line && !series.name.is_empty());
-            if matches!(series.form, SeriesStyle::Symbol(_)) {
+            self.draw_series(series, &|value| y(value) - shift, strip);
+            lines += i32::from(series.style == SeriesStyle::Line && !series.name.is_empty());
+            if matches!(series.style, SeriesStyle::Symbol(_)) {
                 strip += SYMBOL_STRIP_HEIGHT;
             }
         }
@@ -327,7 +327,7 @@ impl ChartWriter<'_> {
 
     /// Lays out the chart's legend after its title: the unit, then the name of each series. Returns each entry's x,
     /// line number, text and series.
-    fn legend<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
+    fn layout_legend<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
         let named = chart.series.iter().filter(|series| !series.name.is_empty());
         let entries = std::iter::once((&chart.unit, None))
             .chain(named.map(|series| (&series.name, Some(series))));
@@ -352,7 +352,7 @@ impl ChartWriter<'_> {
         }
     }
 
-    fn time_axis(&mut self, y: i32) {
+    fn draw_time_axis(&mut self, y: i32) {
         let (from, to) = self.charts.range;
         let step = tick_step(to.since(from).0, u64::from(self.width.unsigned_abs() / 70));
         let mut path = format!("M{LEFT} {y}H{}", self.width - RIGHT);
@@ -372,24 +372,24 @@ impl ChartWriter<'_> {
         self.path("chart-axis", "", &path);
     }
 
-    fn series(&mut self, series: &Series, y: &dyn Fn(u64) -> i32, strip: i32) {
+    fn draw_series(&mut self, series: &Series, y: &dyn Fn(u64) -> i32, strip: i32) {
         let (mut path, mut dots) = (String::new(), String::new());
-        let mut reached = None;
+        let mut previous_end = None;
         for point in &series.points {
             let (x, top) = (self.x(point.from), y(point.value));
-            let _ = match series.form {
+            let _ = match series.style {
                 SeriesStyle::Symbol(symbol) => write!(path, "M{x} {strip}{symbol}"),
                 SeriesStyle::Stems => {
                     write!(path, "M{x} {}V{top}", y(0)).and(write!(dots, "M{x} {top}h.1"))
                 }
-                SeriesStyle::Line if reached == Some(point.from) => {
+                SeriesStyle::Line if previous_end == Some(point.from) => {
                     write!(path, "V{top}H{}", self.x(point.to))
                 }
                 SeriesStyle::Line => write!(path, "M{x} {top}H{}", self.x(point.to)),
             };
-            reached = Some(point.to);
+            previous_end = Some(point.to);
         }
-        if series.form == SeriesStyle::Stems {
+        if series.style == SeriesStyle::Stems {
             self.path("chart-stems", &series.class, &path);
             self.path("chart-dots", &series.class, &dots);
         } else {

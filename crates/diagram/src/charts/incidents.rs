@@ -15,7 +15,7 @@ use crate::view::Source;
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
 /// The CSS class of an incident or a send result that delays or fails the producer or the consumer.
-pub const WARNING: &str = "chart-warning";
+pub const WARNING_CLASS: &str = "chart-warning";
 
 /// A label and the time intervals that its bar covers, in order. A bar shows an incident (such as a crash), a send or a
 /// follower's lag.
@@ -36,7 +36,7 @@ struct IncidentGroup {
 }
 
 impl IncidentGroup {
-    fn incidents(&self, text: &Text) -> impl Iterator<Item = LabelledBar> {
+    fn labelled_bars(&self, text: &Text) -> impl Iterator<Item = LabelledBar> {
         let count = self.occurrences.len();
         let n = if count > MAX_SEPARATE_LABELS {
             count
@@ -118,15 +118,15 @@ pub fn incidents(
                     occurrence,
                 );
             }
-            (Lane::Broker(id), SpanKind::HoldsHw) => add(Some(id), name, WARNING, occurrence),
+            (Lane::Broker(id), SpanKind::HoldsHw) => add(Some(id), name, WARNING_CLASS, occurrence),
             (Lane::Broker(id), _) => add(Some(id), name, "chart-quiet", occurrence),
             _ if is_brief => add(None, name, "chart-quiet", occurrence),
-            _ => add(None, name, WARNING, occurrence),
+            _ => add(None, name, WARNING_CLASS, occurrence),
         }
     }
     groups
         .iter()
-        .flat_map(|group| group.incidents(text))
+        .flat_map(|group| group.labelled_bars(text))
         .collect()
 }
 

@@ -4,8 +4,8 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
-use super::incidents::{LabelledBar, WARNING};
-use super::series::missing;
+use super::incidents::{LabelledBar, WARNING_CLASS};
+use super::series::missing_label;
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
@@ -20,12 +20,12 @@ pub fn sends(
 ) -> Vec<LabelledBar> {
     let row = |send: &&SendLatency| {
         let records = record_range(send.records.first, send.records.count);
-        let value = latency(send).map_or_else(|why| missing(text, why), duration);
+        let value = latency(send).map_or_else(|why| missing_label(text, why), duration);
         let label = say!(text, TimelineDetail, a = records, b = value);
         let (label, class) = match latency(send) {
             _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-loss"),
             Ok(_) => (label, class),
-            Err(_) => (label, WARNING),
+            Err(_) => (label, WARNING_CLASS),
         };
         let end = send.at.plus(latency(send).unwrap_or_default());
         LabelledBar {

@@ -27,14 +27,14 @@ pub struct Chart {
     /// The highest peak and the failure counts as text, for screen readers.
     pub summary: String,
     /// The number of sends in the time range.
-    pub sends: usize,
+    pub send_count: usize,
     /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_AS_ROWS`] sends.
     pub rows: Vec<LabelledBar>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Series {
-    pub form: SeriesStyle,
+    pub style: SeriesStyle,
     pub class: String,
     /// The series' name in the legend, or empty if the legend omits the series.
     pub name: String,
@@ -77,7 +77,7 @@ const DIAMOND: &str = "m0-3l3 3l-3 3l-3-3z";
 const TICK: &str = "m0-3v6";
 
 /// Returns a short label that says why a latency could not be measured.
-pub fn missing(text: &Text, why: Missing) -> String {
+pub fn missing_label(text: &Text, why: Missing) -> String {
     match why {
         Missing::Pending => say!(text, ChartPending),
         Missing::NotRequested => say!(text, TimelineNoAck),
@@ -101,7 +101,7 @@ impl Chart {
             series: Vec::new(),
             peaks: Vec::new(),
             summary: String::new(),
-            sends: 0,
+            send_count: 0,
             rows: Vec::new(),
         };
         let sends: Vec<_> = timeline
@@ -116,7 +116,7 @@ impl Chart {
                 chart.add_latencies(&sends, |send| send.readable, "chart-read", text)
             }
         }
-        chart.sends = sends.len();
+        chart.send_count = sends.len();
         if sends.len() <= MAX_SENDS_AS_ROWS {
             chart.rows = match panel {
                 Panel::Acks => rows::sends(&sends, |send| send.ack, "chart-acked", text),
@@ -143,7 +143,7 @@ impl Chart {
     pub fn symbols(&self) -> impl Iterator<Item = &Series> {
         self.series
             .iter()
-            .filter(|series| matches!(series.form, SeriesStyle::Symbol(_)))
+            .filter(|series| matches!(series.style, SeriesStyle::Symbol(_)))
     }
 
     /// The top of the y axis.
@@ -177,7 +177,7 @@ impl Chart {
             .map(|peak| (peak, duration(Millis(peak.value))))
             .collect();
         self.series.push(Series {
-            form: SeriesStyle::Stems,
+            style: SeriesStyle::Stems,
             class: class.to_owned(),
             name: String::new(),
             points,
@@ -197,9 +197,9 @@ impl Chart {
                 .filter(|send| latency(send).err() == why && (why.is_some() || send.lost));
             let count = failed.clone().map(|send| send.records.count).sum();
             if count > 0 {
-                let name = why.map_or_else(|| say!(text, ChartLost), |why| missing(text, why));
+                let name = why.map_or_else(|| say!(text, ChartLost), |why| missing_label(text, why));
                 self.series.push(Series {
-                    form: SeriesStyle::Symbol(symbol),
+                    style: SeriesStyle::Symbol(symbol),
                     class: class.to_owned(),
                     name: say!(text, TimelineDetail, a = name, b = Arg::SomeRecords(count)),
                     points: failed.map(|send| point(send, 0)).collect(),
@@ -210,7 +210,7 @@ impl Chart {
 
     fn add_lags(&mut self, timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) {
         let line = |class, name, points| Series {
-            form: SeriesStyle::Line,
+            style: SeriesStyle::Line,
             class,
             name,
             points,

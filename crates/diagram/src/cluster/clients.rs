@@ -75,7 +75,7 @@ pub struct Sent {
 }
 
 impl Sent {
-    fn respond(&mut self, outcome: Outcome, retry: bool) {
+    fn apply_response(&mut self, outcome: Outcome, retry: bool) {
         self.may_be_appended |= match outcome {
             Outcome::NoLeader | Outcome::LeaderDown => false,
             Outcome::Refused(error) => !error.excludes_append(),
@@ -127,7 +127,7 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
                 ..
             } => {
                 if let Some(sent) = sends.get_mut(&send) {
-                    sent.respond(outcome, retry);
+                    sent.apply_response(outcome, retry);
                 }
             }
             EventKind::DeliveryTimedOut { send } => {

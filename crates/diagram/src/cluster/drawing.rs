@@ -18,10 +18,10 @@ use crate::part::{FigurePart, Parts};
 use crate::svg::escape;
 
 const PADDING: i32 = 10;
-const LINE: i32 = 22;
+const LINE_HEIGHT: i32 = 22;
 const CELL_HEIGHT: i32 = 36;
 /// The line height of the "HW 2" and "LEO 3" labels beside a log.
-const MARK_LINE: i32 = 14;
+const MARK_LINE_HEIGHT: i32 = 14;
 /// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
 const GUTTER: i32 = 72;
 /// The maximum width of a log cell, including its margins.
@@ -29,7 +29,7 @@ const MAX_PITCH: i32 = 58;
 /// The space between a zone's box and its brokers.
 const ZONE_INSET: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
-const PORT: i32 = 18;
+const PORT_OFFSET: i32 = 18;
 
 /// Draws the cluster at `instant`. Without `shows_messages`, only messages that a fault holds back are drawn. Returns the
 /// figure and its description for screen readers.
@@ -114,16 +114,16 @@ impl Canvas<'_> {
             (self.left, self.width) = (self.left + inset, self.width - inset);
             for row in group {
                 y = match *row {
-                    Row::Zone(index) => self.zone(&snapshot.zones.all[index], y + inset),
+                    Row::Zone(index) => self.zone_heading(&snapshot.zones.all[index], y + inset),
                     Row::Node(node) => {
-                        ports.push((node, y + PORT));
+                        ports.push((node, y + PORT_OFFSET));
                         self.card(node, y) + ZONE_INSET
                     }
                 };
             }
             (self.left, self.width) = (self.left - inset, self.width + inset);
             if is_zone {
-                self.background(start, "cl-zone", top, y);
+                self.insert_background(start, "cl-zone", top, y);
                 y += ZONE_INSET;
             }
         }
@@ -134,9 +134,9 @@ impl Canvas<'_> {
     }
 
     /// Draws the heading of a zone and returns its bottom edge.
-    fn zone(&mut self, zone: &Zone, top: i32) -> i32 {
+    fn zone_heading(&mut self, zone: &Zone, top: i32) -> i32 {
         let name = say!(self.text, ClusterZone, name = zone.name);
-        self.write("cl-name", self.left + 4, top + 14, &name);
+        self.write_text("cl-name", self.left + 4, top + 14, &name);
         let after_name = self.left + PADDING + text_width(14, &name);
         let voters =
             (self.parts.has(FigurePart::Controller)).then(|| labels::zone_voters(self.text, zone));
@@ -148,7 +148,7 @@ impl Canvas<'_> {
         let (text, snapshot, parts, left) = (self.text, self.snapshot, self.parts, self.left);
         let start = self.out.len();
         let name = labels::name(text, node);
-        self.write("cl-name", left + PADDING, top + PORT + 4, &name);
+        self.write_text("cl-name", left + PADDING, top + PORT_OFFSET + 4, &name);
         let after_name = left + 2 * PADDING + text_width(14, &name);
         let roles = labels::roles(text, snapshot, node, parts);
         let status = labels::status_and_timer(text, snapshot, node, parts);
@@ -162,13 +162,13 @@ impl Canvas<'_> {
             Some(replica) if replica.leading.is_some() => "cl-card cl-leading",
             _ => "cl-card",
         };
-        self.background(start, class, top, bottom);
+        self.insert_background(start, class, top, bottom);
         bottom
     }
 
     /// Inserts a background box before the markup at byte `start`. The box's height is known only after its content is
     /// written.
-    fn background(&mut self, start: usize, class: &str, top: i32, bottom: i32) {
+    fn insert_background(&mut self, start: usize, class: &str, top: i32, bottom: i32) {
         let content = self.out.split_off(start);
         self.rect(
             class,
@@ -182,12 +182,12 @@ impl Canvas<'_> {
     fn log(&mut self, replica: &Replica, top: i32) -> i32 {
         let (left, marks) = (self.left + PADDING, labels::marks(replica, self.parts));
         let longest = self.snapshot.brokers.iter().map(|other| other.leo).max();
-        let aside = match marks.is_empty() {
+        let marks_width = match marks.is_empty() {
             true => 0,
             false => text_width(12, &format!("LEO {}", longest.unwrap_or_default())) + PADDING,
         };
         let columns = replica.cells.len().max(1) as i32;
-        let pitch = ((self.width - PADDING - aside - left) / columns).min(MAX_PITCH);
+        let pitch = ((self.width - PADDING - marks_width - left) / columns).min(MAX_PITCH);
         let cells = labels::cells(self.text, self.snapshot, replica, self.parts);
         for (column, cell) in (0..).zip(cells) {
             let (x, middle) = (left + column * pitch, left + column * pitch + pitch / 2);
@@ -195,20 +195,20 @@ impl Canvas<'_> {
             let name_y = if detail.trim().is_empty() { 23 } else { 17 };
             self.rect(cell.class, [x + 3, top, (pitch - 6).max(1), CELL_HEIGHT], 5);
             let class = |own: &str| format!("{} {own}", cell.class);
-            self.write(&class("cl-record"), middle, top + name_y, &cell.name);
-            self.write(&class("cl-offset"), middle, top + 31, detail.trim_end());
+            self.write_text(&class("cl-record"), middle, top + name_y, &cell.name);
+            self.write_text(&class("cl-offset"), middle, top + 31, detail.trim_end());
         }
         let names = left + columns * pitch + 5;
-        let first = top + (CELL_HEIGHT - marks.len() as i32 * MARK_LINE) / 2;
+        let first = top + (CELL_HEIGHT - marks.len() as i32 * MARK_LINE_HEIGHT) / 2;
         // The LEO is drawn first, so that the thicker lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
-            let (class, y) = (format!("cl-{}", mark.term), first + row as i32 * MARK_LINE);
+            let (class, y) = (format!("cl-{}", mark.term), first + row as i32 * MARK_LINE_HEIGHT);
             let thickness = if mark.term == "leo" { 1 } else { 3 };
             let x = left + mark.column as i32 * pitch - thickness / 2;
             self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);
             self.rect(&class, [names - thickness / 2, y + 1, thickness, 12], 0);
             let name = format!("{} {}", mark.name, mark.offset);
-            self.write(&class, names + 5, y + 11, &name);
+            self.write_text(&class, names + 5, y + 11, &name);
         }
         top + CELL_HEIGHT + 5
     }
@@ -223,7 +223,7 @@ impl Canvas<'_> {
                 let arrow = format!(r#"<path class="cl-arrow" d="M{left} {to}l-8 -5v10z"/>"#);
                 self.out.push_str(&arrow);
                 let y = if from < to { from - 5 } else { from + 14 };
-                self.write("cl-flow", left / 2 + 5, y, &labels::link(text, link));
+                self.write_text("cl-flow", left / 2 + 5, y, &labels::link(text, link));
             }
         }
         for flight in &snapshot.flights {
@@ -251,19 +251,19 @@ impl Canvas<'_> {
     fn pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> i32 {
         for label in labels {
             if x > self.left + PADDING && x + pill_width(label) > self.width - PADDING {
-                (x, y) = (self.left + PADDING, y + LINE);
+                (x, y) = (self.left + PADDING, y + LINE_HEIGHT);
             }
             self.pill(label, x, y);
             x += pill_width(label) + 4;
         }
-        y + LINE
+        y + LINE_HEIGHT
     }
 
     fn pill(&mut self, label: &Label, x: i32, y: i32) {
         let width = pill_width(label);
         let class = label.tone.class();
         self.rect(class, [x, y, width, 18], 9);
-        self.write(
+        self.write_text(
             &format!("{class} cl-label"),
             x + width / 2,
             y + 13,
@@ -278,7 +278,7 @@ impl Canvas<'_> {
         );
     }
 
-    fn write(&mut self, class: &str, x: i32, y: i32, words: &str) {
+    fn write_text(&mut self, class: &str, x: i32, y: i32, words: &str) {
         let _ = write!(self.out, r#"<text class="{class}" x="{x}" y="{y}">"#);
         escape(&mut self.out, words);
         self.out.push_str("</text>");

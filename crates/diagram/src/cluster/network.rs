@@ -10,7 +10,7 @@ use highwater_core::sim::{MessageRecord, Run, Simulation};
 
 /// The position of a message that is drawn without animation, as a fraction of the distance that it travels in 1 ms. It
 /// is not 0.5, so that a request and a response on one connection do not cover each other.
-const RESTING: f64 = 0.7;
+const STILL_POSITION: f64 = 0.7;
 
 /// The condition of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -125,8 +125,8 @@ impl Flight {
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
         // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {
-            Body::FetchRequest(_) => 1.0 - RESTING,
-            _ => RESTING,
+            Body::FetchRequest(_) => 1.0 - STILL_POSITION,
+            _ => STILL_POSITION,
         };
         let FlightState::Travelling { departure, arrival } = self.state else {
             return resting;
@@ -176,7 +176,7 @@ pub(super) fn flights(
                     departure: arrival.since(latency),
                     arrival,
                 }),
-                None => is_current(simulation, record).then_some(FlightState::Held),
+                None => is_still_pending(simulation, record).then_some(FlightState::Held),
             }
         } else if record.arrived_at.is_none() && !simulation.cluster.is_up(record.message.to) {
             let under_way = now <= arrival.unwrap_or(record.sent_at.plus(latency));
@@ -221,7 +221,7 @@ pub(super) fn flights(
 
 /// Whether a held-back message should still be drawn. A follower's request is drawn until the follower abandons it, as
 /// on a leader change. Any other message is drawn while its sender is up.
-fn is_current(simulation: &Simulation, record: &MessageRecord) -> bool {
+fn is_still_pending(simulation: &Simulation, record: &MessageRecord) -> bool {
     let message = &record.message;
     match (message.from, message.to, message.reply_to) {
         (Node::Broker(id), Node::Broker(_), None) => {

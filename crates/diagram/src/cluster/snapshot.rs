@@ -127,7 +127,7 @@ pub struct ClusterSnapshot {
     pub acks: Acks,
     /// The in-sync followers that have not yet replicated the oldest write waiting at the leader, according to their last
     /// fetch.
-    pub awaited: BrokerSet,
+    pub awaited_followers: BrokerSet,
     /// Whether the consumer reads with `read_committed`.
     pub reads_committed: bool,
     /// The replicas. Their order never changes during a run.
@@ -145,7 +145,7 @@ pub struct ClusterSnapshot {
     /// The producer's most recent sends.
     pub sends: Vec<Sent>,
     /// Whether the producer made earlier sends that `sends` omits.
-    pub earlier_sends: bool,
+    pub has_earlier_sends: bool,
     /// Whether the producer has an open transaction.
     pub in_transaction: bool,
     /// The consumer's source broker and the records that it has read.
@@ -158,7 +158,7 @@ pub struct ClusterSnapshot {
     pub zones: Zones,
 }
 
-fn awaited(cluster: &Cluster) -> Option<BrokerSet> {
+fn awaited_followers(cluster: &Cluster) -> Option<BrokerSet> {
     let partition = &cluster.controller.partition;
     let leader = cluster.broker(partition.leader?)?.leader()?;
     let required = leader.parked.first()?.required;
@@ -231,7 +231,7 @@ impl ClusterSnapshot {
                 (Node::Consumer, consumer.source),
             ])
             .filter_map(|(from, to)| Some(Link::new(simulation, from, Node::Broker(to?))));
-        let (sends, earlier_sends) = clients::sends(cluster, events);
+        let (sends, has_earlier_sends) = clients::sends(cluster, events);
         let in_transaction = events.iter().rev().find_map(|event| match event.kind {
             EventKind::TransactionChanged { state, .. } => Some(state == TransactionState::Began),
             _ => None,
@@ -249,7 +249,7 @@ impl ClusterSnapshot {
             needed_isr: (cluster.settings)
                 .effective_min_isr(cluster.controller.config.min_insync_replicas),
             acks: cluster.settings.acks,
-            awaited: awaited(cluster).unwrap_or_default(),
+            awaited_followers: awaited_followers(cluster).unwrap_or_default(),
             reads_committed: cluster.settings.isolation == Isolation::ReadCommitted,
             brokers,
             spare_brokers: cluster
@@ -265,7 +265,7 @@ impl ClusterSnapshot {
                 |event| matches!(event.kind, EventKind::Truncated { from, to, .. } if to < from),
             ),
             sends,
-            earlier_sends,
+            has_earlier_sends,
             in_transaction: in_transaction.unwrap_or(began_in_transaction),
             links: links.collect(),
             consumer,

@@ -44,8 +44,8 @@ impl Zones {
         };
         let statements = script.statements();
         let last = statements[..statements.partition_point(has_begun)].last();
-        let works = |place| !last.is_some_and(|last| last.leaves_voter_failed(place));
-        let voters = Vec::from_iter(placement.voters().iter().cloned().zip((0..).map(works)));
+        let is_available = |place| !last.is_some_and(|last| last.leaves_voter_failed(place));
+        let voters = Vec::from_iter(placement.voters().iter().cloned().zip((0..).map(is_available)));
         let is_kraft = script.settings().rules.controller == ControllerKind::KRaft;
         let active = last.map_or(placement.active_voter(), Statement::active_voter);
         let active = active.filter(|_| controller_up && is_kraft);
@@ -56,7 +56,7 @@ impl Zones {
             Zone {
                 name: name.to_owned(),
                 brokers: placement.brokers_in(name),
-                controllers: places().map(works).collect(),
+                controllers: places().map(is_available).collect(),
                 active: places().position(|place| Some(place) == active),
             }
         };

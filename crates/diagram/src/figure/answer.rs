@@ -21,7 +21,7 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
         let lines = [
             (TextStyle::BODY, &part.name),
             (
-                TextStyle::new(classes(part.severity).1, 13, true),
+                TextStyle::new(severity_classes(part.severity).1, 13, true),
                 &part.value,
             ),
             (TextStyle::BODY, &part.note),
@@ -40,7 +40,7 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
                 height,
                 ..Figure::default()
             };
-            tile.rect(classes(part.severity).0, [0, 0, tile_width, height], 6);
+            tile.rect(severity_classes(part.severity).0, [0, 0, tile_width, height], 6);
             tile.place(content, PADDING, PADDING / 2);
             tile
         });
@@ -50,7 +50,7 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
 }
 
 /// Returns the CSS classes of a tile's background and of its value's text.
-pub(super) fn classes(severity: Severity) -> (&'static str, &'static str) {
+pub(super) fn severity_classes(severity: Severity) -> (&'static str, &'static str) {
     match severity {
         Severity::Loss => ("x-loss", "x-bad"),
         Severity::Warning => ("x-warning", "x-amber"),

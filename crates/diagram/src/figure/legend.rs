@@ -1,6 +1,6 @@
 //! Draws the legend of an exported picture.
 
-use super::steps::background;
+use super::steps::draw_cell_background;
 use super::{Figure, TextStyle};
 use crate::marks::{LegendEntry, Sample};
 
@@ -19,8 +19,8 @@ pub fn legend(entries: &[LegendEntry], width: u32) -> Figure {
         let mut indent = SAMPLE_WIDTH + GAP;
         match *sample {
             Sample::Record(mark) => figure.rect(mark.class(), area, 3),
-            Sample::Line(line) => background(&mut figure, Some(line), None, area),
-            Sample::Fill(fill) => background(&mut figure, None, Some(fill), area),
+            Sample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
+            Sample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
             Sample::LagBar => figure.rect("x-lag-bar", [0, 8, SAMPLE_WIDTH, 2], 1),
             Sample::Cause => figure.rect("mark mark-strong", area, 4),
             Sample::Notation => indent = 0,

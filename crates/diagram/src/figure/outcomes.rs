@@ -1,6 +1,6 @@
 //! Draws a table of outcomes.
 
-use super::answer::classes;
+use super::answer::severity_classes;
 use super::flow::TextFlow;
 use super::{Figure, TextStyle};
 use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
@@ -80,7 +80,7 @@ fn heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figure {
 }
 
 fn cell((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
-    let (ground, ink) = classes(cell.severity);
+    let (ground, ink) = severity_classes(cell.severity);
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
     let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));
     let lines = [value].into_iter().chain(notes);

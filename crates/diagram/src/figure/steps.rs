@@ -268,7 +268,7 @@ impl<'a> TableLayout<'a> {
         }
         for columns in &self.runs {
             for (cell, (x, width)) in row.sides[columns.side].cells.iter().zip(columns.lanes()) {
-                background(
+                draw_cell_background(
                     &mut figure,
                     cell.line,
                     cell.fill,
@@ -291,7 +291,7 @@ impl<'a> TableLayout<'a> {
     fn labels(&self, labels: &[Label], width: u32) -> Figure {
         let draw = |label: &Label| {
             let mut flow = TextFlow::new(width);
-            flow.push(style(label.tone), &label.strong);
+            flow.push(tone_style(label.tone), &label.strong);
             flow.push(TextStyle::BODY, &label.rest);
             let (content, mut figure) = (flow.finish(), Figure::default());
             if let (Some(records), Some(selected)) = (label.records, self.highlight.record)
@@ -306,7 +306,7 @@ impl<'a> TableLayout<'a> {
     }
 }
 
-pub(super) fn style(tone: Tone) -> TextStyle {
+pub(super) fn tone_style(tone: Tone) -> TextStyle {
     match (tone.box_class(), tone) {
         (Some(class), _) => TextStyle::chip(class),
         (None, Tone::Quiet) => TextStyle::NOTE,
@@ -317,7 +317,7 @@ pub(super) fn style(tone: Tone) -> TextStyle {
 }
 
 /// Draws the fill and the vertical line of a cell.
-pub(super) fn background(
+pub(super) fn draw_cell_background(
     figure: &mut Figure,
     line: Option<Line>,
     fill: Option<Fill>,

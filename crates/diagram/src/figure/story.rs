@@ -6,7 +6,7 @@ use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Role;
 
 use super::flow::TextFlow;
-use super::steps::{HATCH, background, style};
+use super::steps::{HATCH, draw_cell_background, tone_style};
 use super::{Figure, TextStyle, legend};
 use crate::part::Parts;
 use crate::steps::{Label, Line, Tone};
@@ -25,7 +25,7 @@ const MIN_TITLE_WIDTH: u32 = 170;
 /// The minimum picture width in px at which a scene's title is beside its cells instead of above them.
 const MIN_WIDTH_FOR_TITLE_COLUMN: u32 = 480;
 
-const OFFSETS: TextStyle = TextStyle::new("x-hw", 12, false);
+const OFFSETS_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
 
 /// A column of the story: the producer, a broker (by index) or the consumer.
 #[derive(Clone, Copy)]
@@ -45,7 +45,7 @@ impl Column {
     }
 }
 
-fn shares(columns: &[Column]) -> u32 {
+fn total_share(columns: &[Column]) -> u32 {
     columns.iter().map(|column| column.share()).sum()
 }
 
@@ -73,7 +73,7 @@ impl Grid {
             .chain(replicas.clone())
             .chain(consumer)
             .collect();
-        let needed = shares(&all) * MIN_LANE_WIDTH / LOG_SHARE;
+        let needed = total_share(&all) * MIN_LANE_WIDTH / LOG_SHARE;
         let title = if width >= MIN_WIDTH_FOR_TITLE_COLUMN && needed + MIN_TITLE_WIDTH <= width {
             MIN_TITLE_WIDTH
                 .max(2 * width / (all.len() as u32 + 2))
@@ -119,7 +119,7 @@ impl Grid {
             row.height + PADDING
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
-            let lane = |column: Column| (self.width - self.title) * column.share() / shares(line);
+            let lane = |column: Column| (self.width - self.title) * column.share() / total_share(line);
             let cells: Vec<Figure> = line
                 .iter()
                 .map(|c| content(*c, lane(*c) - INSET - PADDING))
@@ -211,7 +211,7 @@ fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figu
             Column::Replica(index) => (row.replicas[index].line, row.replicas[index].fill),
             Column::Consumer => (row.consumer.line, row.consumer.fill()),
         };
-        background(figure, line, fill, area);
+        draw_cell_background(figure, line, fill, area);
     };
     let cells = grid.row(|width| title(row, width), content, paint);
     // Add a margin to a scene that takes several lines, so that it stands apart from its neighbours.
@@ -232,7 +232,7 @@ fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figu
 }
 
 fn number_style(heading: &SceneHeading) -> TextStyle {
-    style(match heading.role {
+    tone_style(match heading.role {
         Role::Loss => Tone::Lost,
         _ if heading.is_cause => Tone::Leader,
         _ => Tone::Record,
@@ -268,7 +268,7 @@ fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
         if index == 0 {
             flow.push(TextStyle::NOTE, name.trim_end());
         }
-        flow.push(style(label.tone), &label.strong);
+        flow.push(tone_style(label.tone), &label.strong);
         flow.push(TextStyle::BODY, &label.rest);
         flow.finish()
     };
@@ -285,16 +285,16 @@ fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     }
     let mut role = TextFlow::new(width + PADDING);
     role.push(TextStyle::NOTE, name);
-    let leads = cell.line == Some(Line::Leader);
+    let is_leader = cell.line == Some(Line::Leader);
     role.push(
-        if leads {
+        if is_leader {
             TextStyle::STRONG
         } else {
             TextStyle::BODY
         },
         &cell.role,
     );
-    let offsets = Figure::paragraph(OFFSETS, &cell.offsets, width + PADDING);
+    let offsets = Figure::paragraph(OFFSETS_STYLE, &cell.offsets, width + PADDING);
     let mut parts = vec![log.finish(), offsets];
     parts.insert(if name.is_empty() { parts.len() } else { 0 }, role.finish());
     if let Some(lag) = &cell.lag {

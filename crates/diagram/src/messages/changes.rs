@@ -88,8 +88,8 @@ impl NoteWriter {
                 leo,
                 ..
             } => {
-                let is_news = self.follower_leos.insert((leader, follower), leo) != Some(leo);
-                is_news.then(|| {
+                let has_changed = self.follower_leos.insert((leader, follower), leo) != Some(leo);
+                has_changed.then(|| {
                     (
                         leader,
                         say!(text, MessagesReported, broker = follower, offset = leo),

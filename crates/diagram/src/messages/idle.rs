@@ -38,10 +38,10 @@ impl MessageIndex {
                 .map(|m| records(run, &m.message))
                 .collect(),
         };
-        index.find_effects(run);
-        index.find_losses(run);
+        index.classify_by_effects(run);
+        index.classify_losses(run);
         index.pair_with_responses(run);
-        index.find_repeated_errors(run);
+        index.mark_repeated_errors_idle(run);
         index
     }
 
@@ -68,7 +68,7 @@ impl MessageIndex {
 
     /// Marks a message as significant if its arrival led to a significant event. An event's trigger always precedes the
     /// event, so one forward pass can trace every event back to the arrival that caused it.
-    fn find_effects(&mut self, run: &Run) {
+    fn classify_by_effects(&mut self, run: &Run) {
         let mut roots: Vec<Option<MessageId>> = Vec::with_capacity(run.events.len());
         let mut followers: Map<_, _> = Map::default();
         for event in &run.events {
@@ -82,7 +82,7 @@ impl MessageIndex {
             if let EventKind::BecameLeader { broker, .. } = event.kind {
                 followers.retain(|(leader, _), _| *leader != broker);
             }
-            let counts = match &event.kind {
+            let has_effect = match &event.kind {
                 // This update is significant only if the follower's fetch reported a different LEO than before.
                 EventKind::FollowerStateUpdated {
                     leader,
@@ -92,7 +92,7 @@ impl MessageIndex {
                 } => followers.insert((*leader, *follower), *leo) != Some(*leo),
                 _ => Prominence::Activity.includes(event) || is_failed_fetch(event),
             };
-            if let Some(id) = root.filter(|_| counts) {
+            if let Some(id) = root.filter(|_| has_effect) {
                 self.is_significant[id.0 as usize] = true;
             }
         }
@@ -100,15 +100,15 @@ impl MessageIndex {
 
     /// Decides which lost messages are significant: those that the script drops, and the first in a series of similar
     /// losses on a link, except for heartbeats.
-    fn find_losses(&mut self, run: &Run) {
+    fn classify_losses(&mut self, run: &Run) {
         let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
         for message in &run.messages {
             let loss = loss(run, message);
             let Message { from, to, body, .. } = &*message.message;
-            let is_repeat = last.insert((*from, *to, kind(body)), loss) == Some(loss);
+            let is_repeat = last.insert((*from, *to, category(body)), loss) == Some(loss);
             if let Some(loss) = loss {
                 self.is_significant[message.id.0 as usize] =
-                    loss == Loss::Dropped || (!is_repeat && kind(body) != "heartbeat");
+                    loss == Loss::Dropped || (!is_repeat && category(body) != "heartbeat");
             }
         }
     }
@@ -116,33 +116,33 @@ impl MessageIndex {
     /// Makes a request and its delivered response both significant if either is.
     fn pair_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
-            let Some(asked) = message.message.reply_to.map(|id| id.0 as usize) else {
+            let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
             };
             let own = message.id.0 as usize;
             // The response to a fetch that was parked is not significant merely because its request was.
-            let expired = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
+            let was_parked = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant =
-                self.is_significant[own] || (self.is_significant[asked] && !expired);
+                self.is_significant[own] || (self.is_significant[request] && !was_parked);
             if is_significant && loss(run, message).is_none() {
-                self.is_significant[asked] = true;
+                self.is_significant[request] = true;
                 self.is_significant[own] = true;
             }
         }
     }
 
     /// Marks a request and its response as idle if the previous response on that connection had the same error.
-    fn find_repeated_errors(&mut self, run: &Run) {
+    fn mark_repeated_errors_idle(&mut self, run: &Run) {
         let mut last = Map::default();
         for record in &run.messages {
             let message = &record.message;
-            let (Some(asked), Some(_)) = (message.reply_to, record.arrived_at) else {
+            let (Some(request), Some(_)) = (message.reply_to, record.arrived_at) else {
                 continue;
             };
             let result = (rejection(&message.body), message.body.send());
-            let previous = last.insert((message.from, message.to, kind(&message.body)), result);
+            let previous = last.insert((message.from, message.to, category(&message.body)), result);
             if result.0.is_some() && previous == Some(result) {
-                self.is_significant[asked.0 as usize] = false;
+                self.is_significant[request.0 as usize] = false;
                 self.is_significant[record.id.0 as usize] = false;
             }
         }
@@ -186,7 +186,7 @@ fn is_never_routine(body: &Body) -> bool {
 
 /// Returns a message's category, for detecting repeated losses. Each message type that is retried indefinitely has a
 /// separate category.
-fn kind(body: &Body) -> &'static str {
+fn category(body: &Body) -> &'static str {
     match body {
         Body::FetchRequest(_) | Body::FetchResponse(_) => "fetch",
         Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) => "heartbeat",
@@ -217,7 +217,7 @@ fn records(run: &Run, message: &Message) -> Vec<(u64, u64)> {
         Body::ProduceResponse(_) => message
             .reply_to
             .and_then(|id| run.messages.get(id.0 as usize))
-            .map(|asked| records(run, &asked.message))
+            .map(|request| records(run, &request.message))
             .unwrap_or_default(),
         Body::FetchResponse(response) => response.batches.iter().filter_map(of).collect(),
         _ => Vec::new(),

@@ -138,7 +138,7 @@ pub fn rows(
     };
     // Whether the last message was idle or involved a hidden node. If it was a fetch, it gets no note when it is
     // parked.
-    let mut is_quiet = false;
+    let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
         let note = brokers.apply(text, source.index, event, &events[place + 1..]);
@@ -148,11 +148,11 @@ pub fn rows(
         } else if let Some((record, end)) = message_drawn_at(run, event) {
             let ends = [record.message.from, record.message.to];
             if !ends.into_iter().all(|node| layout.parts.has_node(node)) {
-                is_quiet = true;
+                is_idle_or_hidden = true;
                 continue;
             }
-            is_quiet = index.is_idle(record.id);
-            if is_quiet && !layout.idle && !list.is_expanded(event.at) {
+            is_idle_or_hidden = index.is_idle(record.id);
+            if is_idle_or_hidden && !layout.idle && !list.is_expanded(event.at) {
                 list.idle.push(None);
                 continue;
             }
@@ -163,7 +163,7 @@ pub fn rows(
                 .is_some_and(|number| index.carries(record.id, number));
             let row = MessageRow::new(
                 RowKind::Message(Arrow {
-                    idle: is_quiet,
+                    idle: is_idle_or_hidden,
                     carries,
                     ..arrow
                 }),
@@ -171,7 +171,7 @@ pub fn rows(
                 event,
                 status,
             );
-            match is_quiet && !layout.idle {
+            match is_idle_or_hidden && !layout.idle {
                 true => list.idle.push(Some(row)),
                 false => list.push(row),
             }
@@ -189,7 +189,7 @@ pub fn rows(
             ));
         } else if let Some((broker, note)) = note {
             list.push(MessageRow::new(RowKind::Note(broker), note, event, status));
-        } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_quiet) {
+        } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_idle_or_hidden) {
             list.push(MessageRow::new(
                 RowKind::Note(*broker),
                 say!(text, MessagesParked),
@@ -277,7 +277,7 @@ struct RowCollector<'a> {
 }
 
 impl RowCollector<'_> {
-    fn fold(&self, at: Millis) -> Option<&Segment> {
+    fn fold_at(&self, at: Millis) -> Option<&Segment> {
         let fold = self
             .folds
             .get(self.folds.partition_point(|fold| fold.to < at))?;
@@ -288,7 +288,7 @@ impl RowCollector<'_> {
     /// slightly shorter than the pause between two rows.
     fn is_expanded(&self, at: Millis) -> bool {
         let near = [at.since(MIN_SHOWN_DELAY), at, at.plus(MIN_SHOWN_DELAY)];
-        let mut folds = near.into_iter().filter_map(|at| self.fold(at));
+        let mut folds = near.into_iter().filter_map(|at| self.fold_at(at));
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
@@ -296,7 +296,7 @@ impl RowCollector<'_> {
     fn add_pause_before(&mut self, next: &MessageRow) {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));
-        let fold = self.fold(middle).copied().filter(|_| n > 0);
+        let fold = self.fold_at(middle).copied().filter(|_| n > 0);
         let is_folded = fold.is_some_and(|fold| fold.kind != SegmentKind::Opened);
         let shown = Vec::from_iter(self.idle.drain(..).flatten().filter(|_| !is_folded));
         self.omits_idle |= shown.len() < n;

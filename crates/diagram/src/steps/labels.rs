@@ -51,7 +51,7 @@ pub fn is_in_duration(text: &str, index: usize) -> bool {
 }
 
 /// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends round to the same.
-fn waits((shortest, longest): Waits) -> String {
+fn format_waits((shortest, longest): Waits) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
         (a, b) => format!("{a}–{b}"),
@@ -86,7 +86,7 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
 
 /// Explains why consumers cannot read a record at time `at`. A transaction that has ended still holds the LSO back
 /// until its marker is committed, so it gets different words from an open one.
-pub fn why_hidden(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
+pub fn unreadable_reason(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
     };
@@ -179,7 +179,7 @@ impl<'a> Labeller<'a> {
             .records
             .map(|records| record_range(records.first, records.count));
         let (named, records) = (names.is_some(), names.unwrap_or_default());
-        let within = |wait| say!(text, TimelineIn, wait = waits(wait));
+        let within = |wait| say!(text, TimelineIn, wait = format_waits(wait));
         let offsets = |from, end| say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
         Some(match mark.kind {
             MarkKind::Event => self.event(self.event_of(mark)?, &records),
@@ -201,7 +201,7 @@ impl<'a> Labeller<'a> {
                 _ => label(
                     Tone::Warning,
                     say!(text, TimelineUnknown, records),
-                    say!(text, TimelineAfter, wait = waits(wait)),
+                    say!(text, TimelineAfter, wait = format_waits(wait)),
                 ),
             },
             MarkKind::Duplicated => strong(Tone::Warning, say!(text, TimelineDuplicated, records)),
@@ -242,14 +242,14 @@ impl<'a> Labeller<'a> {
                         TimelineHwWaits,
                         brokers = brokers.iter().collect::<Vec<_>>()
                     ),
-                    Some(by) => why_hidden(text, self.index, by, mark.at),
+                    Some(by) => unreadable_reason(text, self.index, by, mark.at),
                 };
                 plain(say!(text, TimelineDetail, a = hidden, b = reason))
             }
             MarkKind::Readable(wait) => label(
                 Tone::Hw,
                 say!(text, TimelineReadable, records),
-                say!(text, TimelineHiddenFor, wait = waits(wait)),
+                say!(text, TimelineHiddenFor, wait = format_waits(wait)),
             ),
             MarkKind::Discarded(Blocker::Aborted) => {
                 label(Tone::Warning, records, say!(text, TimelineAborted))

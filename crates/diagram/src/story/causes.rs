@@ -9,7 +9,7 @@ use highwater_summary::scenes::{Opening, Role, Scene};
 
 /// Whether a scene opens with a fault or a timeout that causes the run's result. Ordinary sends and recovery steps do
 /// not count.
-pub fn is_deciding_fault(run: &Run, scene: &Scene) -> bool {
+pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,
         Opening::Timer(_) => true,
@@ -32,7 +32,7 @@ pub fn is_deciding_fault(run: &Run, scene: &Scene) -> bool {
 }
 
 /// Returns each truncation to a follower's own HW in the scenes that cause the result, as `(broker, time)`.
-pub fn stale_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
+pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
     let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
     let events = involved
         .flat_map(|scene| &run.events[scene.events.start as usize..scene.events.end as usize]);

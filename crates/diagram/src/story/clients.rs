@@ -8,8 +8,8 @@ use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::Service;
 
 use super::context::SceneContext;
-use super::{ClientCell, stops};
-use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, why_hidden};
+use super::{ClientCell, outages};
+use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, unreadable_reason};
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
@@ -29,10 +29,10 @@ pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
         // Repeat an ongoing read outage if the cell has other labels. Otherwise a newly readable record would seem to
         // reach a consumer that is stuck.
         let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
-        let stops = stops::labels(context, service, repeats, &mut offline);
+        let outage_labels = outages::labels(context, service, repeats, &mut offline);
         let offline = offline.filter(|_| !was_offline || context.is_last);
-        labels.extend(stops.into_iter().chain(offline.map(plain)));
-        let line = stops::during(context, service)
+        labels.extend(outage_labels.into_iter().chain(offline.map(plain)));
+        let line = outages::during(context, service)
             .next()
             .map(|_| Line::Stopped);
         ClientCell {
@@ -42,13 +42,13 @@ pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
         }
     };
     [
-        cell(Service::Writes, producer(context)),
-        cell(Service::Reads, consumer(context)),
+        cell(Service::Writes, producer_labels(context)),
+        cell(Service::Reads, consumer_labels(context)),
     ]
 }
 
 /// Returns the records lost in a scene that were acknowledged or sent with `acks=0`.
-pub fn lost(context: &SceneContext<'_>) -> Vec<u64> {
+pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
@@ -99,7 +99,7 @@ impl RecordGroup {
     }
 }
 
-fn producer(context: &SceneContext<'_>) -> Vec<Label> {
+fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let text = context.text;
     let group =
         |wanted: &dyn Fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Producer, wanted);
@@ -123,7 +123,7 @@ fn producer(context: &SceneContext<'_>) -> Vec<Label> {
     let unconfirmed = without_ack(Missing::NotRequested);
     let lost = group(&|kind| *kind == MarkKind::Lost);
     let (no_ack, silently) = (say!(text, TimelineNoAck), say!(text, StorySilently));
-    let (waiting, _) = waiting(context, |record, write| {
+    let (waiting, _) = waiting_records(context, |record, write| {
         (write.ack.as_ref()).filter(|_| context.has_happened(record.sent.event))
     });
     let records = Arg::RecordList(&waiting);
@@ -138,7 +138,7 @@ fn producer(context: &SceneContext<'_>) -> Vec<Label> {
     labels.into_iter().flatten().collect()
 }
 
-fn consumer(context: &SceneContext<'_>) -> Vec<Label> {
+fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let text = context.text;
     let group = |wanted: fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Consumer, &wanted);
     let read = group(|kind| matches!(kind, MarkKind::Read(..)));
@@ -170,7 +170,7 @@ fn consumer(context: &SceneContext<'_>) -> Vec<Label> {
 /// Names the records that are appended but not readable at the end of the scene, with the reason.
 fn not_yet_readable(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
-    let (hidden, by) = waiting(context, |record, write| {
+    let (hidden, by) = waiting_records(context, |record, write| {
         let is_appended =
             (record.appended.first()).is_some_and(|a| context.has_happened(a.since.event));
         let is_discarded = write.discarded_at().is_some_and(|at| at <= context.end.at);
@@ -182,14 +182,14 @@ fn not_yet_readable(context: &SceneContext<'_>) -> Option<String> {
         // The cell already has a "no leader" label for these reasons.
         None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
         Some(by) => {
-            let reason = why_hidden(text, context.index(), by, context.end.at);
+            let reason = unreadable_reason(text, context.index(), by, context.end.at);
             say!(text, TimelineDetail, a = words, b = reason)
         }
     })
 }
 
 /// Returns the records that are still waiting at the end of the scene, and the reason for the first one's wait.
-fn waiting<'a>(
+fn waiting_records<'a>(
     context: &SceneContext<'a>,
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {

@@ -14,7 +14,7 @@ use highwater_summary::RunIndex;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
 use super::context::SceneContext;
-use super::{clients, partition, stops};
+use super::{clients, outages, partition};
 use crate::steps::labels::{duration, keep_durations_whole};
 
 /// The most effects that are listed under one title.
@@ -23,14 +23,14 @@ const MAX_PHRASES: usize = 3;
 /// Describes the effects of a whole scene in one line. May be empty.
 pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    line(text, phrases(text, run, index, scene, events, true, &[]))
+    join_phrases(text, phrases(text, run, index, scene, events, true, &[]))
 }
 
 /// Describes the effects shown in one row. It includes the ISR's members, unless the row has a separate line for them.
 pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all =
-        Vec::from_iter(script_wait(context, scene).or_else(|| stops::cause(context, scene)));
+        Vec::from_iter(script_wait(context, scene).or_else(|| outages::cause(context, scene)));
     all.extend(phrases(
         context.text,
         context.run(),
@@ -38,7 +38,7 @@ pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
         scene,
         context.events(),
         with_isr,
-        &clients::lost(context),
+        &clients::lost_records(context),
     ));
     if !with_isr {
         all.extend(partition::rejoined(
@@ -48,10 +48,10 @@ pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
             context.events.end,
         ));
     }
-    keep_durations_whole(&line(context.text, all))
+    keep_durations_whole(&join_phrases(context.text, all))
 }
 
-fn line(text: &Text, phrases: Vec<String>) -> String {
+fn join_phrases(text: &Text, phrases: Vec<String>) -> String {
     let first = phrases.into_iter().take(MAX_PHRASES);
     let joined = first.reduce(|a, b| say!(text, SceneAlso, a, b));
     joined.map_or(String::new(), |words| {
@@ -70,7 +70,7 @@ fn phrases(
 ) -> Vec<String> {
     let mut phrases = Vec::from_iter(failed_step(text, run, scene));
     phrases.extend(quorum_change(text, run, scene));
-    if partition::is_removal(run, scene) {
+    if partition::opens_with_isr_shrink(run, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
         let lagged = say!(text, SceneLagged, time = duration(limit));
         phrases.push(say!(
@@ -86,7 +86,7 @@ fn phrases(
     phrases.extend(truncations(text, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
-    phrases.extend(unexpected_copy(text, run, index, events));
+    phrases.extend(unexpected_replication(text, run, index, events));
     // Mention a write to the old leader only if the send finally fails, because a retry usually finds the new one.
     let has_failure = events.iter().any(|e| {
         matches!(
@@ -168,7 +168,7 @@ fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
 }
 
 /// Explains why a follower's log grew although it is paused, or was removed from the ISR for lacking those records.
-fn unexpected_copy(text: &Text, run: &Run, index: &RunIndex, events: &[Event]) -> Option<String> {
+fn unexpected_replication(text: &Text, run: &Run, index: &RunIndex, events: &[Event]) -> Option<String> {
     let is_paused = |broker, before: &Event| index.after(before.id.0).paused.contains(broker);
     let first = events.first()?;
     // With `fetch=manual`, each fetch is a step with its own scene title, and needs no explanation.

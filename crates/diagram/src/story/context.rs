@@ -29,14 +29,14 @@ pub struct SceneContext<'a> {
     /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
     /// Each truncation to a follower's own HW that leads to a loss, as `(broker, time)`.
-    pub stale_truncations: &'a [(BrokerId, Millis)],
+    pub stale_hw_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
     /// The faults, roles and ISR at `end`.
     pub status: &'a ClusterStatus,
     /// The figure's visible parts, which select the optional details.
     pub parts: Parts,
     /// Whether records from before the first step are named with their leader epochs.
-    pub names_epochs: bool,
+    pub shows_epochs: bool,
 }
 
 impl<'a> SceneContext<'a> {

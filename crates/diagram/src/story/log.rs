@@ -46,10 +46,10 @@ pub fn initial_logs_diverge(run: &Run) -> bool {
 }
 
 pub fn blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Vec<LogBlock> {
-    let with_epochs = context.names_epochs;
+    let with_epochs = context.shows_epochs;
     let mut groups = groups(cluster, broker, with_epochs);
-    for batch in dropped(context, broker) {
-        push(
+    for batch in dropped_batches(context, broker) {
+        push_or_merge(
             &mut groups,
             EntryGroup::new(batch, RecordMark::Dropped, with_epochs),
             None,
@@ -87,7 +87,7 @@ fn groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGro
             if let Some(batch) = batch.starting_at(from).and_then(|rest| rest.up_to(border)) {
                 let mark =
                     RecordMark::of(broker, committed, from).with_transaction(&broker.log, &batch);
-                push(
+                push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),
                     Some(shared),
@@ -100,7 +100,7 @@ fn groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGro
 }
 
 /// Appends `next`, or merges it into the last group if it continues that group and does not start at `border`.
-fn push(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
+fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
             (Payload::Records { first }, Payload::Records { first: next }) => {
@@ -120,7 +120,7 @@ fn push(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) 
 }
 
 /// The entries that the broker removed from its log in this scene, at its first truncation.
-fn dropped(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
+fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
     let (run, mut before) = (context.run(), None);
     for event in context.events() {
         let end = match event.kind {

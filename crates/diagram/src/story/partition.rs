@@ -12,7 +12,7 @@ use super::StoryTerm;
 use super::context::SceneContext;
 
 /// Whether the scene opens with the leader removing a lagging follower from the ISR.
-pub fn is_removal(run: &Run, scene: &Scene) -> bool {
+pub fn opens_with_isr_shrink(run: &Run, scene: &Scene) -> bool {
     let Opening::Timer(event) = scene.opening else {
         return false;
     };
@@ -25,7 +25,7 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
 
 /// Returns a row's line for the ISR, such as "ISR {1, 2, 3} → {1, 2}", and updates `last`. The line is empty if the ISR
 /// equals `last` or the story shows no offsets.
-pub fn isr(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
+pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
     let isr = &context.status.partition.isr;
     match last.replace(isr.clone()) {
         before if !context.shows_offsets() || before.as_ref() == Some(isr) => String::new(),
@@ -33,7 +33,7 @@ pub fn isr(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
     }
 }
 
-/// Returns the abbreviations that a row's heading uses. `isr` is the result of [`isr`] for that row.
+/// Returns the abbreviations that a row's heading uses. `isr` is the result of [`isr_change_line`] for that row.
 pub fn terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
     let steps = &context.run().scenario.steps;
     let of_event = context

@@ -99,7 +99,7 @@ fn lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<Lag> {
     let began_here = |start: Millis| {
         context.start <= start && start <= context.end.at && Some(start) != context.next
     };
-    let matters = context.stale_truncations.iter().any(|(id, at)| {
+    let matters = context.stale_hw_truncations.iter().any(|(id, at)| {
         let last = periods.iter().rfind(|(start, _)| start <= at);
         *id == broker && last.is_some_and(|(start, _)| began_here(*start))
     });

@@ -109,15 +109,15 @@ fn rows(
     let (run, scenes, count) = (input.source.run, input.scenes.all(), numbers.len());
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
-    let (names_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
-    let stale_truncations = match has_loss && !hides_future {
-        true => causes::stale_truncations(run, scenes),
+    let (shows_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
+    let stale_hw_truncations = match has_loss && !hides_future {
+        true => causes::stale_hw_truncations(run, scenes),
         false => Vec::new(),
     };
 
     let mut rows: Vec<StoryRow> = Vec::new();
     let (mut previous, mut expected) = (None, first);
-    for index in shown(&scenes[..count], first) {
+    for index in shown_scenes(&scenes[..count], first) {
         let scene = &scenes[index];
         let end = scene.end.min(limit);
         let known = if end == scene.end {
@@ -144,15 +144,15 @@ fn rows(
             times: opens..next.unwrap_or(limit.at.plus(Millis(1))),
             limit: limit.at,
             hides_future,
-            stale_truncations: &stale_truncations,
+            stale_hw_truncations: &stale_hw_truncations,
             is_last: index + 1 == count,
             status: (input.source.index).after(history::events(run, end).len() as u32),
             parts,
-            names_epochs,
+            shows_epochs,
         };
         let state = run.at(end);
         let replicas = replica::cells(&context, state.cluster(), brokers, &mut previous);
-        let isr = partition::isr(&context, &mut last_isr);
+        let isr = partition::isr_change_line(&context, &mut last_isr);
         let was_offline = rows.last().is_some_and(|row| row.producer.is_offline);
         let [producer, consumer] = clients::cells(&context, was_offline);
         let role = if hides_future {
@@ -163,11 +163,11 @@ fn rows(
         let drops_before_loss =
             role == Role::Cause && has_loss && replicas.iter().any(ReplicaCell::drops_records);
         let is_cause =
-            drops_before_loss || (!hides_future && causes::is_deciding_fault(run, scene));
+            drops_before_loss || (!hides_future && causes::is_causal_fault(run, scene));
         let heading = SceneHeading {
             number: numbers[index],
             run: "",
-            pause: pause(text, scene, index),
+            pause: pause_label(text, scene, index),
             title: title(text, run, input.source.index, scene, end),
             consequences: consequences::of_row(&context, scene),
             terms: partition::terms(&context, scene, &isr),
@@ -192,7 +192,7 @@ fn rows(
 
 /// Returns the indexes of the scenes from `first` on that get a row: at most [`MAX_SCENES`], preferring the first, the
 /// last and the causes.
-fn shown(scenes: &[Scene], first: usize) -> Vec<usize> {
+fn shown_scenes(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {
         let from_edge = |index: usize| (index - first).min(scenes.len() - 1 - index);
@@ -209,7 +209,7 @@ fn shown(scenes: &[Scene], first: usize) -> Vec<usize> {
     indexes
 }
 
-fn pause(text: &Text, scene: &Scene, index: usize) -> String {
+fn pause_label(text: &Text, scene: &Scene, index: usize) -> String {
     if index == 0 || scene.pause < LONG_PAUSE {
         return String::new();
     }

@@ -60,7 +60,7 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
             title_of_sends(text, run, scene, &steps, until)
                 .or_else(|| title_of_cuts(text, run, &steps))
                 .or_else(|| title_of_broker_steps(text, run, index, &steps))
-                .unwrap_or_else(|| as_written(text, run, &steps))
+                .unwrap_or_else(|| fallback_title(text, run, &steps))
         }
     }
 }
@@ -184,7 +184,7 @@ fn broker_phrase(action: &Action) -> Option<(BrokerId, Key)> {
 
 /// Returns the fallback title, which describes one or two steps in full, or else the first step and the number of
 /// others.
-fn as_written(text: &Text, run: &Run, steps: &[u32]) -> String {
+fn fallback_title(text: &Text, run: &Run, steps: &[u32]) -> String {
     let named = if steps.len() > 2 { 1 } else { 2 };
     let phrases = steps
         .iter()

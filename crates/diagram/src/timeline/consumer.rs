@@ -11,16 +11,16 @@ use super::{
     Lane, Mark, MarkKind, Missing, RecordRange, SendLatency, Span, SpanKind, Timeline, VisibleRun,
 };
 
-pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[ProduceCall]) {
+pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: &[ProduceCall]) {
     // Group the records by batch and also by loss, because only part of a batch may be lost.
-    let write_of = |record: &RecordVerdict| known.impact.record(record.record);
+    let write_of = |record: &RecordVerdict| visible_run.impact.record(record.record);
     let key = |record: &RecordVerdict| {
         (
             write_of(record).map(|write| write.records.start),
             (record.lost, record.in_final_log, record.duplicated),
         )
     };
-    for group in known.verdict.records.chunk_by(|a, b| key(a) == key(b)) {
+    for group in visible_run.verdict.records.chunk_by(|a, b| key(a) == key(b)) {
         let record = &group[0];
         let (Some(write), Some(call)) = (write_of(record), calls.get(record.send.0 as usize))
         else {
@@ -31,20 +31,20 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[Prod
             count: group.len() as u64,
         };
         let readable =
-            add_visibility(timeline, known, write, record, records).unwrap_or(match call.ack {
+            add_visibility(timeline, visible_run, write, record, records).unwrap_or(match call.ack {
                 Err(Missing::Pending) => Err(Missing::Pending),
                 Err(Missing::Rejected) => Err(Missing::NeverReadable),
-                _ if known.hidden_from.is_some() => Err(Missing::Pending),
+                _ if visible_run.hidden_from.is_some() => Err(Missing::Pending),
                 _ => Err(Missing::NeverReadable),
             });
         // If the rest of the run is hidden, a record that no broker has stored is not yet lost, because it may still
         // arrive.
-        let is_certain = known.hidden_from.is_none() || !record.appended.is_empty();
-        let loss = loss_event(known.run, known.impact, record).filter(|_| is_certain);
-        let loss = loss.and_then(|event| known.event(event));
+        let is_certain = visible_run.hidden_from.is_none() || !record.appended.is_empty();
+        let loss = loss_event(visible_run.run, visible_run.impact, record).filter(|_| is_certain);
+        let loss = loss.and_then(|event| visible_run.event(event));
         if let Some(event) = loss {
             let is_written = write.delivery == Delivery::Unconfirmed
-                || (record.acknowledged).is_some_and(|ack| known.event(ack.event).is_some());
+                || (record.acknowledged).is_some_and(|ack| visible_run.event(ack.event).is_some());
             let marks = [
                 (
                     matches!(event.kind, EventKind::BecameLeader { .. }),
@@ -63,8 +63,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[Prod
         let copy = record
             .appended
             .last()
-            .filter(|_| record.duplicated && known.hidden_from.is_none());
-        if let Some(event) = copy.and_then(|copy| known.event(copy.since.event)) {
+            .filter(|_| record.duplicated && visible_run.hidden_from.is_none());
+        if let Some(event) = copy.and_then(|copy| visible_run.event(copy.since.event)) {
             timeline.marks.push(Mark::of(
                 Lane::Consumer,
                 event,
@@ -80,10 +80,10 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[Prod
             lost: loss.is_some(),
         });
     }
-    for &(event, loss) in &known.index.unnamed_losses {
+    for &(event, loss) in &visible_run.index.unnamed_losses {
         let kind = MarkKind::LostUnnamed(loss);
         let mark = |event| Mark::of(Lane::Consumer, event, kind, None);
-        timeline.marks.extend(known.event(event).map(mark));
+        timeline.marks.extend(visible_run.event(event).map(mark));
     }
 }
 
@@ -91,34 +91,34 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>, calls: &[Prod
 /// become readable, or why there is no such time. Returns `None` if they have not been appended.
 fn add_visibility(
     timeline: &mut Timeline,
-    known: &VisibleRun<'_>,
+    visible_run: &VisibleRun<'_>,
     write: &Write,
     record: &RecordVerdict,
     records: RecordRange,
 ) -> Option<Result<Millis, Missing>> {
     let hidden = write.hidden.as_ref()?;
-    known.event(record.appended.first()?.since.event)?;
+    visible_run.event(record.appended.first()?.since.event)?;
     let exposure = record
         .visible
-        .and_then(|since| known.event(since.event))
+        .and_then(|since| visible_run.event(since.event))
         .filter(|event| Some(event.at) == hidden.end);
     let readable = hidden
         .end
-        .filter(|end| exposure.is_some() || known.covers(*end));
+        .filter(|end| exposure.is_some() || visible_run.covers(*end));
     // A dropped record may reappear later. Show it as discarded only if no later events are hidden, or if its
     // transaction was aborted.
-    let is_final = known.hidden_from.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
+    let is_final = visible_run.hidden_from.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
     let discarded = write
         .discarded_at()
-        .filter(|at| is_final && known.covers(*at));
+        .filter(|at| is_final && visible_run.covers(*at));
     let mark = |at, kind| Mark::new(Lane::Consumer, at, kind, Some(records));
 
-    if !known.covers(hidden.start) && readable.is_none() {
+    if !visible_run.covers(hidden.start) && readable.is_none() {
         timeline
             .marks
             .push(mark(hidden.start, MarkKind::Hidden(None)));
     }
-    for hold in hidden.holds.iter().filter(|hold| known.covers(hold.start)) {
+    for hold in hidden.holds.iter().filter(|hold| visible_run.covers(hold.start)) {
         let kind = match &hold.by {
             by if Some(hold.start) == discarded => MarkKind::Discarded(by.clone()),
             // Skip brief changes in the reason for the wait. Otherwise, followers that fetch one after the other would

@@ -7,12 +7,12 @@ use highwater_core::scenario::value::StepOutcome;
 
 use super::{Lane, Mark, MarkKind, Timeline, VisibleRun};
 
-pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) {
+pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into its first entry.
     // Adding any other kind of event clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
-    for event in known.events.iter().filter(|event| !event.idle) {
-        let Some(lane) = lane_of(event, known) else {
+    for event in visible_run.events.iter().filter(|event| !event.idle) {
+        let Some(lane) = lane_of(event, visible_run) else {
             continue;
         };
         if let Some((_, index)) = errors.iter().find(|(kind, _)| **kind == event.kind) {
@@ -33,8 +33,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) {
     }
 }
 
-fn lane_of(event: &Event, known: &VisibleRun<'_>) -> Option<Lane> {
-    let scenario = &known.run.scenario;
+fn lane_of(event: &Event, visible_run: &VisibleRun<'_>) -> Option<Lane> {
+    let scenario = &visible_run.run.scenario;
     match &event.kind {
         EventKind::Step { step } => {
             let shown = match &scenario.steps.get(*step as usize)?.action {
@@ -46,7 +46,7 @@ fn lane_of(event: &Event, known: &VisibleRun<'_>) -> Option<Lane> {
                         || produce.retry_of.is_some()
                         || produce.lose_request
                         || produce.lose_response
-                        || known.run.steps.get(*step as usize)?.outcome != StepOutcome::Done
+                        || visible_run.run.steps.get(*step as usize)?.outcome != StepOutcome::Done
                 }
                 Action::AwaitFenced(_)
                 | Action::AwaitUnfenced(_)

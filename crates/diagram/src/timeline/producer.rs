@@ -18,9 +18,9 @@ pub(super) struct ProduceCall {
 }
 
 /// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed by `SendId`.
-pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) -> Vec<ProduceCall> {
+pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
     let mut calls = Vec::new();
-    for event in known.events {
+    for event in visible_run.events {
         let (send, outcome, retry) = match event.kind {
             EventKind::ProduceCalled {
                 first_record: first,
@@ -53,7 +53,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) -> Vec<Produc
             (None, _) => {}
         }
     }
-    add_wait_reasons(timeline, known);
+    add_wait_reasons(timeline, visible_run);
     calls
 }
 
@@ -110,32 +110,32 @@ impl ProduceCall {
 }
 
 /// Adds a timeline entry whenever the reason that writes are waiting changes.
-fn add_wait_reasons(timeline: &mut Timeline, known: &VisibleRun<'_>) {
+fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     // The last wait that was added to the timeline. Another write that starts waiting for the same reason before this
     // wait ends is not added again.
-    let mut named: Option<&Hold> = None;
-    for write in &known.impact.writes {
+    let mut last_added: Option<&Hold> = None;
+    for write in &visible_run.impact.writes {
         let mut previous = None;
         for hold in write.ack.iter().flat_map(|wait| &wait.holds) {
-            let matters = match hold.by {
+            let is_worth_showing = match hold.by {
                 Blocker::Network | Blocker::ProducerQueue => false,
                 Blocker::Followers(_) => true,
                 // Skip other waits if they are brief. A brief wait is just the round trip of a failing request, and the
                 // request's error label already gives the reason.
                 _ => !timeline.is_brief(hold),
             };
-            if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)
+            if !is_worth_showing || !visible_run.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)
             {
                 continue;
             }
-            if named.is_some_and(|named| {
-                named.by == hold.by
-                    && named.start <= hold.start
-                    && named.end.is_none_or(|end| hold.start < end)
+            if last_added.is_some_and(|last_added| {
+                last_added.by == hold.by
+                    && last_added.start <= hold.start
+                    && last_added.end.is_none_or(|end| hold.start < end)
             }) {
                 continue;
             }
-            named = Some(hold);
+            last_added = Some(hold);
             timeline.marks.push(Mark::new(
                 Lane::Producer,
                 hold.start,

@@ -24,31 +24,31 @@ struct ReplicaLog {
     served: Vec<RecordRange>,
 }
 
-pub(super) fn add(timeline: &mut Timeline, known: &VisibleRun<'_>) {
-    let mut replicas = initial(timeline, known);
+pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
+    let mut replicas = add_initial_state(timeline, visible_run);
     let mut open = vec![[None; STATE_COUNT]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
-    if (known.events.first()).is_none_or(|event| event.at > Millis(0)) {
-        update_spans(&replicas, known.index.after(0), spans, &mut open, Millis(0));
+    if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
+        update_spans(&replicas, visible_run.index.after(0), spans, &mut open, Millis(0));
     }
-    for events in known.events.chunk_by(|a, b| a.at == b.at) {
+    for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
             let broker = broker_of(&event.kind);
             if let Some(replica) = replicas.iter_mut().find(|r| Some(r.id) == broker) {
-                replica.apply(event, known, marks);
-                replica.serve(event, known, marks);
+                replica.apply(event, visible_run, marks);
+                replica.add_consumer_reads(event, visible_run, marks);
             }
         }
         let last = &events[events.len() - 1];
-        let status = known.index.after(last.id.0 + 1);
+        let status = visible_run.index.after(last.id.0 + 1);
         update_spans(&replicas, status, spans, &mut open, last.at);
     }
 }
 
 /// Returns each replica's state before the first event. If the script has a `start` section, also adds marks for their
 /// initial LEO and HW.
-fn initial(timeline: &mut Timeline, known: &VisibleRun<'_>) -> Vec<ReplicaLog> {
-    let state = known.run.at(Instant::default());
+fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ReplicaLog> {
+    let state = visible_run.run.at(Instant::default());
     let brokers = timeline.brokers.iter();
     let mut replicas = Vec::new();
     for broker in brokers.filter_map(|id| state.cluster().broker(*id)) {
@@ -59,9 +59,9 @@ fn initial(timeline: &mut Timeline, known: &VisibleRun<'_>) -> Vec<ReplicaLog> {
             hw,
             ..ReplicaLog::default()
         };
-        if known.run.scenario.start.is_some() {
-            let leads = known.index.after(0).leaders.contains(id);
-            let kinds = [MarkKind::Loaded(leo), replica.hw_mark(leads)];
+        if visible_run.run.scenario.start.is_some() {
+            let is_leader = visible_run.index.after(0).leaders.contains(id);
+            let kinds = [MarkKind::Loaded(leo), replica.hw_mark(is_leader)];
             timeline
                 .marks
                 .extend(kinds.map(|kind| Mark::new(Lane::Broker(id), Millis(0), kind, None)));
@@ -146,16 +146,16 @@ fn states(
 }
 
 impl ReplicaLog {
-    fn apply(&mut self, event: &Event, known: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
+    fn apply(&mut self, event: &Event, visible_run: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
         let (lane, hw_before) = (Lane::Broker(self.id), self.hw);
-        let [led, leads] = [event.id.0, event.id.0 + 1]
-            .map(|events| known.index.after(events).leaders.contains(self.id));
+        let [was_leader, is_leader] = [event.id.0, event.id.0 + 1]
+            .map(|events| visible_run.index.after(events).leaders.contains(self.id));
         let mut mark = |kind, records| marks.push(Mark::of(lane, event, kind, records));
         match event.kind {
             EventKind::Appended { batch, leo, .. } => {
                 self.log.push(batch);
                 self.leo = leo;
-                let kind = if leads {
+                let kind = if is_leader {
                     MarkKind::Appended(batch.base, leo)
                 } else {
                     MarkKind::Fetched(leo)
@@ -179,7 +179,7 @@ impl ReplicaLog {
                     .pop()
                     .filter(|records| records.count == leo.0);
                 mark(MarkKind::Loaded(leo), whole_log);
-                mark(self.hw_mark(leads), None);
+                mark(self.hw_mark(is_leader), None);
             }
             EventKind::Incident {
                 what: Incident::LogStartMoved(start),
@@ -188,16 +188,16 @@ impl ReplicaLog {
                 let kept = self.log.iter().filter_map(|batch| batch.starting_at(start));
                 self.log = kept.collect();
             }
-            _ if led && !leads => mark(MarkKind::Resigned, None),
+            _ if was_leader && !is_leader => mark(MarkKind::Resigned, None),
             _ => {}
         }
         if self.hw != hw_before {
-            mark(self.hw_mark(leads), None);
+            mark(self.hw_mark(is_leader), None);
         }
     }
 
     /// Adds the consumer's reads from this replica to `marks`.
-    fn serve(&mut self, event: &Event, known: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
+    fn add_consumer_reads(&mut self, event: &Event, visible_run: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
         match event.kind {
             EventKind::FetchServed { offset, end, .. } if end > offset => {
                 self.served = self.records(offset, end)
@@ -208,7 +208,7 @@ impl ReplicaLog {
                 let mut batches = std::mem::take(&mut self.served);
                 // Leave out aborted records: the broker returns them in a fetch, but they never become readable.
                 batches.retain(|records| {
-                    let write = known.impact.record(records.first);
+                    let write = visible_run.impact.record(records.first);
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
                 });
                 let read =
@@ -222,8 +222,8 @@ impl ReplicaLog {
         }
     }
 
-    fn hw_mark(&self, leads: bool) -> MarkKind {
-        if leads {
+    fn hw_mark(&self, is_leader: bool) -> MarkKind {
+        if is_leader {
             MarkKind::LeaderHw(self.hw)
         } else {
             MarkKind::FollowerHw(self.hw)

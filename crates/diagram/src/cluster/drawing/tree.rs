@@ -4,18 +4,18 @@ use std::fmt::Write;
 
 use highwater_i18n::say;
 
-use super::{Canvas, LINE, PADDING, PORT, text_width};
+use super::{Canvas, LINE_HEIGHT, PADDING, PORT_OFFSET, text_width};
 use crate::cluster::{Branch, labels, tree};
 
 /// The height of the gap between two levels of the tree, in which the arrows are drawn.
-const ARROW: i32 = 34;
+const ARROW_HEIGHT: i32 = 34;
 
 impl Canvas<'_> {
     /// Draws the tree's three levels and the arrows between them. Returns the bottom edge.
     pub(super) fn tree(&mut self, top: i32) -> i32 {
         let [above, leader, below] = tree(self.text, self.snapshot, self.parts);
         let ends = self.level(&above, top);
-        let middle = ends.iter().map(|(_, y)| y + ARROW).max().unwrap_or(top);
+        let middle = ends.iter().map(|(_, y)| y + ARROW_HEIGHT).max().unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
             self.arrow(branch, x, y, middle);
         }
@@ -24,8 +24,8 @@ impl Canvas<'_> {
             .first()
             .map_or(middle, |(_, y)| *y);
         let start = bottom;
-        for (branch, (x, y)) in below.iter().zip(self.level(&below, start + ARROW)) {
-            self.arrow(branch, x, start + ARROW, start);
+        for (branch, (x, y)) in below.iter().zip(self.level(&below, start + ARROW_HEIGHT)) {
+            self.arrow(branch, x, start + ARROW_HEIGHT, start);
             bottom = bottom.max(y);
         }
         bottom + PADDING
@@ -51,15 +51,15 @@ impl Canvas<'_> {
 
     fn topic(&mut self, top: i32) -> i32 {
         let (start, left) = (self.out.len(), self.left);
-        self.write(
+        self.write_text(
             "cl-name",
             left + PADDING,
-            top + PORT + 4,
+            top + PORT_OFFSET + 4,
             &say!(self.text, ClusterTopic),
         );
         let labels = labels::topic(self.text, self.snapshot);
-        let bottom = 4 + self.pills(&labels, left + PADDING, top + 8 + LINE);
-        self.background(start, "cl-card", top, bottom);
+        let bottom = 4 + self.pills(&labels, left + PADDING, top + 8 + LINE_HEIGHT);
+        self.insert_background(start, "cl-card", top, bottom);
         bottom
     }
 
@@ -74,10 +74,10 @@ impl Canvas<'_> {
             labels::link_class(*state),
             to + head
         );
-        self.write(
+        self.write_text(
             "cl-flow",
             x + 8 + text_width(11, label) / 2,
-            to + head.signum() * ARROW / 2 + 3,
+            to + head.signum() * ARROW_HEIGHT / 2 + 3,
             label,
         );
     }

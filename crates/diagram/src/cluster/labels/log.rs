@@ -63,7 +63,7 @@ pub fn cells(
         },
         record: cell.record(),
     };
-    let by_offset = |cell: &Cell| {
+    let label_or_offset = |cell: &Cell| {
         let mut label = label(cell);
         let is_record = matches!(
             cell.payload,
@@ -74,7 +74,7 @@ pub fn cells(
         }
         label
     };
-    replica.cells.iter().map(by_offset).collect()
+    replica.cells.iter().map(label_or_offset).collect()
 }
 
 /// The state that a cell is drawn in. If the HW is hidden, committed and uncommitted records look the same.

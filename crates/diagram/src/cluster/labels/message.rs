@@ -20,16 +20,16 @@ pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let has_client = [flight.message.from, flight.message.to]
         .iter()
         .any(|node| matches!(node, Node::Producer | Node::Consumer));
-    let trouble = if has_client {
+    let failure_tone = if has_client {
         Tone::Warning
     } else {
         Tone::Offline
     };
     match flight.state {
-        FlightState::Travelling { .. } if label.tone == Tone::Bad => trouble.label(label.text),
+        FlightState::Travelling { .. } if label.tone == Tone::Bad => failure_tone.label(label.text),
         FlightState::Travelling { .. } => label,
-        FlightState::Held => trouble.label(say!(text, ClusterHeld, message = label.text)),
-        FlightState::Lost => trouble.label(say!(text, ClusterDropped, message = label.text)),
+        FlightState::Held => failure_tone.label(say!(text, ClusterHeld, message = label.text)),
+        FlightState::Lost => failure_tone.label(say!(text, ClusterDropped, message = label.text)),
     }
 }
 
@@ -67,7 +67,7 @@ pub fn full(text: &Text, body: &Body) -> Label {
 
 /// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its error.
 pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
-    let unless = |error: Option<KafkaError>, label| {
+    let error_or = |error: Option<KafkaError>, label| {
         error.map_or(label, |error| Tone::Bad.label(error.name()))
     };
     let quiet = |words: String| Tone::Quiet.label(words);
@@ -75,12 +75,12 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
         Body::ProduceRequest(request) => {
             Tone::Strong.label(records(text, &Records::of([request.batch])))
         }
-        Body::ProduceResponse(response) => unless(response.result.err(), Tone::Good.label("✓ ack")),
+        Body::ProduceResponse(response) => error_or(response.result.err(), Tone::Good.label("✓ ack")),
         Body::FetchRequest(request) => {
             quiet(say!(text, ClusterFetch, offset = request.fetch_offset))
         }
         Body::FetchResponse(response) => {
-            unless(response.error, fetch_response(text, response, parts))
+            error_or(response.error, fetch_response(text, response, parts))
         }
         Body::OffsetsForLeaderEpochRequest(request) => {
             quiet(say!(text, ClusterEpochQuery, epoch = request.epoch))
@@ -90,13 +90,13 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
                 .answer
                 .end_offset
                 .map_or("?".to_owned(), |end| end.to_string());
-            unless(
+            error_or(
                 response.error,
                 quiet(say!(text, ClusterEndsAt, offset = end)),
             )
         }
         Body::ListOffsetsRequest(_) => quiet("ListOffsets".to_owned()),
-        Body::ListOffsetsResponse(response) => unless(
+        Body::ListOffsetsResponse(response) => error_or(
             response.error,
             quiet(format!("{}–{}", response.earliest, response.latest)),
         ),
@@ -108,20 +108,20 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
         Body::AlterPartitionRequest(request) => {
             Tone::Info.label(isr(text, request.isr.iter().map(|(id, _)| *id)) + "?")
         }
-        Body::AlterPartitionResponse(response) => unless(
+        Body::AlterPartitionResponse(response) => error_or(
             response.error,
             Tone::Info.label(isr(text, response.isr.iter())),
         ),
         Body::RegistrationRequest(_) => quiet(say!(text, ClusterRegister)),
         Body::RegistrationResponse(response) => {
-            unless(response.result.err(), quiet(say!(text, ClusterRegistered)))
+            error_or(response.result.err(), quiet(say!(text, ClusterRegistered)))
         }
         Body::Metadata(image) => quiet(match image.partition.leader {
             Some(broker) => say!(text, ClusterLeads, broker = broker),
             None => say!(text, ClusterNoLeader),
         }),
         Body::HeartbeatRequest(_) => quiet(say!(text, MessageHeartbeat)),
-        Body::HeartbeatResponse(response) => unless(
+        Body::HeartbeatResponse(response) => error_or(
             response.error,
             quiet(if response.is_fenced {
                 say!(text, ClusterFenced)

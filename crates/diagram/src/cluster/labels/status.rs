@@ -49,7 +49,7 @@ fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Pa
     }
     if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
         let is_active = snapshot.zones.active == Some(Voter::Broker(id));
-        labels.push(voter(text, true, is_active));
+        labels.push(voter_label(text, true, is_active));
     }
     labels
 }
@@ -66,12 +66,12 @@ pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 
 /// One label for each dedicated controller in a zone: active, standby or failed.
 pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
-    let label = |(place, works): (usize, &bool)| voter(text, *works, zone.active == Some(place));
+    let label = |(place, is_available): (usize, &bool)| voter_label(text, *is_available, zone.active == Some(place));
     zone.controllers.iter().enumerate().map(label).collect()
 }
 
-fn voter(text: &Text, works: bool, is_active: bool) -> Label {
-    let label = match (works, is_active) {
+fn voter_label(text: &Text, is_available: bool, is_active: bool) -> Label {
+    let label = match (is_available, is_active) {
         (false, _) => Tone::Offline.label(say!(text, ClusterVoterFailed)),
         (true, true) => Tone::Info.label(say!(text, ClusterVoterActive)),
         (true, false) => Tone::Quiet.label(say!(text, ClusterVoter)),
@@ -97,17 +97,17 @@ fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
         let acks = Arg::from(&snapshot.acks).write(text);
         labels.push(Tone::Info.label(format!("acks={acks}")).term("acks"));
     }
-    if snapshot.earlier_sends {
+    if snapshot.has_earlier_sends {
         labels.push(Tone::Quiet.label("…"));
     }
-    let alike = |a: &Sent, b: &Sent| {
+    let can_merge = |a: &Sent, b: &Sent| {
         discriminant(&a.state) == discriminant(&b.state)
             && a.records.first.map(|first| first + a.records.count) == b.records.first
     };
-    labels.extend(snapshot.sends.chunk_by(alike).map(|group| {
+    labels.extend(snapshot.sends.chunk_by(can_merge).map(|group| {
         let count = group.iter().map(|sent| sent.records.count).sum();
         let first = group[0].records.first;
-        send(text, Records { first, count }, group[0].state)
+        send_label(text, Records { first, count }, group[0].state)
     }));
     if snapshot.in_transaction {
         let words = say!(text, ClusterInTransaction);
@@ -119,7 +119,7 @@ fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
     labels
 }
 
-fn send(text: &Text, range: Records, state: SendState) -> Label {
+fn send_label(text: &Text, range: Records, state: SendState) -> Label {
     let records = records(text, &[range]);
     match state {
         SendState::Waiting => Tone::Quiet.label(say!(text, ClusterWaiting, records)),
@@ -184,12 +184,12 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
     }
     let voters = &snapshot.zones.voters;
     if !voters.is_empty() {
-        let n = voters.iter().filter(|(_, works)| *works).count();
+        let n = voters.iter().filter(|(_, is_available)| *is_available).count();
         labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
     }
     // A timer's label takes most of the line, so omit the election reason and the epoch while one is shown.
     let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
-    labels.push(decision(text, snapshot, has_room).term("leader"));
+    labels.push(elected_leader(text, snapshot, has_room).term("leader"));
     if parts.has(FigurePart::Epochs) && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
         labels.push(Tone::Quiet.label(epoch).term("epoch"));
@@ -198,7 +198,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
 }
 
 /// Labels the leader that the controller elected. The label is emphasized until that broker takes up the role.
-fn decision(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
+fn elected_leader(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
     };
@@ -227,7 +227,7 @@ fn broker_status(
     let fetches = replica.is_up() && replica.leading.is_none();
     let is_paused = replica.paused && !snapshot.manual_fetch;
     let is_fenced = parts.has(FigurePart::Controller) && replica.fenced;
-    let is_left_out =
+    let is_out_of_isr =
         parts.has(FigurePart::Isr) && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
     let states = [
         (!replica.is_up(), Key::ClusterDown, None),
@@ -242,7 +242,7 @@ fn broker_status(
             None,
         ),
         (!is_assigned, Key::ClusterNotReplica, Some("replica")),
-        (is_left_out, Key::ClusterOutOfIsr, Some("isr")),
+        (is_out_of_isr, Key::ClusterOutOfIsr, Some("isr")),
         (replica.frozen, Key::ClusterFrozen, None),
         (replica.blackholed, Key::ClusterBlackholed, None),
         (is_fenced, Key::ClusterFenced, Some("fenced")),
@@ -266,11 +266,11 @@ fn broker_status(
             let words = say!(text, ClusterStaleLeader, epoch);
             labels.push(Tone::Warning.label(words).term("epoch"));
         }
-        Some(_) if parts.tree => labels.extend(ack_rules(text, snapshot)),
+        Some(_) if parts.tree => labels.extend(acks_all_labels(text, snapshot)),
         _ => {}
     }
     if !replica.cut_from.is_empty() {
-        let nodes = nodes(text, &replica.cut_from);
+        let nodes = node_list(text, &replica.cut_from);
         labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
     }
     // The leader computes the HW from the LEO that each follower last reported, which a paused follower cannot update.
@@ -287,16 +287,16 @@ fn broker_status(
 }
 
 /// Labels for the ISR size that `acks=all` needs, and for the followers that it waits for.
-fn ack_rules(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
+fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
     let needs = (snapshot.acks == Acks::All)
         .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
-    let brokers = broker_list(&snapshot.awaited);
+    let brokers = broker_list(&snapshot.awaited_followers);
     let waits = (!brokers.is_empty())
         .then(|| Tone::Warning.label(say!(text, ClusterAckWaits, brokers = brokers)));
     needs.into_iter().chain(waits)
 }
 
-fn nodes(text: &Text, nodes: &[Node]) -> String {
+fn node_list(text: &Text, nodes: &[Node]) -> String {
     let short = |node: &Node| match node {
         Node::Broker(id) => id.to_string(),
         other => name(text, *other).to_lowercase(),
