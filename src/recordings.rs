@@ -73,7 +73,7 @@ pub async fn load_requested(lab: Lab) -> Result<(), RecordingLoadError> {
         Err(source) if known.is_empty() || known.contains(&id.as_str()) => {
             return Err(RecordingLoadError { id, source });
         }
-        Err(_) => lab.update(|session| session.refuse_recording(&known)),
+        Err(_) => lab.update(|session| session.reject_unknown_recording(&known)),
     }
     Ok(())
 }

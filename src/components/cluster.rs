@@ -79,7 +79,7 @@ pub fn ClusterView(
                 columns - u64::from(extra_digits),
             );
             if !shows_messages.get() {
-                snapshot.remove_transit();
+                snapshot.keep_only_held_messages();
             }
             snapshot
         });

@@ -123,15 +123,15 @@ fn Scrubber() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let position = lab.select(|session| match session.next_stop() {
         next if next <= session.playhead() => SCRUBBER_STEPS,
-        _ => session.scrub(session.playhead().at, SCRUBBER_STEPS),
+        _ => session.slider_position(session.playhead().at, SCRUBBER_STEPS),
     });
     let on_input = move |event| {
         lab.dispatch(match event_target_value(&event).parse().unwrap_or(0) {
             0 => Command::First,
             SCRUBBER_STEPS => Command::Last,
-            position => {
-                Command::Seek(lab.peek(|session| session.unscrub(position, SCRUBBER_STEPS)))
-            }
+            position => Command::Seek(
+                lab.peek(|session| session.instant_at_slider(position, SCRUBBER_STEPS)),
+            ),
         });
     };
     let on_key = move |event: ev::KeyboardEvent| {

@@ -25,10 +25,10 @@ pub fn PreventedBy() -> impl IntoView {
     let found = use_prevention_search(lab, is_shown);
     let items = move || {
         let found = found.get()?;
-        let shortfall = prevention::shortfall(text, &found);
+        let search_note = prevention::search_note(text, &found);
         let remedies = (found.remedies.into_iter()).map(|remedy| view! { <RemedyItem remedy /> });
         Some(
-            view! { {remedies.collect_view()}{shortfall.map(|words| view! { <span>{words}</span> })} },
+            view! { {remedies.collect_view()}{search_note.map(|words| view! { <span>{words}</span> })} },
         )
     };
     view! {
@@ -76,9 +76,9 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
 #[component]
 fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let (label, price) = (
+    let (label, costs) = (
         prevention::change(text, &remedy),
-        prevention::price(text, &remedy),
+        prevention::costs_note(text, &remedy),
     );
     let change = remedy.change;
     let title = say!(
@@ -90,5 +90,5 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
         lab.dispatch(Command::ChangeSettings(change.clone()));
         focus::after_render(UNDO_ID);
     };
-    view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{price}</span>" " }
+    view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{costs}</span>" " }
 }

@@ -119,7 +119,9 @@ fn FigureBuilder(
         let embed = Embed::new(&session.read_value(), text.get(), &site, form.get());
         let embed = embed.hosted(&destination.hosting.read());
         match &original {
-            Some((id, original)) if embed.shows_same(original) => embed.with_gallery_picture(id),
+            Some((id, original)) if embed.has_same_figure(original) => {
+                embed.with_gallery_picture(id)
+            }
             _ => embed,
         }
     });

@@ -11,7 +11,7 @@ use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
 
 use self::advice::AdviceList;
-use self::row::{FailureRow, AddZonesRow};
+use self::row::{AddZonesRow, FailureRow};
 use super::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};

@@ -5,7 +5,7 @@ mod form;
 mod placement;
 
 use highwater_checker::{InvalidParameter, Query};
-use highwater_i18n::mistake::{expected, with_instead};
+use highwater_i18n::mistake::{expected, with_suggestion};
 use highwater_i18n::say;
 use highwater_lab::link::query::{encode, parameters};
 use highwater_lab::link::tracking::is_tracking;
@@ -61,7 +61,7 @@ fn ParameterError(invalid: InvalidParameter, query: RwSignal<Query>) -> impl Int
     let label = say!(text, CheckerRemove, name);
     view! {
         <p class="tool-error" role="alert">
-            {with_instead(text, message, error.instead.as_deref())}
+            {with_suggestion(text, message, error.instead.as_deref())}
             <button class="btn" on:click=move |_| query.write().remove(&name)>{label}</button>
         </p>
     }

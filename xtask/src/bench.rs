@@ -67,7 +67,10 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     } else {
         vec![ENGINE, CHECKER]
     };
-    let mut pairs = vec![(model_benchmark(sh, &paths::root()), model_benchmark(sh, &checkout))];
+    let mut pairs = vec![(
+        model_benchmark(sh, &paths::root()),
+        model_benchmark(sh, &checkout),
+    )];
     if !options.model && !options.check {
         browser::prepare(sh)?;
         build::compressed(sh)?;

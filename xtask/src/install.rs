@@ -40,7 +40,9 @@ impl Tool<'_> {
             [&cargo_root, &conda_prefix].map(|root| root.join("bin").join(program));
         let installed = || {
             let mut programs = [&cargo_program, &conda_program].into_iter();
-            programs.find(|path| self.is_installed_at(sh, path)).cloned()
+            programs
+                .find(|path| self.is_installed_at(sh, path))
+                .cloned()
         };
         if let Some(found) = installed() {
             return Ok(found);

@@ -42,7 +42,10 @@ impl Phases {
             .iter()
             .map(|(_, line)| format!("\n  {line}"))
             .collect();
-        format!("Built in {}{lines}", minutes_and_seconds(self.start.elapsed()))
+        format!(
+            "Built in {}{lines}",
+            minutes_and_seconds(self.start.elapsed())
+        )
     }
 }
 

@@ -27,7 +27,11 @@ impl Reachability {
 
     /// Starts or continues a connection attempt to a blackholed broker, and returns whether it is still pending. The
     /// client refreshes its metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
-    pub fn poll_connection_attempt(&mut self, broker: Option<BrokerId>, context: &Context<'_>) -> bool {
+    pub fn poll_connection_attempt(
+        &mut self,
+        broker: Option<BrokerId>,
+        context: &Context<'_>,
+    ) -> bool {
         let has_timeout = context.settings.release().limits_connection_setup();
         let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);
         self.connecting = match (

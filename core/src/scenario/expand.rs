@@ -328,7 +328,8 @@ impl Expander {
 
     /// Makes the previous controller active again if it rejoins the majority before its successor is elected.
     fn reinstate_previous_controller(&mut self, when: When, scenario: &Scenario) {
-        self.previous_active.take_if(|host| self.quorum.down.contains(host));
+        self.previous_active
+            .take_if(|host| self.quorum.down.contains(host));
         let is_back = |host: &mut Host| self.quorum.majority().contains(host);
         if let Some(host) = self.previous_active.take_if(is_back)
             && let Some(state) = self.simulate(when, scenario)

@@ -230,9 +230,11 @@ impl Simulation {
         };
         if previous.phase == Phase::Complete {
             let is_fenced = previous.timed_out || self.cluster.settings.rules.transaction_v2;
-            self.cluster
-                .producer
-                .inherit_producer_id(previous.identity, all[index].identity, is_fenced);
+            self.cluster.producer.inherit_producer_id(
+                previous.identity,
+                all[index].identity,
+                is_fenced,
+            );
         }
     }
 

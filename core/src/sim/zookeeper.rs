@@ -75,7 +75,9 @@ impl Simulation {
 
     /// Once a broker can act as the controller again, handles the sessions that ended while there was none.
     pub(super) fn handle_missed_failures(&mut self, recorder: &mut Recorder) {
-        if self.has_missed_failures && self.cluster.controller.running && !self.is_controller_vacant()
+        if self.has_missed_failures
+            && self.cluster.controller.running
+            && !self.is_controller_vacant()
         {
             self.has_missed_failures = false;
             let trigger = recorder.trigger();

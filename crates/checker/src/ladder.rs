@@ -58,7 +58,7 @@ pub struct Ladder {
     report: LadderReport,
     /// The changes that are left to try, each with the settings that it gives.
     candidates: std::vec::IntoIter<(Query, Settings)>,
-    /// The changes that give the most durable plausible settings. See [`Ladder::or_with`].
+    /// The changes that give the most durable plausible settings. See [`Ladder::with_most_durable`].
     alternative: Query,
     /// A loss that is reported only if a search with the `alternative` settings finds one too.
     unconfirmed: Option<SearchReport>,
@@ -128,7 +128,7 @@ impl Ladder {
     /// with `changes` applied as the most durable.
     ///
     /// A rung then reports a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
-    pub fn or_with(self, changes: Query) -> Ladder {
+    pub fn with_most_durable(self, changes: Query) -> Ladder {
         Ladder {
             alternative: changes,
             ..self

@@ -75,7 +75,11 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
         let mut placed = cluster.clone();
         placed.set(RACKS, &spread_racks(cluster, zones)).ok()?;
         let generated = choice(&placed)?;
-        Some(own.clone().filter(|own| own.1 == generated.1).unwrap_or(generated))
+        Some(
+            own.clone()
+                .filter(|own| own.1 == generated.1)
+                .unwrap_or(generated),
+        )
     };
     let most = cluster.settings().replicas.len().min(ZONES.len());
     (1..=most).rev().filter_map(evenly_spread).collect()
@@ -106,7 +110,7 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
 }
 
 /// A value for `voters` with three dedicated controllers, spread over `sites` zones. The brokers' zones are used first.
-pub fn separate_voters(cluster: &Script, sites: usize) -> String {
+pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     let zones = at_least_three_zones(cluster);
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
 }

@@ -21,9 +21,12 @@ pub fn retell(replay: &str, settings: &Settings) -> Option<String> {
             .next()
             .is_some()
     };
-    let mut candidates = [RestartStrategy::AfterLastFault, RestartStrategy::WithFetchPaused]
-        .into_iter()
-        .map(|restarts| build_scenario(&replay, settings, restarts));
+    let mut candidates = [
+        RestartStrategy::AfterLastFault,
+        RestartStrategy::WithFetchPaused,
+    ]
+    .into_iter()
+    .map(|restarts| build_scenario(&replay, settings, restarts));
     candidates.find(loses).as_ref().map(print)
 }
 

@@ -163,9 +163,11 @@ impl Iterator for Search {
                 max_depth,
             } => {
                 // A depth-limited search takes smaller slices, because a usual one would run far past its limit.
-                let progress = checker.advance(max_depth.map_or(STATES_PER_SLICE, |_| STATES_PER_SLICE / 20));
+                let progress =
+                    checker.advance(max_depth.map_or(STATES_PER_SLICE, |_| STATES_PER_SLICE / 20));
                 let reached_max_depth = max_depth.is_some_and(|depth| progress.depth >= depth);
-                let has_ended = progress.done || reached_max_depth || progress.states >= *max_states;
+                let has_ended =
+                    progress.done || reached_max_depth || progress.states >= *max_states;
                 let found = (checker.found().iter())
                     .find(|found| has_ended && *with_script && found.property == *property);
                 let example = found.map(|found| checker.counterexample(found));

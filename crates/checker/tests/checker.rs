@@ -181,7 +181,7 @@ fn an_invalid_parameter_is_named() {
 fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
     let settings = query("rf=2&elr=off").settings().expect("valid settings");
     let report = Ladder::new(settings, 1)
-        .or_with(query("elr=on"))
+        .with_most_durable(query("elr=on"))
         .last()
         .expect("a report");
     assert_eq!(rungs(&report), "...?x");

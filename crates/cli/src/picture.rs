@@ -155,7 +155,7 @@ fn check_widget_options(options: &Widget, link: &str) -> Result {
 }
 
 fn describe_link_error(error: &LinkError) -> String {
-    if error.is_of_a_newer_page() {
+    if error.has_newer_version() {
         return format!(
             "`v` at character {}: found `{}`: the link was made by a newer Highwater than this one, which reads `1`",
             error.place, error.found

@@ -71,7 +71,7 @@ impl Args {
         if self.json {
             if let Some(client) = script.client() {
                 let text = Text::english();
-                let notes = other_clients::java_logic(&text, client).into_iter();
+                let notes = other_clients::java_logic_note(&text, client).into_iter();
                 for note in notes.chain(other_clients::differences(&text, client, &run)) {
                     terminal::warn(&format!("note: {note}"));
                 }

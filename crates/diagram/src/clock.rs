@@ -145,7 +145,8 @@ impl Segment {
 }
 
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let longest = MAX_UNFOLDED_PAUSE.max(u64::from((2 * FOLDED_HEIGHT / rate.max(1)).unsigned_abs()));
+    let longest =
+        MAX_UNFOLDED_PAUSE.max(u64::from((2 * FOLDED_HEIGHT / rate.max(1)).unsigned_abs()));
     let mut list: Vec<Segment> = Vec::new();
     let mut y = 0_i64;
     let mut add = |list: &mut Vec<Segment>, from: u64, to: u64, height: i64, kind| {
@@ -166,8 +167,12 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
         if pause <= longest {
             continue;
         }
-        let (rest, lead) = (before.saturating_add(MARGIN_AFTER), after.saturating_sub(MARGIN_BEFORE));
-        let span = i64::from(rate).saturating_mul(saturating_i64(Millis(rest.saturating_sub(start))));
+        let (rest, lead) = (
+            before.saturating_add(MARGIN_AFTER),
+            after.saturating_sub(MARGIN_BEFORE),
+        );
+        let span =
+            i64::from(rate).saturating_mul(saturating_i64(Millis(rest.saturating_sub(start))));
         add(&mut list, start, rest, span, SegmentKind::Span);
         let open = unfolded.contains(&Millis(rest));
         let (height, kind) = if open {
@@ -178,7 +183,11 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
         add(&mut list, rest, lead, i64::from(height), kind);
         start = lead;
     }
-    let end = times.last().copied().unwrap_or(0).saturating_add(MARGIN_AFTER);
+    let end = times
+        .last()
+        .copied()
+        .unwrap_or(0)
+        .saturating_add(MARGIN_AFTER);
     let span = i64::from(rate).saturating_mul(saturating_i64(Millis(end.saturating_sub(start))));
     add(&mut list, start, end, span, SegmentKind::Span);
     list

@@ -19,7 +19,7 @@ pub enum RecordMark {
     /// The record is below the replica's own HW.
     Committed,
     /// The record is committed, but this replica's HW has not passed it yet.
-    Unaware,
+    CommittedElsewhere,
     /// No broker's HW has passed the record yet.
     Uncommitted,
     /// The record is committed, but its transaction has not ended.
@@ -40,7 +40,7 @@ impl RecordMark {
         match offset {
             _ if !broker.is_up() => RecordMark::Offline,
             _ if offset < broker.hw() => RecordMark::Committed,
-            _ if offset < committed_end => RecordMark::Unaware,
+            _ if offset < committed_end => RecordMark::CommittedElsewhere,
             _ => RecordMark::Uncommitted,
         }
     }
@@ -51,7 +51,9 @@ impl RecordMark {
         match self {
             RecordMark::Offline => self,
             _ if !is_marker && log.producers().is_aborted(batch) => RecordMark::Aborted,
-            RecordMark::Committed | RecordMark::Unaware if in_open_transaction(log, batch) => {
+            RecordMark::Committed | RecordMark::CommittedElsewhere
+                if in_open_transaction(log, batch) =>
+            {
                 RecordMark::Undecided
             }
             _ => self,
@@ -63,7 +65,7 @@ impl RecordMark {
         match self {
             RecordMark::Stored => "mark mark-stored",
             RecordMark::Committed => "mark mark-committed",
-            RecordMark::Unaware => "mark mark-unaware",
+            RecordMark::CommittedElsewhere => "mark mark-unaware",
             RecordMark::Uncommitted => "mark mark-uncommitted",
             RecordMark::Undecided => "mark mark-undecided",
             RecordMark::Aborted => "mark mark-aborted",
@@ -78,7 +80,7 @@ impl RecordMark {
         let key = match self {
             RecordMark::Stored => Key::MarkStored,
             RecordMark::Committed => Key::MarkCommitted,
-            RecordMark::Unaware => Key::MarkUnaware,
+            RecordMark::CommittedElsewhere => Key::MarkUnaware,
             RecordMark::Uncommitted => Key::MarkUncommitted,
             RecordMark::Undecided => Key::MarkUndecided,
             RecordMark::Aborted => Key::MarkAborted,

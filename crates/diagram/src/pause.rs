@@ -33,7 +33,8 @@ pub fn reason(text: &Text, run: &Run, from: Millis, event: EventId) -> Option<St
                         )
                 })
                 .and_then(|decision| {
-                    describe_expired_fetches(text, run, from, decision).or_else(|| describe_timer(text, decision))
+                    describe_expired_fetches(text, run, from, decision)
+                        .or_else(|| describe_timer(text, decision))
                 }),
             _ => describe_timer(text, event),
         })

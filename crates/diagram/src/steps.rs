@@ -124,7 +124,7 @@ pub enum Tone {
     /// Amber text on its own line, for the name of a Kafka error.
     Error,
     /// Red text, for records that were readable and then lost, and for an outage that never ends.
-    Harm,
+    Severe,
     /// An outlined box, for records in a log.
     Record,
     /// A black box, for a broker that becomes the leader.
@@ -145,7 +145,7 @@ impl Tone {
     /// The CSS classes of the tone's box, or `None` for plain text.
     pub fn box_class(self) -> Option<&'static str> {
         Some(match self {
-            Tone::Plain | Tone::Quiet | Tone::Wait | Tone::Error | Tone::Harm => return None,
+            Tone::Plain | Tone::Quiet | Tone::Wait | Tone::Error | Tone::Severe => return None,
             Tone::Record => RecordMark::Stored.class(),
             Tone::Leader => "mark mark-strong",
             Tone::LeaderHw => "mark mark-leader-hw",

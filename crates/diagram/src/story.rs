@@ -7,10 +7,10 @@ mod clients;
 mod consequences;
 mod context;
 mod log;
+mod outages;
 mod partition;
 mod replica;
 mod rows;
-mod outages;
 #[cfg(test)]
 mod tests;
 mod title;

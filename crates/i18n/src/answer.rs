@@ -123,7 +123,7 @@ pub fn cause(text: &Text, answer: &Answer) -> String {
 }
 
 /// Describes the main cause of an outage as a clause, with the timeout that determined its length, if any.
-pub fn stop_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
+pub fn outage_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
     stop.causes.first().map(|cause| clause(text, cause))
 }
 

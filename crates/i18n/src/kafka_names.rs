@@ -30,7 +30,9 @@ pub fn name(text: &Text, name: &str) -> String {
         "rule.controller" => say!(text, KafkaNameController),
         "client" => say!(text, ClientDefaults),
         _ if matches!(name, "defaults" | "fetch")
-            || SIMULATOR_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) =>
+            || SIMULATOR_PREFIXES
+                .iter()
+                .any(|prefix| name.starts_with(prefix)) =>
         {
             say!(text, KafkaNameOfScript, name)
         }

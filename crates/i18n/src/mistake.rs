@@ -25,11 +25,11 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
     } else {
         format!("{}: {message}", error.path)
     };
-    with_instead(text, message, error.instead.as_deref())
+    with_suggestion(text, message, error.instead.as_deref())
 }
 
 /// Appends a suggested replacement, if there is one, to an error message.
-pub fn with_instead(text: &Text, message: String, word: Option<&str>) -> String {
+pub fn with_suggestion(text: &Text, message: String, word: Option<&str>) -> String {
     let instead = word.map(|word| say!(text, ScriptInstead, word = quoted(word)));
     text.sentences(std::iter::once(message).chain(instead))
 }

@@ -9,7 +9,7 @@ use highwater_core::sim::{self, Impact, Run};
 use crate::{Text, say};
 
 /// Returns a note that the run uses `client`'s default settings but the Java client's logic. `None` for Java itself.
-pub fn java_logic(text: &Text, client: Client) -> Option<String> {
+pub fn java_logic_note(text: &Text, client: Client) -> Option<String> {
     (client != Client::Java).then(|| say!(text, ClientJavaLogic, name = client.name()))
 }
 

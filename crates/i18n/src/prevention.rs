@@ -34,7 +34,7 @@ pub fn change(text: &Text, remedy: &Remedy) -> String {
 }
 
 /// Formats a remedy's side effects in brackets, to follow the text of [`change`].
-pub fn price(text: &Text, remedy: &Remedy) -> String {
+pub fn costs_note(text: &Text, remedy: &Remedy) -> String {
     let costs = remedy.costs.iter().map(|each| cost(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
     let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
@@ -43,7 +43,7 @@ pub fn price(text: &Text, remedy: &Remedy) -> String {
 
 /// Returns a note that no change helps, or that the search reached its limit. `None` if the search finished and found a
 /// remedy.
-pub fn shortfall(text: &Text, prevention: &Prevention) -> Option<String> {
+pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
     match (prevention.remedies.is_empty(), prevention.is_complete) {
         (true, true) => Some(say!(text, PreventionNone)),
         (true, false) => Some(say!(text, PreventionUnknown)),
@@ -55,8 +55,8 @@ pub fn shortfall(text: &Text, prevention: &Prevention) -> Option<String> {
 /// Formats the "Prevented by" line: each remedy with its side effects, then any note about the search.
 pub fn line(text: &Text, prevention: &Prevention) -> String {
     let remedies = prevention.remedies.iter();
-    let remedies = remedies.map(|remedy| change(text, remedy) + &price(text, remedy));
-    let items = Vec::from_iter(remedies.chain(shortfall(text, prevention)));
+    let remedies = remedies.map(|remedy| change(text, remedy) + &costs_note(text, remedy));
+    let items = Vec::from_iter(remedies.chain(search_note(text, prevention)));
     say!(text, PreventedBy, list = items.join(" · "))
 }
 
@@ -92,11 +92,11 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
         Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
         Harm::Stall { .. } => Some(say!(text, RemarkNotHidden)),
     };
-    let price = match others.is_empty() {
+    let costs = match others.is_empty() {
         true => costs.is_empty().then(|| say!(text, RemarkFree)),
         false => Some(say!(text, RemarkCosts, list = list(text, others))),
     };
-    text.sentences(gain.into_iter().chain(withheld).chain(price))
+    text.sentences(gain.into_iter().chain(withheld).chain(costs))
 }
 
 /// Describes how a change of settings altered one record's outcome or wait without altering the run's answer.

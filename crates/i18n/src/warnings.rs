@@ -101,7 +101,7 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     if let Some(client) = script.client() {
         let differences = other_clients::differences(text, client, run);
         all.extend(differences.into_iter().map(with(WarningSeverity::Warning)));
-        all.extend(other_clients::java_logic(text, client).map(with(WarningSeverity::Note)));
+        all.extend(other_clients::java_logic_note(text, client).map(with(WarningSeverity::Note)));
     }
     let voters = 0..script.placement().voters().len();
     let loses_voter = |statement: &Statement| {

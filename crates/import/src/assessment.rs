@@ -71,7 +71,12 @@ impl Assessment {
     }
 
     /// Adds a reason if `trigger` leaves the quorum's majority in a worse state than it is in now.
-    fn add_majority_if_worse(&mut self, report: &ImportReport, trigger: Trigger, majority: Majority) {
+    fn add_majority_if_worse(
+        &mut self,
+        report: &ImportReport,
+        trigger: Trigger,
+        majority: Majority,
+    ) {
         if majority < report.cluster.quorum.majority_without(&[]) {
             self.add_majority(trigger, majority);
         }
@@ -154,7 +159,9 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
 
     let mut assessment = Assessment::default();
     assessment.add_current_problems(report);
-    let harmful = impacts.iter().filter(|impact| impact.effect.is_outage_or_loss());
+    let harmful = impacts
+        .iter()
+        .filter(|impact| impact.effect.is_outage_or_loss());
     assessment.add_count(
         harmful.map(|impact| impact.partitions.len()).sum(),
         Reason::StopHarms,
@@ -165,7 +172,10 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
     // unavailable.
     for (_, finding) in described(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
-        simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_outage_or_loss()));
+        simulator.common_result(
+            finding.profile,
+            now.iter().map(|effect| effect.is_outage_or_loss()),
+        );
     }
 
     assessment.add_input_problems(report);

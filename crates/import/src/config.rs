@@ -240,7 +240,10 @@ impl Config {
 
     /// The settings of a topic. `is_running` is true if the input describes its partitions.
     pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
-        let index = |name| self.topic_override_index(topic, name).unwrap_or(self.shared[name]);
+        let index = |name| {
+            self.topic_override_index(topic, name)
+                .unwrap_or(self.shared[name])
+        };
         let shown = reading
             .topics
             .get(topic)
@@ -321,7 +324,10 @@ impl Config {
 
     /// The replication factor of a topic whose partitions are not in the input, if it is known.
     pub fn replication_factor(&self, topic: &str) -> Option<usize> {
-        match (self.replication_factor_row(topic), keys::internal_topic(topic)) {
+        match (
+            self.replication_factor_row(topic),
+            keys::internal_topic(topic),
+        ) {
             (Some(row), _) => row.known_value()?.parse().ok(),
             (None, internal) => (!self.is_unread(internal?.factor)).then_some(TYPICAL_REPLICAS),
         }

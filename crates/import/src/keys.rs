@@ -206,7 +206,9 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
             true
         }
         (Owner::Producer, Some("outgoing")) | (Owner::Consumer, Some("incoming")) => true,
-        (Owner::Producer, Some("producer")) | (Owner::Consumer, Some("consumer")) => has_parent_word,
+        (Owner::Producer, Some("producer")) | (Owner::Consumer, Some("consumer")) => {
+            has_parent_word
+        }
         (_, Some(_)) => false,
         // Brokers have a `request.timeout.ms` too, so the key counts as the producer's only in a Spring config.
         (_, None) if name == "request.timeout.ms" => has_parent_word && has("spring"),

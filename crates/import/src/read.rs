@@ -17,7 +17,6 @@ mod deployment;
 mod describe;
 mod document;
 mod fields;
-mod uncertain_config;
 mod hcl;
 mod identify;
 mod image;
@@ -34,6 +33,7 @@ mod release;
 mod sections;
 mod table;
 mod tree;
+mod uncertain_config;
 mod yaml;
 
 use std::mem::take;

@@ -408,14 +408,24 @@ impl Reading {
         } else {
             let is_safe_to_show =
                 value.len() <= 5 && value.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
-            let shown = if is_safe_to_show { value } else { "…".to_owned() };
+            let shown = if is_safe_to_show {
+                value
+            } else {
+                "…".to_owned()
+            };
             self.warn(at, Problem::InvalidSetting(name.to_owned(), shown));
         }
     }
 
     /// Records an implied setting, such as the release, once per source. Unlike `add_setting`, this does not mark a
     /// format as recognized.
-    pub fn add_implied_setting(&mut self, at: Location, scope: Scope, name: &'static str, value: &str) {
+    pub fn add_implied_setting(
+        &mut self,
+        at: Location,
+        scope: Scope,
+        name: &'static str,
+        value: &str,
+    ) {
         let implied = (at.source, scope.clone(), name, value.to_owned());
         if self.exceeded.is_none()
             && !self.implied_settings.contains(&implied)

@@ -50,7 +50,11 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
 
 /// Explains a change of `toggle` that left the answer the same. Returns `None` if the toggle kept its value, a run was
 /// cut off, or the runs differ in their answer or only in why the partition ends unavailable.
-pub fn unchanged_answer_remark(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<Remark> {
+pub fn unchanged_answer_remark(
+    toggle: Toggle,
+    before: &RunResult,
+    after: &RunResult,
+) -> Option<Remark> {
     let both = [before, after];
     let [old, new] = both.map(|result| toggle.value(&result.run.scenario.settings));
     let [was_down, is_down] =
@@ -58,14 +62,15 @@ pub fn unchanged_answer_remark(toggle: Toggle, before: &RunResult, after: &RunRe
     if old == new
         || both.iter().any(|result| result.run.cut_off)
         || AnswerDiff::new(before.answer(), after.answer())
-            .leading_part()
+            .most_serious_change()
             .is_some()
     {
         return None;
     }
     match RecordChange::first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
         Some(change) => Some(Remark::Record(change)),
-        None => (was_down == is_down).then(|| Remark::NoEffect(explain_no_effect(toggle, before, after))),
+        None => (was_down == is_down)
+            .then(|| Remark::NoEffect(explain_no_effect(toggle, before, after))),
     }
 }
 

@@ -45,7 +45,7 @@ pub fn is_bare(query: &str) -> bool {
 }
 
 /// Returns the query of the front page's scenario if `query` [is bare](is_bare), and otherwise `query` itself.
-pub fn or_front(query: &str) -> String {
+pub fn or_front_scenario(query: &str) -> String {
     if is_bare(query) {
         format!("?scenario={FRONT_SCENARIO}&v=1")
     } else {
@@ -210,7 +210,7 @@ impl LinkError {
         let (part, found) = (format!("`{}`", self.part), format!("`{}`", self.found));
         let expected = match self.part.as_str() {
             "v" if self.found.is_empty() => return say!(text, LinkEnds),
-            "v" if self.is_of_a_newer_page() => {
+            "v" if self.has_newer_version() => {
                 return say!(text, LinkNewer, part, place = self.place, found);
             }
             "v" => "`1`".to_owned(),
@@ -228,7 +228,7 @@ impl LinkError {
     }
 
     /// Whether the link has a newer format version than this build reads.
-    pub fn is_of_a_newer_page(&self) -> bool {
+    pub fn has_newer_version(&self) -> bool {
         self.part == "v" && self.found.parse::<u32>().is_ok_and(|version| version > 1)
     }
 }

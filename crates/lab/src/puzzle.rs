@@ -125,7 +125,7 @@ mod tests {
         }
         solutions.sort();
         assert_eq!(solutions, ["all 2 false on", "all 2 true on"]);
-        let opened = Session::from_link(&link::or_front(""));
+        let opened = Session::from_link(&link::or_front_scenario(""));
         assert_eq!(puzzle.judge(opened.result()), PuzzleState::Untouched);
     }
 }

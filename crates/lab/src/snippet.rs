@@ -92,18 +92,18 @@ impl Embed {
     /// Makes the snippet's and the picture's URLs use the public address and widget files that `hosting` specifies.
     pub fn hosted(self, hosting: &Hosting) -> Embed {
         let mut addresses = hosting.addresses(&self.local_site);
-        addresses.folder.take_if(|_| !self.can_use_files());
+        addresses.folder.take_if(|_| !self.can_self_host());
         Embed { addresses, ..self }
     }
 
     /// Whether the author can serve this figure from their own copy of the widget files. Those files contain no lessons
     /// or recordings.
-    pub fn can_use_files(&self) -> bool {
+    pub fn can_self_host(&self) -> bool {
         !(self.form.platform.needs_picture() || self.form.kind.is_lesson() || self.is_recording)
     }
 
     /// Whether two embeds draw the same figure, ignoring their platforms, addresses and heights.
-    pub fn shows_same(&self, other: &Embed) -> bool {
+    pub fn has_same_figure(&self, other: &Embed) -> bool {
         let [own, other] = [self, other].map(|embed| {
             let form = &embed.form;
             (

@@ -7,27 +7,27 @@ use crate::content::{Scope, Step};
 
 /// The page that the Next button returns to after the reader has retried a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Retry {
+pub enum ReturnPage {
     /// The end of the same lesson.
     Lesson,
     /// A recap.
     Recap(Scope),
 }
 
-impl Retry {
+impl ReturnPage {
     /// The value of the `retry` parameter.
     pub fn name(self) -> &'static str {
         match self {
-            Retry::Lesson => "lesson",
-            Retry::Recap(scope) => scope.slug(),
+            ReturnPage::Lesson => "lesson",
+            ReturnPage::Recap(scope) => scope.slug(),
         }
     }
 
-    fn from_name(name: &str) -> Option<Retry> {
+    fn from_name(name: &str) -> Option<ReturnPage> {
         let mut all = Scope::ALL
-            .map(Retry::Recap)
+            .map(ReturnPage::Recap)
             .into_iter()
-            .chain([Retry::Lesson]);
+            .chain([ReturnPage::Lesson]);
         all.find(|retry| retry.name() == name)
     }
 }
@@ -40,7 +40,7 @@ pub struct Address {
     /// Whether the rest of the lesson is hidden.
     pub only: bool,
     /// The page to return to, if the reader is retrying this step's question.
-    pub retry: Option<Retry>,
+    pub retry: Option<ReturnPage>,
     /// The message about a parameter that was ignored.
     pub error: Option<String>,
 }
@@ -89,14 +89,14 @@ impl Address {
         Address {
             step: step.unwrap_or(1),
             only: false,
-            retry: get("retry").and_then(|name| Retry::from_name(&name)),
+            retry: get("retry").and_then(|name| ReturnPage::from_name(&name)),
             error,
         }
     }
 }
 
 /// The query of another step. It keeps the parameters of an embedded lesson.
-pub fn with_step(search: &str, step: usize, retry: Option<Retry>) -> String {
+pub fn with_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
     let mut query = format!("?step={step}");
     query.extend(retry.map(|retry| format!("&retry={}", retry.name())));
     for parameter in parameters(search) {

@@ -11,7 +11,7 @@ use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
 /// The maximum wall-clock time in ms for playing the outcome of an answer or of a challenge's move.
-pub const OUTCOME_TIME: f64 = 2_600.0;
+pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 
 /// A way to look at a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,7 +69,7 @@ pub struct LessonClip {
     pub spoilers: Vec<FigurePart>,
     /// Whether playback describes each event.
     pub narrate: bool,
-    /// Whether playback shows each request separately, without the [`OUTCOME_TIME`] limit.
+    /// Whether playback shows each request separately, without the [`MAX_OUTCOME_PLAYBACK_MS`] limit.
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
@@ -91,7 +91,7 @@ impl LessonClip {
             to: Some(self.outcome.into()),
         });
         if !self.hops {
-            session.hurry(OUTCOME_TIME);
+            session.speed_up_to_fit(MAX_OUTCOME_PLAYBACK_MS);
         }
     }
 

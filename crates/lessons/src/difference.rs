@@ -6,7 +6,7 @@ use highwater_summary::{Answer, Part, Severity};
 
 /// Returns up to three parts, in this order: the data if both runs have the same loss, the most serious part that
 /// differs, and, in a trade-off, the most serious part that clearly favours the other run.
-pub fn telling_parts(a: &Answer, b: &Answer) -> Vec<Part> {
+pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
         let mut severities = [a, b].into_iter().map(|answer| answer.severity(part));

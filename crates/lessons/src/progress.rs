@@ -51,10 +51,11 @@ impl Progress {
 
     /// The saved response to a step's question, if it fits that question.
     pub fn response(&self, slug: &str, step: usize, question: &Question) -> Option<Response> {
-        self.saved_response(slug, step).filter(|response| match response {
-            Response::Picked(picks) => question.accepts(picks),
-            Response::Revealed => true,
-        })
+        self.saved_response(slug, step)
+            .filter(|response| match response {
+                Response::Picked(picks) => question.accepts(picks),
+                Response::Revealed => true,
+            })
     }
 
     /// Grades the saved response to a question.

@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use clients::{explain_stopped_reads, explain_consumer_fetch_wait};
+pub(crate) use clients::{explain_consumer_fetch_wait, explain_stopped_reads};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::{Facts, NOTICEABLE};
@@ -162,12 +162,16 @@ impl From<Cause> for WaitCause {
 /// Explains an interval in which the partition was unavailable, or in which a record waited.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
-        &Blocker::LeaderDown(broker) => leader::explain_unavailable_leader(facts, interval, broker, true),
+        &Blocker::LeaderDown(broker) => {
+            leader::explain_unavailable_leader(facts, interval, broker, true)
+        }
         &Blocker::LeaderUnresponsive(broker) => {
             leader::explain_unavailable_leader(facts, interval, broker, false)
         }
         Blocker::ControllerDown => leader::explain_no_controller(facts, interval),
-        Blocker::NoEligibleLeader(awaited) => leader::explain_no_candidate(facts, interval, awaited),
+        Blocker::NoEligibleLeader(awaited) => {
+            leader::explain_no_candidate(facts, interval, awaited)
+        }
         Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker).into(),
         &Blocker::BelowMinIsr {
             ref isr,
@@ -189,7 +193,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             offset,
             ..
         } => transaction::explain_held_lso(facts, interval, transaction, offset),
-        &Blocker::FollowerHw(broker) => followers::explain_stale_follower_hw(facts, interval, broker),
+        &Blocker::FollowerHw(broker) => {
+            followers::explain_stale_follower_hw(facts, interval, broker)
+        }
         Blocker::FetchWait(_) => {
             Cause::ConsumerFetchWait.limited_by(clients::fetch_wait_limit(facts))
         }

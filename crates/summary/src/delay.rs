@@ -3,7 +3,9 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
-use crate::cause::{Cause, WaitCause, causes_of, explain_consumer_fetch_wait, explain, is_major_share};
+use crate::cause::{
+    Cause, WaitCause, causes_of, explain, explain_consumer_fetch_wait, is_major_share,
+};
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period};
 use crate::stops::ServiceStop;

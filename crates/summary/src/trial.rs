@@ -140,7 +140,7 @@ impl AnswerDiff {
     }
 
     /// The most serious part that differs.
-    pub fn leading_part(self) -> Option<Part> {
+    pub fn most_serious_change(self) -> Option<Part> {
         (AnswerDiff::BY_WEIGHT.into_iter()).find(|part| self.differs(*part))
     }
 }

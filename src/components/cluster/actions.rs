@@ -38,7 +38,9 @@ pub fn Actions(
             </button>
         }
     };
-    let added = use_context::<ClusterOverrides>().unwrap_or_default().buttons;
+    let added = use_context::<ClusterOverrides>()
+        .unwrap_or_default()
+        .buttons;
     view! {
         <div class="cl-actions">
             {added.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}

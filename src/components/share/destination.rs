@@ -63,9 +63,9 @@ impl Destination {
         self.hosting.read().public_site(&site_url())
     }
 
-    /// Whether the public address is valid. If `can_use_files` is set, the URL of the self-hosted widget files must be too.
-    pub fn is_valid(self, can_use_files: bool) -> bool {
-        self.public_site().is_ok() && (!can_use_files || self.hosting.read().own_folder().is_ok())
+    /// Whether the public address is valid. If `can_self_host` is set, the URL of the self-hosted widget files must be too.
+    pub fn is_valid(self, can_self_host: bool) -> bool {
+        self.public_site().is_ok() && (!can_self_host || self.hosting.read().own_folder().is_ok())
     }
 }
 

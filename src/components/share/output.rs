@@ -39,14 +39,14 @@ pub fn Output() -> impl IntoView {
     let has_code = move || too_long.read().is_none();
     let setup = Memo::new(move |_| embed.read().setup());
     let destination = use_destination();
-    let can_use_files = Memo::new(move |_| embed.read().can_use_files());
+    let can_self_host = Memo::new(move |_| embed.read().can_self_host());
     let uses_files =
-        Signal::derive(move || can_use_files.get() && destination.hosting.read().own_files);
+        Signal::derive(move || can_self_host.get() && destination.hosting.read().own_files);
     let is_invalid =
-        move || !share.errors.read().is_empty() || !destination.is_valid(can_use_files.get());
+        move || !share.errors.read().is_empty() || !destination.is_valid(can_self_host.get());
     view! {
         <PlatformField />
-        <div hidden=move || !can_use_files.get()><FilesField /></div>
+        <div hidden=move || !can_self_host.get()><FilesField /></div>
         <AddressField is_optional=uses_files />
         <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().is_live()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>

@@ -120,7 +120,7 @@ pub fn tone_class(tone: Tone) -> String {
         Tone::Quiet => "tl-quiet",
         Tone::Wait => "tl-warning",
         Tone::Error => "tl-error",
-        Tone::Harm => "tl-harm",
+        Tone::Severe => "tl-harm",
         _ => "tl-strong",
     };
     (tone.box_class()).map_or_else(|| text_class.to_owned(), |class| format!("tl-chip {class}"))

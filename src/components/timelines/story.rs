@@ -46,7 +46,7 @@ fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Ar
     let parts = use_context::<Parts>().unwrap_or_default();
     shared_memo(move || {
         let (timelines, _) = (timelines.get(), range.get());
-        Arc::new(lab.peek(|session| query::story_of(text, session, &timelines, parts)))
+        Arc::new(lab.peek(|session| query::story_from_timelines(text, session, &timelines, parts)))
     })
 }
 

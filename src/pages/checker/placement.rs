@@ -35,11 +35,11 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         ];
         if !cluster.settings().broker_racks.is_empty() {
             options.push((
-                layout::separate_voters(&cluster, 3),
+                layout::dedicated_voters(&cluster, 3),
                 say!(text, WhatIfVotersThree),
             ));
             options.push((
-                layout::separate_voters(&cluster, 2),
+                layout::dedicated_voters(&cluster, 2),
                 say!(text, WhatIfVotersTwo),
             ));
         }

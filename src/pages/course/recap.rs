@@ -1,7 +1,7 @@
 //! The end of the core path or of the course: the score, the questions to retry, the takeaways and the settings card.
 
 use highwater_i18n::say;
-use highwater_lessons::address::{Retry, with_step};
+use highwater_lessons::address::{ReturnPage, with_step};
 use highwater_lessons::content::{Card, Entry, Recap, Scope, Solution};
 use leptos::prelude::*;
 
@@ -55,7 +55,8 @@ fn Results(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
             .count();
         let missed = entries.iter().flat_map(|entry| {
             let questions = progress.to_retry(entry).into_iter();
-            questions.map(|solution| view! { <MissedQuestion scope entry=entry.clone() solution /> })
+            questions
+                .map(|solution| view! { <MissedQuestion scope entry=entry.clone() solution /> })
         });
         let missed: Vec<_> = missed.collect();
         view! {
@@ -74,7 +75,7 @@ fn MissedQuestion(scope: Scope, entry: Entry, solution: Solution) -> impl IntoVi
     let (progress, slug, step) = (use_progress(), entry.slug, solution.step);
     let href = format!(
         "../{slug}/{}",
-        with_step("", step, Some(Retry::Recap(scope)))
+        with_step("", step, Some(ReturnPage::Recap(scope)))
     );
     let forget = move |_| progress.update(|progress| progress.respond(&slug, step, None));
     view! {

@@ -59,7 +59,8 @@ impl Draft {
     pub fn save(self) -> bool {
         let (is_user_input, backup) = (self.is_user_input.get_value(), self.backup.get_untracked());
         let saved = serde_json::to_string(&(self.snapshot(), is_user_input, &backup));
-        saved.is_ok_and(|json| import_handover::store_draft(&json)) || (!is_user_input && backup.is_none())
+        saved.is_ok_and(|json| import_handover::store_draft(&json))
+            || (!is_user_input && backup.is_none())
     }
 
     /// Restores the input that [`Draft::save`] stored.
@@ -99,7 +100,10 @@ impl Draft {
     }
 
     pub async fn add_files(self, files: gloo_file::FileList) {
-        for file in files.iter().take_while(|file| self.check_size_limit(file.size())) {
+        for file in files
+            .iter()
+            .take_while(|file| self.check_size_limit(file.size()))
+        {
             match gloo_file::futures::read_as_bytes(file).await {
                 Ok(bytes) => self.add(file.name(), &normalize::decode(&bytes)),
                 Err(_) => {

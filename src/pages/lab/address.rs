@@ -109,7 +109,7 @@ pub fn synchronize(page: Page) {
     on_window(ev::popstate, move |_| {
         // The skip link changes only the fragment.
         if query() != current_query.get_value() {
-            lab.dispatch(Command::OpenLink(link::or_front(&query())));
+            lab.dispatch(Command::OpenLink(link::or_front_scenario(&query())));
             if link::is_bare(&query()) {
                 page.wants_front.set(true);
             }

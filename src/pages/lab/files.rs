@@ -75,7 +75,11 @@ pub fn load_recordings(page: Page) {
 }
 
 /// Opens pasted or dropped Kafka tool output in "My cluster", even from the script editor. Returns whether it did.
-fn redirect_to_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTransfer>) -> bool {
+fn redirect_to_import(
+    page: Page,
+    event: &web_sys::Event,
+    data: Option<web_sys::DataTransfer>,
+) -> bool {
     let text = data
         .and_then(|data| data.get_data("text/plain").ok())
         .unwrap_or_default();

@@ -1,6 +1,6 @@
 //! Errors and warnings, above the verdict where they are always in view.
 
-use highwater_i18n::mistake::with_instead;
+use highwater_i18n::mistake::with_suggestion;
 use highwater_i18n::say;
 use highwater_lab::link::{self, LONGEST, LinkError};
 use highwater_lab::session::link::Opened;
@@ -124,7 +124,7 @@ fn LinkErrorItem(error: LinkError) -> impl IntoView {
         "recording" => Some((id.to_owned(), Command::OpenLink(link::to_recording(id)))),
         _ => None,
     });
-    let message = with_instead(
+    let message = with_suggestion(
         text,
         error.message(text),
         nearest.filter(|_| offer.is_none()),

@@ -87,7 +87,9 @@ pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
     let waits = [first]
         .into_iter()
         .chain([When::After(Millis(60_000)); PROBE_ATTEMPTS - 1]);
-    longer.steps.extend(waits.map(|when| before.probe_send(when)));
+    longer
+        .steps
+        .extend(waits.map(|when| before.probe_send(when)));
     longer.steps.push(Step {
         when: When::After(Millis(60_000)),
         action: Action::Check,
@@ -202,7 +204,9 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
     let sent = start.plus(Millis(1));
     let place = (before.run.steps).partition_point(|step| step.began.is_some_and(|at| at <= sent));
-    changed.steps.insert(place, before.probe_send(When::At(sent)));
+    changed
+        .steps
+        .insert(place, before.probe_send(When::At(sent)));
     let Some(after) = SummarizedRun::of(&changed) else {
         return Ok(0);
     };

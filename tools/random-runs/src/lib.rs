@@ -74,7 +74,12 @@ const fn experiment(
 
 /// The experiments, each with its generator of scripts and its check.
 pub const EXPERIMENTS: &[Experiment] = &[
-    experiment("ends of stops", 17, random::scenario, claims::check_outage_ends),
+    experiment(
+        "ends of stops",
+        17,
+        random::scenario,
+        claims::check_outage_ends,
+    ),
     experiment(
         "ends of incidents",
         13,

@@ -66,7 +66,11 @@ impl Controller {
         .ok_or(KafkaError::RequestTimedOut)
     }
 
-    pub(super) fn fence_and_keep_fenced<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
+    pub(super) fn fence_and_keep_fenced<S: Sink>(
+        &mut self,
+        step: &mut Step<'_, S>,
+        broker: BrokerId,
+    ) {
         if let Some(registration) = self.brokers.get_mut(&broker) {
             registration.kept_fenced = true;
         }

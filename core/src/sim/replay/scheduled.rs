@@ -21,7 +21,10 @@ pub(super) fn replay(
     // can still fail after later steps have begun.
     let run = run(scenario);
     let order = best_expiry_order(trace, &run);
-    (replay_with_expiry_order(&order, trace, &run, observe, watch), order)
+    (
+        replay_with_expiry_order(&order, trace, &run, observe, watch),
+        order,
+    )
 }
 
 fn best_expiry_order(trace: &Trace, run: &Run) -> Vec<BrokerId> {

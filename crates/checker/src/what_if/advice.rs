@@ -42,7 +42,9 @@ pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec
     let outage = [Incident::Zone, Incident::Crash]
         .into_iter()
         // No advice about zones is given while some broker's zone is unknown.
-        .filter(|incident| !incident.is_of_zone() || layout::brokers_without_rack(cluster).is_empty())
+        .filter(|incident| {
+            !incident.is_of_zone() || layout::brokers_without_rack(cluster).is_empty()
+        })
         .find_map(|incident| {
             let is_listed = report.rows.iter().any(|row| row.incident == incident);
             (is_listed && !withstands_failure(cluster, incident)).then_some(())?;
@@ -131,7 +133,7 @@ fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec
         combine(&|new| {
             let places = [
                 layout::voters_on_brokers(new),
-                layout::separate_voters(new, 3),
+                layout::dedicated_voters(new, 3),
             ];
             places.map(|voters| single_change(VOTERS, &voters)).into()
         });

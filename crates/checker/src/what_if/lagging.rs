@@ -6,9 +6,9 @@ use highwater_core::scenario::{Script, time};
 use serde::{Deserialize, Serialize};
 
 use super::incident::Incident;
-use super::scripts::{with_preferred_leader, recovery_time};
+use super::scripts::{recovery_time, with_preferred_leader};
 use super::simulated::Simulated;
-use crate::layout::{list, replicas_by_zone, brokers_without_rack};
+use crate::layout::{brokers_without_rack, list, replicas_by_zone};
 
 /// The outcome for a record that is acknowledged while the followers in other zones lag. Each `String` is a script that
 /// shows the outcome.
@@ -34,7 +34,9 @@ impl Lagging {
         let zones = zones_that_can_ack_alone(cluster);
         if zones.is_empty() {
             // A broker without a rack may be in any zone.
-            return brokers_without_rack(cluster).is_empty().then_some(Lagging::Spread);
+            return brokers_without_rack(cluster)
+                .is_empty()
+                .then_some(Lagging::Spread);
         }
         let mut offline = None;
         for (zone, inside) in zones {

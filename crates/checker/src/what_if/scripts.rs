@@ -90,7 +90,11 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
             let mut replicas = cluster.settings().replicas.iter();
             if let Some(&leader) = replicas.find(|broker| brokers.contains(broker) == is_inside) {
                 let fault = format!("{verb} zone:{zone}");
-                scripts.extend(in_both_orders(&with_preferred_leader(cluster, leader), &brokers, &fault));
+                scripts.extend(in_both_orders(
+                    &with_preferred_leader(cluster, leader),
+                    &brokers,
+                    &fault,
+                ));
             }
         }
     }

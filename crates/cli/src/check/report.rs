@@ -114,7 +114,8 @@ impl CheckReport {
             times => Some((fault.name(), times.map_or(json!("unbounded"), Value::from))),
         };
         let faults = Value::from_iter(Fault::ALL.into_iter().filter_map(budget));
-        let properties = Value::from_iter(question.properties.iter().map(|it| self.property_json(it)));
+        let properties =
+            Value::from_iter(question.properties.iter().map(|it| self.property_json(it)));
         let set = Value::from_iter(overrides.iter().cloned());
         let progress = self.checker.progress();
         json!({

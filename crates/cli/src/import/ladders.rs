@@ -41,7 +41,7 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
         {
             report.get_or_init(|| {
                 Ladder::new(settings, MAX_STATES)
-                    .or_with(changes)
+                    .with_most_durable(changes)
                     .finish(&shared)
             });
         }

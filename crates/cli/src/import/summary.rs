@@ -68,7 +68,11 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
 }
 
 /// Prints the answer, its reasons, their causes and the next steps. Unless `is_full`, the lists are shortened.
-pub fn print_answer(writer: &mut ReportWriter, results: &ImportResults, is_full: bool) -> ImportSummary {
+pub fn print_answer(
+    writer: &mut ReportWriter,
+    results: &ImportResults,
+    is_full: bool,
+) -> ImportSummary {
     let (report, text, assessment) = (writer.report, writer.text, results.assessment());
     let limit = |max| if is_full { usize::MAX } else { max };
     let label = words::answer(text, report, assessment.answer()).map(|label| label + ".");

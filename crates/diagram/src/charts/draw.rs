@@ -155,7 +155,10 @@ impl ChartWriter<'_> {
     }
 
     fn path(&mut self, base_class: &str, class: &str, path: &str) {
-        let _ = write!(self.out, r#"<path class="{base_class} {class}" d="{path}"/>"#);
+        let _ = write!(
+            self.out,
+            r#"<path class="{base_class} {class}" d="{path}"/>"#
+        );
     }
 
     /// Returns the path data of a rectangle for each interval.

@@ -55,7 +55,7 @@ pub fn figure(
     let columns = COLUMNS.min(narrowest as u64 / if has_long_names { 44 } else { 38 });
     let mut snapshot = ClusterSnapshot::with_zones(script, run, instant, columns);
     if !shows_messages {
-        snapshot.remove_transit();
+        snapshot.keep_only_held_messages();
     }
     let mut canvas = Canvas {
         text,
@@ -202,7 +202,10 @@ impl Canvas<'_> {
         let first = top + (CELL_HEIGHT - marks.len() as i32 * MARK_LINE_HEIGHT) / 2;
         // The LEO is drawn first, so that the thicker lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
-            let (class, y) = (format!("cl-{}", mark.term), first + row as i32 * MARK_LINE_HEIGHT);
+            let (class, y) = (
+                format!("cl-{}", mark.term),
+                first + row as i32 * MARK_LINE_HEIGHT,
+            );
             let thickness = if mark.term == "leo" { 1 } else { 3 };
             let x = left + mark.column as i32 * pitch - thickness / 2;
             self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);

@@ -65,7 +65,9 @@ impl Cell {
             _ if offsets.start < log.log_start() => RecordMark::Expired,
             RecordMark::Offline => RecordMark::Offline,
             _ if is_aborted => RecordMark::Aborted,
-            RecordMark::Committed | RecordMark::Unaware if is_undecided => RecordMark::Undecided,
+            RecordMark::Committed | RecordMark::CommittedElsewhere if is_undecided => {
+                RecordMark::Undecided
+            }
             mark => mark,
         };
         Cell {

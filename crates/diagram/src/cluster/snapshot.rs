@@ -289,7 +289,7 @@ impl ClusterSnapshot {
     }
 
     /// Removes the travelling and lost messages, for a still picture. Keeps those that a fault holds back.
-    pub fn remove_transit(&mut self) {
+    pub fn keep_only_held_messages(&mut self) {
         self.flights
             .retain(|flight| flight.state == FlightState::Held);
     }
@@ -362,7 +362,7 @@ impl ClusterSnapshot {
 
     /// Whether epochs are worth showing: the logs span several epochs, and they diverge, were truncated or hold records
     /// from before the run.
-    pub fn epochs_matter(&self) -> bool {
+    pub fn are_epochs_relevant(&self) -> bool {
         let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);
         let differ = |a: &Cell, b: &Cell| a.epoch.zip(b.epoch).is_some_and(|(a, b)| a != b);
         let matters = |a: &Cell, b: &Cell| {

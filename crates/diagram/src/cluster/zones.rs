@@ -45,7 +45,13 @@ impl Zones {
         let statements = script.statements();
         let last = statements[..statements.partition_point(has_begun)].last();
         let is_available = |place| !last.is_some_and(|last| last.leaves_voter_failed(place));
-        let voters = Vec::from_iter(placement.voters().iter().cloned().zip((0..).map(is_available)));
+        let voters = Vec::from_iter(
+            placement
+                .voters()
+                .iter()
+                .cloned()
+                .zip((0..).map(is_available)),
+        );
         let is_kraft = script.settings().rules.controller == ControllerKind::KRaft;
         let active = last.map_or(placement.active_voter(), Statement::active_voter);
         let active = active.filter(|_| controller_up && is_kraft);

@@ -40,7 +40,11 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
                 height,
                 ..Figure::default()
             };
-            tile.rect(severity_classes(part.severity).0, [0, 0, tile_width, height], 6);
+            tile.rect(
+                severity_classes(part.severity).0,
+                [0, 0, tile_width, height],
+                6,
+            );
             tile.place(content, PADDING, PADDING / 2);
             tile
         });

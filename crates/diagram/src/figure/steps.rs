@@ -311,7 +311,7 @@ pub(super) fn tone_style(tone: Tone) -> TextStyle {
         (Some(class), _) => TextStyle::chip(class),
         (None, Tone::Quiet) => TextStyle::NOTE,
         (None, Tone::Wait | Tone::Error) => TextStyle::new("x-amber", 12, false),
-        (None, Tone::Harm) => TextStyle::new("x-bad", 12, true),
+        (None, Tone::Severe) => TextStyle::new("x-bad", 12, true),
         (None, _) => TextStyle::STRONG,
     }
 }

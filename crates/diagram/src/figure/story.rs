@@ -119,7 +119,8 @@ impl Grid {
             row.height + PADDING
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
-            let lane = |column: Column| (self.width - self.title) * column.share() / total_share(line);
+            let lane =
+                |column: Column| (self.width - self.title) * column.share() / total_share(line);
             let cells: Vec<Figure> = line
                 .iter()
                 .map(|c| content(*c, lane(*c) - INSET - PADDING))

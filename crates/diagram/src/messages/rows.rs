@@ -189,7 +189,9 @@ pub fn rows(
             ));
         } else if let Some((broker, note)) = note {
             list.push(MessageRow::new(RowKind::Note(broker), note, event, status));
-        } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_idle_or_hidden) {
+        } else if let (EventKind::FetchParked { broker, .. }, false) =
+            (&event.kind, is_idle_or_hidden)
+        {
             list.push(MessageRow::new(
                 RowKind::Note(*broker),
                 say!(text, MessagesParked),

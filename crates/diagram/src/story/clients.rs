@@ -155,7 +155,7 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
             &delay,
         )),
         duplicated.label(text, Tone::Warning, Key::TimelineDuplicated, ""),
-        lost.label(text, Tone::Harm, Key::StoryGone, ""),
+        lost.label(text, Tone::Severe, Key::StoryGone, ""),
         not_yet_readable(context).map(|words| strong(Tone::Wait, words)),
     ];
     let unnamed = context

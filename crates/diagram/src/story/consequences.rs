@@ -168,7 +168,12 @@ fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
 }
 
 /// Explains why a follower's log grew although it is paused, or was removed from the ISR for lacking those records.
-fn unexpected_replication(text: &Text, run: &Run, index: &RunIndex, events: &[Event]) -> Option<String> {
+fn unexpected_replication(
+    text: &Text,
+    run: &Run,
+    index: &RunIndex,
+    events: &[Event],
+) -> Option<String> {
     let is_paused = |broker, before: &Event| index.after(before.id.0).paused.contains(broker);
     let first = events.first()?;
     // With `fetch=manual`, each fetch is a step with its own scene title, and needs no explanation.

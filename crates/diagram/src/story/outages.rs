@@ -2,7 +2,7 @@
 //! reports.
 
 use highwater_core::sim::impact::Blocker;
-use highwater_i18n::answer::stop_cause;
+use highwater_i18n::answer::outage_cause;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
@@ -71,7 +71,7 @@ pub fn labels(
         };
         Some(match (begins, ends) {
             (false, true) => plain(words),
-            (_, false) if context.is_last && stop.endless => strong(Tone::Harm, words),
+            (_, false) if context.is_last && stop.endless => strong(Tone::Severe, words),
             _ => strong(Tone::Wait, words),
         })
     };
@@ -84,7 +84,7 @@ pub fn cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
         return None;
     };
     let mut stops = context.index().stops.long(service);
-    stop_cause(
+    outage_cause(
         context.text,
         stops.find(|stop| stop.period.end == Some(scene.start.at))?,
     )

@@ -162,8 +162,7 @@ fn rows(
         };
         let drops_before_loss =
             role == Role::Cause && has_loss && replicas.iter().any(ReplicaCell::drops_records);
-        let is_cause =
-            drops_before_loss || (!hides_future && causes::is_causal_fault(run, scene));
+        let is_cause = drops_before_loss || (!hides_future && causes::is_causal_fault(run, scene));
         let heading = SceneHeading {
             number: numbers[index],
             run: "",

@@ -20,7 +20,11 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: 
             (record.lost, record.in_final_log, record.duplicated),
         )
     };
-    for group in visible_run.verdict.records.chunk_by(|a, b| key(a) == key(b)) {
+    for group in visible_run
+        .verdict
+        .records
+        .chunk_by(|a, b| key(a) == key(b))
+    {
         let record = &group[0];
         let (Some(write), Some(call)) = (write_of(record), calls.get(record.send.0 as usize))
         else {
@@ -30,13 +34,14 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: 
             first: record.record,
             count: group.len() as u64,
         };
-        let readable =
-            add_visibility(timeline, visible_run, write, record, records).unwrap_or(match call.ack {
+        let readable = add_visibility(timeline, visible_run, write, record, records).unwrap_or(
+            match call.ack {
                 Err(Missing::Pending) => Err(Missing::Pending),
                 Err(Missing::Rejected) => Err(Missing::NeverReadable),
                 _ if visible_run.hidden_from.is_some() => Err(Missing::Pending),
                 _ => Err(Missing::NeverReadable),
-            });
+            },
+        );
         // If the rest of the run is hidden, a record that no broker has stored is not yet lost, because it may still
         // arrive.
         let is_certain = visible_run.hidden_from.is_none() || !record.appended.is_empty();
@@ -118,7 +123,11 @@ fn add_visibility(
             .marks
             .push(mark(hidden.start, MarkKind::Hidden(None)));
     }
-    for hold in hidden.holds.iter().filter(|hold| visible_run.covers(hold.start)) {
+    for hold in hidden
+        .holds
+        .iter()
+        .filter(|hold| visible_run.covers(hold.start))
+    {
         let kind = match &hold.by {
             by if Some(hold.start) == discarded => MarkKind::Discarded(by.clone()),
             // Skip brief changes in the reason for the wait. Otherwise, followers that fetch one after the other would

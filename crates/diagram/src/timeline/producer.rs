@@ -124,7 +124,9 @@ fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
                 // request's error label already gives the reason.
                 _ => !timeline.is_brief(hold),
             };
-            if !is_worth_showing || !visible_run.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)
+            if !is_worth_showing
+                || !visible_run.covers(hold.start)
+                || previous.replace(&hold.by) == Some(&hold.by)
             {
                 continue;
             }

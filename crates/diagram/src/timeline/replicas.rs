@@ -29,7 +29,13 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut open = vec![[None; STATE_COUNT]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
-        update_spans(&replicas, visible_run.index.after(0), spans, &mut open, Millis(0));
+        update_spans(
+            &replicas,
+            visible_run.index.after(0),
+            spans,
+            &mut open,
+            Millis(0),
+        );
     }
     for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
@@ -197,7 +203,12 @@ impl ReplicaLog {
     }
 
     /// Adds the consumer's reads from this replica to `marks`.
-    fn add_consumer_reads(&mut self, event: &Event, visible_run: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
+    fn add_consumer_reads(
+        &mut self,
+        event: &Event,
+        visible_run: &VisibleRun<'_>,
+        marks: &mut Vec<Mark>,
+    ) {
         match event.kind {
             EventKind::FetchServed { offset, end, .. } if end > offset => {
                 self.served = self.records(offset, end)

@@ -11,12 +11,18 @@ const MIN_HW_HOLD: Millis = Millis(1_000);
 pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     for &broker in &timeline.brokers {
         let blocks = |hold: &Hold| matches!(&hold.by, Blocker::Followers(brokers) if brokers.contains(broker));
-        let waits = visible_run.impact.writes.iter().flat_map(|write| &write.hidden);
+        let waits = visible_run
+            .impact
+            .writes
+            .iter()
+            .flat_map(|write| &write.hidden);
         let parts = waits.flat_map(|wait| wait.holds.chunk_by(|a, b| blocks(a) == blocks(b)));
         let mut stalls: Vec<Span> = Vec::new();
         for holds in parts.filter(|holds| blocks(&holds[0])) {
             let start = holds[0].start;
-            let end = holds[holds.len() - 1].end.filter(|end| visible_run.covers(*end));
+            let end = holds[holds.len() - 1]
+                .end
+                .filter(|end| visible_run.covers(*end));
             if end.unwrap_or(timeline.end).since(start) < MIN_HW_HOLD {
                 continue;
             }

@@ -1,4 +1,4 @@
-use super::samples::{batch, event, kinds, cause_with_inputs, run, set};
+use super::samples::{batch, cause_with_inputs, event, kinds, run, set};
 use super::*;
 use crate::every_language;
 use highwater_core::kafka::cause::{Cause, Quantity, Rule};

@@ -263,7 +263,12 @@ fn data(text: &Text, data: &Data) -> String {
     }
 }
 
-fn outage_sentence(text: &Text, part: Part, period: Period, send: Option<HypotheticalSend>) -> String {
+fn outage_sentence(
+    text: &Text,
+    part: Part,
+    period: Period,
+    send: Option<HypotheticalSend>,
+) -> String {
     let at = duration(period.start);
     match (part, period.duration(), send) {
         (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout),

@@ -25,7 +25,8 @@ pub fn check(reading: &mut Reading) {
     });
     let mut doubtful = BTreeSet::new();
     let unused = unused.map(|it| (it, UncertainConfig::Unattached));
-    for (resource, kind) in unused.chain(undefined.map(|it| (it, UncertainConfig::UnseenConfiguration)))
+    for (resource, kind) in
+        unused.chain(undefined.map(|it| (it, UncertainConfig::UnseenConfiguration)))
     {
         reading.add_uncertain_config(resource.at, kind);
         doubtful.insert(resource.section);

@@ -37,7 +37,9 @@ impl Context {
             root: 0,
             prefix: None,
             embedded: false,
-            applications: applications.filter(|app| app.matches_markers(source)).collect(),
+            applications: applications
+                .filter(|app| app.matches_markers(source))
+                .collect(),
         }
     }
 

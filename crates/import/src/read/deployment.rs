@@ -16,7 +16,7 @@ use crate::location::Location;
 use crate::problem::{Problem, UncertainConfig};
 use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
 use crate::software::{
-    CONFLUENT_OPERATOR, CP_HELM, KAFKA, CUSTOM_CONFIG_CONTAINER, PLATFORM, Software, TOOLS,
+    CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PLATFORM, Software, TOOLS,
     confluent_operator_defaults,
 };
 pub use msk::MSK_CONFIGURATION;
@@ -269,7 +269,8 @@ impl Deployment<'_> {
     fn read_release(&mut self, node: Option<&Node>) {
         if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
             let (at, version) = ((self.locate)(node), leading_version(version));
-            self.reading.add_implied_setting(at, Scope::Static, VERSION, version);
+            self.reading
+                .add_implied_setting(at, Scope::Static, VERSION, version);
         }
     }
 

@@ -240,7 +240,9 @@ fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
     reading.reports_elr |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
     match record.get(Field::Elr) {
         // Output without an ELR implies at most 3.9, the newest release that lacks it.
-        None | Some("N/A") => reading.add_implied_setting(at, Scope::Inferred, keys::VERSION, "3.9"),
+        None | Some("N/A") => {
+            reading.add_implied_setting(at, Scope::Inferred, keys::VERSION, "3.9")
+        }
         Some(elr) if elr.starts_with(|c: char| c.is_ascii_digit()) => {
             reading.add_implied_setting(at, Scope::Inferred, keys::ELR, "on")
         }

@@ -7,7 +7,7 @@ use super::identify::{MapOwner, identify, is_chart};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
-use super::{client, uncertain_config, kcat, mention, properties, yaml};
+use super::{client, kcat, mention, properties, uncertain_config, yaml};
 use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
@@ -231,7 +231,8 @@ impl<'a> Visitor<'a> {
             .read(node);
         }
         if let Some((part, kind)) = uncertain_config::find(node, &self.path, &context) {
-            self.reading.add_uncertain_config(locate(lines, part.line), kind);
+            self.reading
+                .add_uncertain_config(locate(lines, part.line), kind);
             context.software = None;
         }
         let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
@@ -348,7 +349,8 @@ impl<'a> Visitor<'a> {
             context.layer.profile = client::profile_of_file(self.key(0));
             let parent = outer.parent(&self.path, self.key(0));
             let is_data = outer.is(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
-            self.reading.has_config_map_properties |= is_data && self.key(0).ends_with("server.properties");
+            self.reading.has_config_map_properties |=
+                is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is(&KAFKA) && parent.is_empty()) {
                 (context.software, context.prefix) = (Some(&KAFKA), None);
             }

@@ -48,14 +48,18 @@ pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
             MapOwner::Known(&known::TOOLS)
         }
-        ["services", _] if node.has_any(&["image", "build", "environment"]) => identify_container(node),
+        ["services", _] if node.has_any(&["image", "build", "environment"]) => {
+            identify_container(node)
+        }
         // A Compose file of the first version has no `services`.
         [_] if node.has_any(&["environment"])
             && node.has_any(&["container_name", "depends_on", "links"]) =>
         {
             identify_container(node)
         }
-        ["spec", pod @ .., list, _] if is_pod(pod) && *list == "containers" => identify_container(node),
+        ["spec", pod @ .., list, _] if is_pod(pod) && *list == "containers" => {
+            identify_container(node)
+        }
         ["spec", pod @ .., list, _] if is_pod(pod) && *list == "initContainers" => {
             MapOwner::Known(&known::TOOLS)
         }
@@ -143,7 +147,9 @@ fn identify_container(node: &Node) -> MapOwner {
         return MapOwner::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
     let software = image.software(tag);
-    software.filter(|_| !container::has_custom_command(node)).into()
+    software
+        .filter(|_| !container::has_custom_command(node))
+        .into()
 }
 
 /// Whether a map looks like the values of a Kafka chart.

@@ -15,7 +15,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let words = || Vec::from_iter(text.split_whitespace().take(MAX_WORDS));
         if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
             trailing_columns = Some(words().len() - 4);
-        } else if let Some((node, rack)) = trailing_columns.and_then(|n| parse_endpoint(&words(), n)) {
+        } else if let Some((node, rack)) =
+            trailing_columns.and_then(|n| parse_endpoint(&words(), n))
+        {
             add_node(node, &rack, words().contains(&"fenced"), reading);
         } else if let Some((node, rack)) = parse_api_heading(text) {
             add_node(node, rack, text.contains("isFenced: true"), reading);

@@ -62,7 +62,9 @@ fn record_unknown_software(reading: &mut Reading) {
     let reader_of_file = reading
         .unknown_stateful_set
         .filter(|_| reading.has_broker_file)
-        .or(reading.unknown_workload.filter(|_| reading.has_config_map_properties))
+        .or(reading
+            .unknown_workload
+            .filter(|_| reading.has_config_map_properties))
         .filter(|_| !reading.has_known_image);
     let unverified = unverified.map(|entry| entry.at);
     for at in unverified.into_iter().chain(reader_of_file) {

@@ -24,7 +24,11 @@ const BITNAMI_KEYS: [(&str, Version); 3] = [
 ];
 
 /// The first node in the map at `path` that may not take effect, and the reason.
-pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Node, UncertainConfig)> {
+pub fn find<'a>(
+    map: &'a Node,
+    path: &str,
+    context: &Context,
+) -> Option<(&'a Node, UncertainConfig)> {
     context.software?;
     if [&KAFKA, &PLATFORM, &TOOLS]
         .iter()
@@ -106,7 +110,10 @@ pub fn unready_status(resource: &Node) -> Option<&Node> {
     is_unready.then_some(status)
 }
 
-fn in_bitnami_chart<'a>(values: &'a Node, context: &Context) -> Option<(&'a Node, UncertainConfig)> {
+fn in_bitnami_chart<'a>(
+    values: &'a Node,
+    context: &Context,
+) -> Option<(&'a Node, UncertainConfig)> {
     let charts = [
         &BITNAMI_CHART_24,
         &BITNAMI_CHART_32,

@@ -108,7 +108,7 @@ pub fn draw(
         Style::Story => {
             blocks.push(figure::story(
                 text,
-                &query::story_of(text, session, &query::timelines(session), parts),
+                &query::story_from_timelines(text, session, &query::timelines(session), parts),
                 panels,
                 width,
             ));

@@ -32,7 +32,9 @@ impl Session {
                 _ if name == names::VOTERS => lines::with_setting(&self.text, &name, &value),
                 Some(entry) => entry.script(script.settings()),
                 // Change only the version line, so that `set client=…` picks up the new release's producer defaults.
-                None if name == "kafka.version" && lines::has_setting(&self.text, names::CLIENT) => {
+                None if name == "kafka.version"
+                    && lines::has_setting(&self.text, names::CLIENT) =>
+                {
                     lines::with_setting(&self.text, &name, &value)
                 }
                 None => rewrite::with_settings(&self.text, script.settings()),
@@ -69,7 +71,8 @@ impl Session {
         self.move_to_matching_scene(&before, playhead);
         // Skip the "prevented" remark during a comparison, where the reader compares A with B instead of with the
         // previous run.
-        let prevented = prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());
+        let prevented =
+            prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());
         self.remark = prevented.or_else(|| unchanged_answer_remark(toggle?, &before, &self.result));
     }
 

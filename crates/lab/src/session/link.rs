@@ -160,7 +160,7 @@ impl Session {
     }
 
     /// Records an error that the link names an unknown recording, and suggests the most similar id in `known`.
-    pub fn refuse_recording(&mut self, known: &[&str]) {
+    pub fn reject_unknown_recording(&mut self, known: &[&str]) {
         let Some(opened) = self.opened.take() else {
             return;
         };

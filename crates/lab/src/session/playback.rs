@@ -259,7 +259,7 @@ impl Session {
     }
 
     /// Advances playback by `elapsed` ms of real time. One call never passes [`Session::next_stop`], unless
-    /// [`Session::hurry`] has sped playback up.
+    /// [`Session::speed_up_to_fit`] has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
@@ -290,7 +290,7 @@ impl Session {
     }
 
     /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback`] is at most `limit`.
-    pub fn hurry(&mut self, limit: f64) {
+    pub fn speed_up_to_fit(&mut self, limit: f64) {
         self.player.speedup *= (self.remaining_playback() / limit).max(1.0);
     }
 

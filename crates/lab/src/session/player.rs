@@ -21,7 +21,7 @@ pub(super) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// An extra speed factor for routine events, which `Session::hurry` sets. Moving the playhead resets it to 1.
+    /// An extra speed factor for routine events, which `Session::speed_up_to_fit` sets. Moving the playhead resets it to 1.
     pub speedup: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,

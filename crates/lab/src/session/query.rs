@@ -76,11 +76,16 @@ pub fn options(session: &Session, panels: Parts) -> TimelineOptions {
 
 /// Builds the session's Story view, with all of its parts.
 pub fn story(text: &Text, session: &Session) -> Story {
-    story_of(text, session, &timelines(session), Parts::ALL)
+    story_from_timelines(text, session, &timelines(session), Parts::ALL)
 }
 
 /// Builds the Story view with only the given `parts`, from the session's already built [`timelines`].
-pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], parts: Parts) -> Story {
+pub fn story_from_timelines(
+    text: &Text,
+    session: &Session,
+    timelines: &[Timeline],
+    parts: Parts,
+) -> Story {
     let runs = sources(text, session, timelines)
         .into_iter()
         .zip(session.runs());

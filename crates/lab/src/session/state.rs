@@ -22,7 +22,7 @@ use crate::explain::Remark;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::view::Style;
-use highwater_i18n::mistake::{expected, mistake, with_instead};
+use highwater_i18n::mistake::{expected, mistake, with_suggestion};
 use highwater_i18n::{Text, say};
 
 pub use super::origin::Origin;
@@ -64,7 +64,7 @@ impl CommandError {
                     found = error.found,
                     expected
                 );
-                with_instead(text, message, error.instead.as_deref())
+                with_suggestion(text, message, error.instead.as_deref())
             }
             CommandError::Step(error) => mistake(text, error),
             CommandError::InvalidScript => say!(text, ScriptLocked),

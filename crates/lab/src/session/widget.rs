@@ -157,7 +157,7 @@ impl Session {
     }
 
     /// Converts a time to a slider position between 0 and `length`.
-    pub fn scrub(&self, at: Millis, length: Tenths) -> Tenths {
+    pub fn slider_position(&self, at: Millis, length: Tenths) -> Tenths {
         let (from, to) = self.slider_range();
         let place = self.clock.y(at).saturating_sub(from);
         let span = i64::from(to.saturating_sub(from)).max(1);
@@ -165,8 +165,8 @@ impl Session {
         Tenths::try_from(scaled).unwrap_or_default()
     }
 
-    /// The inverse of [`Session::scrub`].
-    pub fn unscrub(&self, place: Tenths, length: Tenths) -> Instant {
+    /// The inverse of [`Session::slider_position`].
+    pub fn instant_at_slider(&self, place: Tenths, length: Tenths) -> Instant {
         let (from, to) = self.slider_range();
         let span = i64::from(to.saturating_sub(from));
         let scaled = i64::from(place) * span / i64::from(length.max(1));

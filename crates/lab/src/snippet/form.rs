@@ -134,8 +134,9 @@ impl EmbedForm {
             _ => Vec::new(),
         };
         if kind == FigureKind::Table && figure.rows.trim().is_empty() {
-            figure.rows = kind::compared_rows(session)
-                .unwrap_or_else(|| kind::rows_for_toggle(kind::default_table_toggle(session), session));
+            figure.rows = kind::compared_rows(session).unwrap_or_else(|| {
+                kind::rows_for_toggle(kind::default_table_toggle(session), session)
+            });
         }
         self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_positioned())
             .then(|| kind::playhead_at(session, kind::initial_instant(session)));

@@ -131,7 +131,8 @@ fn folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let is_path = ["/", "./", "../"]
         .iter()
         .any(|start| typed.starts_with(start));
-    let is_url_or_path = host(url).is_some() || (may_be_path && is_path && !typed.starts_with("//"));
+    let is_url_or_path =
+        host(url).is_some() || (may_be_path && is_path && !typed.starts_with("//"));
     let is_unescaped = |c: char| c.is_whitespace() || c.is_control() || "\"<>\\`{}|^".contains(c);
     if !is_url_or_path || url.contains(is_unescaped) {
         let example = if may_be_path {

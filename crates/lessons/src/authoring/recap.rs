@@ -32,6 +32,8 @@ pub fn content(course: &Course, scope: Scope, entries: &[Entry], text: &Text) ->
         scope,
         lessons: lessons.collect(),
         card: course.card.as_ref().map(|card| card.content(text.locale())),
-        next: rest.first().map_or(index, |entry| up_next_link(entry, text)),
+        next: rest
+            .first()
+            .map_or(index, |entry| up_next_link(entry, text)),
     })
 }

@@ -173,7 +173,11 @@ fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
 }
 
 /// Parses part names such as `followers leo hw`, and reports a name that none of `views` has.
-fn parse_part_names(names: Option<&Expression>, views: &[PartView], source: &mut Source) -> Vec<FigurePart> {
+fn parse_part_names(
+    names: Option<&Expression>,
+    views: &[PartView],
+    source: &mut Source,
+) -> Vec<FigurePart> {
     let find = |name| {
         FigurePart::find(name, views).map_err(|known| {
             format!(

@@ -2,7 +2,7 @@
 
 use highwater_lessons::clip::View;
 use highwater_lessons::content::Step;
-use highwater_lessons::difference::telling_parts;
+use highwater_lessons::difference::parts_to_compare;
 use highwater_summary::Part;
 
 use super::{COURSE, PAGES, lesson, lessons};
@@ -10,7 +10,7 @@ use super::{COURSE, PAGES, lesson, lessons};
 fn parts(step: &Step) -> Vec<Part> {
     let session = step.clip.session(true);
     let b = &session.compared().unwrap().result;
-    telling_parts(session.result().answer(), b.answer())
+    parts_to_compare(session.result().answer(), b.answer())
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use highwater_i18n::Text;
 use highwater_lab::question::Response;
-use highwater_lessons::address::{Address, Retry, with_step};
+use highwater_lessons::address::{Address, ReturnPage, with_step};
 use highwater_lessons::content::{Challenge, Lesson, Page, Recap, Scope};
 use highwater_lessons::progress::{Grade, Progress};
 
@@ -80,7 +80,11 @@ fn an_optional_question_is_neither_scored_nor_offered_again() {
 
 #[test]
 fn a_retry_link_remembers_where_it_came_from() {
-    for retry in [None, Some(Retry::Lesson), Some(Retry::Recap(Scope::Core))] {
+    for retry in [
+        None,
+        Some(ReturnPage::Lesson),
+        Some(ReturnPage::Recap(Scope::Core)),
+    ] {
         let query = with_step("?retry=course-recap", 2, retry);
         let address = Address::read(&query, "", &lesson("interview").steps, &Text::english());
         assert_eq!((address.step, address.retry), (2, retry));

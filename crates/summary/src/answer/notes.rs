@@ -148,7 +148,8 @@ pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
         if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
             && to < from
         {
-            let stale = !facts.settings().rules.offset_not_available && !has_lost_committed_records(facts);
+            let stale =
+                !facts.settings().rules.offset_not_available && !has_lost_committed_records(facts);
             let mut findings = vec![Finding::LatestOffsetFell { from, to }];
             findings.extend(stale.then_some(Finding::StaleLatestOffset));
             return Some(findings);

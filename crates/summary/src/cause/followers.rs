@@ -54,7 +54,11 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
 }
 
 /// Explains an interval in which the consumer's read replica had a lower HW than the leader.
-pub fn explain_stale_follower_hw(facts: Facts<'_>, interval: &Interval, broker: BrokerId) -> WaitCause {
+pub fn explain_stale_follower_hw(
+    facts: Facts<'_>,
+    interval: &Interval,
+    broker: BrokerId,
+) -> WaitCause {
     Cause::FollowerHw(broker).limited_by(fetch_delay(facts, interval, broker))
 }
 

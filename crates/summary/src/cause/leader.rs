@@ -40,7 +40,9 @@ pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option
 }
 
 pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
-    if controller_election_time(facts, interval).is_some() && Limit::QUORUM_FETCH.can_explain(interval) {
+    if controller_election_time(facts, interval).is_some()
+        && Limit::QUORUM_FETCH.can_explain(interval)
+    {
         return Cause::ControllerElection.limited_by(Limit::QUORUM_FETCH);
     }
     let quorum = !facts.uses_zookeeper();
@@ -68,7 +70,11 @@ pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
 }
 
 /// Explains an interval in which no replica could be elected. `awaited` are the brokers that would have been eligible.
-pub fn explain_no_candidate(facts: Facts<'_>, interval: &Interval, awaited: &BrokerSet) -> WaitCause {
+pub fn explain_no_candidate(
+    facts: Facts<'_>,
+    interval: &Interval,
+    awaited: &BrokerSet,
+) -> WaitCause {
     let settings = facts.settings();
     let unclean_timer = Cause::UncleanTimer.limited_by(Limit::new(
         "unclean.leader.election.interval.ms",

@@ -21,7 +21,8 @@ pub(super) struct Candidate {
 ///
 /// Every change is tried alone. Only those that work against this kind of harm are combined.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
-    let (mut helpful, mut opposite) = (durability_changes(settings), availability_changes(settings));
+    let (mut helpful, mut opposite) =
+        (durability_changes(settings), availability_changes(settings));
     if matches!(harm, Harm::Stall { .. }) {
         std::mem::swap(&mut helpful, &mut opposite);
     }

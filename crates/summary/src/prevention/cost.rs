@@ -140,7 +140,8 @@ impl Harm {
                 costs.extend(reads.map(|how| ChangeCost::Slower(Traffic::Reads, how)));
             }
         }
-        if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless {
+        if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless
+        {
             costs.push(ChangeCost::Hidden);
         }
         if after.failed > explained {

@@ -97,7 +97,9 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
             // A slow response without a fault during the request is due to an earlier fault, such as held messages.
             None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
             None if end.is_none() && is_consumer_stuck(facts, broker) => waits.push(request),
-            None if let Some(replica) = unresponsive_read_replica(facts).filter(|_| end.is_none()) => {
+            None if let Some(replica) =
+                unresponsive_read_replica(facts).filter(|_| end.is_none()) =>
+            {
                 request.by = Blocker::Unreachable(replica);
                 waits.push(request);
             }

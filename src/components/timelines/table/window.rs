@@ -97,7 +97,8 @@ impl StepsState {
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
             // While the user drags the slider, shift the rendered rows a little at each move. Jumping by a page would
             // render too many in one frame.
-            let is_scrubbing = previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
+            let is_scrubbing =
+                previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
             if self.is_long() && (is_scrubbing || !(from..to).contains(&index)) {
                 self.render_from(index.saturating_sub(self.capacity.get_value() * 2 / 3));

@@ -3,7 +3,7 @@
 use highwater_core::sim::Instant;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::challenge::{Attempt, Shortfall, present};
-use highwater_lessons::clip::OUTCOME_TIME;
+use highwater_lessons::clip::MAX_OUTCOME_PLAYBACK_MS;
 use highwater_lessons::content::Challenge;
 use highwater_lessons::query::Mismatch;
 use leptos::prelude::*;
@@ -143,7 +143,7 @@ impl Game {
                     from: Some(from),
                     to: None,
                 });
-                session.hurry(OUTCOME_TIME * moves.max(1) as f64);
+                session.speed_up_to_fit(MAX_OUTCOME_PLAYBACK_MS * moves.max(1) as f64);
             });
             self.is_playing_move.set(true);
         }

@@ -2,7 +2,7 @@
 
 use highwater_core::sim::Instant;
 use highwater_i18n::{answer, say};
-use highwater_lessons::difference::telling_parts;
+use highwater_lessons::difference::parts_to_compare;
 use leptos::prelude::*;
 
 use crate::components::verdict::tone_class;
@@ -16,7 +16,7 @@ pub fn Difference(
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let runs = untrack(|| [lab.result(false), lab.result(true)]);
-    let parts = telling_parts(runs[0].answer(), runs[1].answer());
+    let parts = parts_to_compare(runs[0].answer(), runs[1].answer());
     let has_ended = runs.iter().all(|run| run.end() <= shown);
     let result = |side: usize, letter: char| {
         let lines = parts.iter().map(|part| {

@@ -1,7 +1,7 @@
 //! The end of a lesson: the score and the questions to retry.
 
 use highwater_i18n::say;
-use highwater_lessons::address::Retry;
+use highwater_lessons::address::ReturnPage;
 use highwater_lessons::content::Solution;
 use highwater_lessons::progress::Grade;
 use leptos::prelude::*;
@@ -43,7 +43,7 @@ fn ResultRow(navigator: Navigator, solution: Solution) -> impl IntoView {
     });
     let retry = move |event| {
         progress.update(|progress| progress.respond(&lesson.read_value().entry.slug, step, None));
-        navigator.follow(step, Some(Retry::Lesson), &event);
+        navigator.follow(step, Some(ReturnPage::Lesson), &event);
     };
     move || {
         let (class, mark, state, action) = match grade.get() {

@@ -1,7 +1,7 @@
 //! The current step, kept in sync with the URL and the saved progress.
 
 use highwater_i18n::say;
-use highwater_lessons::address::{self, Address, Retry};
+use highwater_lessons::address::{self, Address, ReturnPage};
 use highwater_lessons::content::Lesson;
 use leptos::ev;
 use leptos::prelude::*;
@@ -55,12 +55,12 @@ impl Navigator {
         self.address.read().error.clone()
     }
 
-    pub fn return_page(self) -> Option<Retry> {
+    pub fn return_page(self) -> Option<ReturnPage> {
         self.address.read().retry
     }
 
     /// Handles a click on a link to a step.
-    pub fn follow(self, step: usize, retry: Option<Retry>, event: &ev::MouseEvent) {
+    pub fn follow(self, step: usize, retry: Option<ReturnPage>, event: &ev::MouseEvent) {
         if event.ctrl_key() || event.meta_key() || event.shift_key() {
             return;
         }

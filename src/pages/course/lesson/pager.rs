@@ -1,7 +1,7 @@
 //! The Back and Next buttons of a lesson step.
 
 use highwater_i18n::say;
-use highwater_lessons::address::Retry;
+use highwater_lessons::address::ReturnPage;
 use highwater_lessons::content::Link;
 use leptos::ev;
 use leptos::prelude::*;
@@ -32,12 +32,12 @@ pub fn Pager(
         (Link { label, href }, Some(step))
     };
     let (next, next_step) = match untrack(|| navigator.return_page()) {
-        Some(Retry::Recap(scope)) => {
+        Some(ReturnPage::Recap(scope)) => {
             let (label, href) = (say!(text, RecapBack), format!("../{}/", scope.slug()));
             (Link { label, href }, None)
         }
         _ if current == last => (lesson.next.clone(), None),
-        Some(Retry::Lesson) => to_step(last, say!(text, LessonBackToScore)),
+        Some(ReturnPage::Lesson) => to_step(last, say!(text, LessonBackToScore)),
         None => to_step(current + 1, say!(text, LessonNext)),
     };
     let advance = move |event: ev::MouseEvent| {

@@ -88,7 +88,8 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let shown = clip.outcome.into();
     let compares = clip.scripts.len() == 2;
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
-    let captioned = move || narrate && !player.waiting.get() && player.lab.playhead.get() != stop_instant;
+    let captioned =
+        move || narrate && !player.waiting.get() && player.lab.playhead.get() != stop_instant;
     view! {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
             <ClipView figure kind />

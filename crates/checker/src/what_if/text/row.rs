@@ -82,17 +82,19 @@ impl RowText {
     /// Runs a row's scripts and formats the results. Returns `None` if the row's script is invalid.
     pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
         let (run, client) = (Simulated::of(&row.script)?, cluster.client());
-        let [(writes, write_timeout), (reads, read_timeout)] = [Part::Writes, Part::Reads].map(|part| {
-            let other = row.worst_for(part).and_then(Simulated::of);
-            let (mut cell, timeout) =
-                service_cell(text, client, other.as_ref().unwrap_or(&run), part);
-            cell.script = other.map(|run| run.script);
-            let awaits_broker = row.incident == Incident::Restart && run.delay(part) >= LONG_WAIT;
-            (
-                cell,
-                timeout.or(awaits_broker.then(|| say!(text, WhatIfBrokerReturn))),
-            )
-        });
+        let [(writes, write_timeout), (reads, read_timeout)] =
+            [Part::Writes, Part::Reads].map(|part| {
+                let other = row.worst_for(part).and_then(Simulated::of);
+                let (mut cell, timeout) =
+                    service_cell(text, client, other.as_ref().unwrap_or(&run), part);
+                cell.script = other.map(|run| run.script);
+                let awaits_broker =
+                    row.incident == Incident::Restart && run.delay(part) >= LONG_WAIT;
+                (
+                    cell,
+                    timeout.or(awaits_broker.then(|| say!(text, WhatIfBrokerReturn))),
+                )
+            });
         let line = |name, value| say!(text, WhatIfTimeout, name, value);
         let timeouts = match (write_timeout, read_timeout) {
             (Some(a), Some(b)) if a == b => line(say!(text, WhatIfWritesAndReads), a),
@@ -140,7 +142,8 @@ impl RowText {
     /// Returns the notes under the row, given the searches so far.
     pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
         // The note about copies in two zones is omitted if a search may find a loss anyway.
-        let has_copies_in_two_zones = self.has_copies_in_two_zones && self.incident.deciding_search(ladder).is_none();
+        let has_copies_in_two_zones =
+            self.has_copies_in_two_zones && self.incident.deciding_search(ladder).is_none();
         let spread = has_copies_in_two_zones.then(|| NoteText {
             text: say!(text, WhatIfSpread),
             script: None,

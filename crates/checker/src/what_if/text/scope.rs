@@ -43,9 +43,19 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
         (_, Some(client)) => say!(text, WhatIfClientDefaults, version, name = client.name()),
     };
     let overridden = overridden_defaults(query, cluster);
-    let overridden = Vec::from_iter(overridden.pairs().map(|(name, value)| setting(text, name, value)));
-    let overridden =
-        (!overridden.is_empty()).then(|| say!(text, WhatIfOwnDefaults, version, list = list(text, overridden)));
+    let overridden = Vec::from_iter(
+        overridden
+            .pairs()
+            .map(|(name, value)| setting(text, name, value)),
+    );
+    let overridden = (!overridden.is_empty()).then(|| {
+        say!(
+            text,
+            WhatIfOwnDefaults,
+            version,
+            list = list(text, overridden)
+        )
+    });
     text.sentences([others].into_iter().chain(overridden))
 }
 
@@ -82,7 +92,7 @@ pub fn caveats(
         (ControllerKind::ZooKeeper, false) => say!(text, WhatIfZooKeeperElsewhere),
         (ControllerKind::ZooKeeper, true) => say!(text, WhatIfZooKeeperController),
     };
-    let client = (cluster.client()).and_then(|client| other_clients::java_logic(text, client));
+    let client = (cluster.client()).and_then(|client| other_clients::java_logic_note(text, client));
     let durations = [say!(text, WhatIfDurations), controllers];
     all.push(text.sentences(durations.into_iter().chain(client)));
     let searches = match ladder.unacknowledged {

@@ -15,7 +15,11 @@ impl Canvas<'_> {
     pub(super) fn tree(&mut self, top: i32) -> i32 {
         let [above, leader, below] = tree(self.text, self.snapshot, self.parts);
         let ends = self.level(&above, top);
-        let middle = ends.iter().map(|(_, y)| y + ARROW_HEIGHT).max().unwrap_or(top);
+        let middle = ends
+            .iter()
+            .map(|(_, y)| y + ARROW_HEIGHT)
+            .max()
+            .unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
             self.arrow(branch, x, y, middle);
         }

@@ -18,7 +18,7 @@ pub struct CellLabel {
     /// The cell's offset or range of offsets, shortened to fit.
     pub offset: String,
     /// The leader epoch of a single-offset cell, such as "e2". `None` if epochs are hidden or [not
-    /// relevant](ClusterSnapshot::epochs_matter).
+    /// relevant](ClusterSnapshot::are_epochs_relevant).
     pub epoch: Option<String>,
     /// The offsets and the epoch in words.
     pub tooltip: String,
@@ -35,7 +35,7 @@ pub fn cells(
     replica: &Replica,
     parts: Parts,
 ) -> Vec<CellLabel> {
-    let epochs = parts.has(FigurePart::Epochs) && snapshot.epochs_matter();
+    let epochs = parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant();
     let label = |cell: &Cell| CellLabel {
         name: match cell.epoch {
             // A range of offsets leaves no room for the epoch beside it.
@@ -81,7 +81,9 @@ pub fn cells(
 fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
     match cell.mark? {
-        Committed | Unaware | Uncommitted | Undecided if !parts.has(FigurePart::Hw) => Some(Stored),
+        Committed | CommittedElsewhere | Uncommitted | Undecided if !parts.has(FigurePart::Hw) => {
+            Some(Stored)
+        }
         mark => Some(mark),
     }
 }
@@ -154,7 +156,7 @@ pub fn legend(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Lege
     };
     let newest_epoch = cells.clone().filter_map(|cell| cell.epoch).max();
     let epoch = newest_epoch
-        .filter(|_| parts.has(FigurePart::Epochs) && snapshot.epochs_matter())
+        .filter(|_| parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant())
         .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
     let notations = cells.clone().filter_map(notation).chain(epoch);
     let marks = LegendEntry::records(text, cells.filter_map(|cell| drawn_mark(cell, parts)));

@@ -75,7 +75,9 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
         Body::ProduceRequest(request) => {
             Tone::Strong.label(records(text, &Records::of([request.batch])))
         }
-        Body::ProduceResponse(response) => error_or(response.result.err(), Tone::Good.label("✓ ack")),
+        Body::ProduceResponse(response) => {
+            error_or(response.result.err(), Tone::Good.label("✓ ack"))
+        }
         Body::FetchRequest(request) => {
             quiet(say!(text, ClusterFetch, offset = request.fetch_offset))
         }

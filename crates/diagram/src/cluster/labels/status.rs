@@ -66,7 +66,9 @@ pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 
 /// One label for each dedicated controller in a zone: active, standby or failed.
 pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
-    let label = |(place, is_available): (usize, &bool)| voter_label(text, *is_available, zone.active == Some(place));
+    let label = |(place, is_available): (usize, &bool)| {
+        voter_label(text, *is_available, zone.active == Some(place))
+    };
     zone.controllers.iter().enumerate().map(label).collect()
 }
 
@@ -184,7 +186,10 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
     }
     let voters = &snapshot.zones.voters;
     if !voters.is_empty() {
-        let n = voters.iter().filter(|(_, is_available)| *is_available).count();
+        let n = voters
+            .iter()
+            .filter(|(_, is_available)| *is_available)
+            .count();
         labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
     }
     // A timer's label takes most of the line, so omit the election reason and the epoch while one is shown.

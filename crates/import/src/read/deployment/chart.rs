@@ -42,10 +42,13 @@ impl Deployment<'_> {
         let variables = EXTERNAL_ENV_KEYS
             .iter()
             .filter(|_| self.context.is(&BITNAMI_CHART_23));
-        let file = EXTERNAL_CONFIG_KEYS.iter().chain(variables).find_map(|key| {
-            chart_groups(node)
-                .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
-        });
+        let file = EXTERNAL_CONFIG_KEYS
+            .iter()
+            .chain(variables)
+            .find_map(|key| {
+                chart_groups(node)
+                    .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
+            });
         match file {
             Some(file) => self.warn_unseen_file(file),
             None => self.add_defaults(node, software),

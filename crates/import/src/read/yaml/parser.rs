@@ -58,7 +58,11 @@ struct TreeBuilder<'a, T: Input> {
 
 impl<'a, T: Input> TreeBuilder<'a, T> {
     fn event(&mut self) -> Option<(Event<'a>, Span)> {
-        if self.error.is_some() || !self.reading.check_limit(InputLimit::Values, self.reading.values) {
+        if self.error.is_some()
+            || !self
+                .reading
+                .check_limit(InputLimit::Values, self.reading.values)
+        {
             return None;
         }
         let event = self.parser.next()?;

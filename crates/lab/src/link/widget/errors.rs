@@ -1,6 +1,6 @@
 //! Writes the error messages for a widget's invalid attributes.
 
-use highwater_i18n::mistake::{expected, with_instead};
+use highwater_i18n::mistake::{expected, with_suggestion};
 use highwater_i18n::{Text, say};
 
 use crate::link::LinkError;
@@ -27,5 +27,5 @@ fn describe(text: &Text, error: &LinkError) -> String {
         expected(text, &error.expected),
     );
     let message = say!(text, WidgetMistake, part = error.part, found, expected);
-    with_instead(text, message, error.instead.as_deref())
+    with_suggestion(text, message, error.instead.as_deref())
 }

@@ -422,7 +422,7 @@ fn published_links_keep_their_meaning() {
 fn an_unknown_recording_is_reported_with_a_suggestion() {
     let mut session = Session::from_link("?recording=acks-1-lost.elrr&lang=en&v=1");
     assert_eq!(session.wanted_recording(), Some("acks-1-lost.elrr"));
-    session.refuse_recording(&["acks-1-lost.elr", "unclean"]);
+    session.reject_unknown_recording(&["acks-1-lost.elr", "unclean"]);
     assert_eq!(session.wanted_recording(), None);
     let opened = session.opened().expect("an opened link");
     let [mistake] = &opened.mistakes[..] else {

@@ -74,7 +74,11 @@ impl Outcomes {
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
         parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
         let width = self.columns.len();
-        let isrs: Vec<String> = self.runs.iter().map(|run| describe_isr(text, run)).collect();
+        let isrs: Vec<String> = self
+            .runs
+            .iter()
+            .map(|run| describe_isr(text, run))
+            .collect();
         let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
         let by_row =
             !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));

@@ -86,7 +86,7 @@ fn checked(run: &Run, instant: Instant) -> ClusterSnapshot {
             let is_right = match cell.mark {
                 None | Some(RecordMark::Dropped | RecordMark::Expired) => !is_held,
                 Some(RecordMark::Committed) => is_held && end <= broker.hw(),
-                Some(RecordMark::Unaware | RecordMark::Uncommitted) => {
+                Some(RecordMark::CommittedElsewhere | RecordMark::Uncommitted) => {
                     is_held && start >= broker.hw()
                 }
                 Some(RecordMark::Offline) => is_held && !broker.is_up(),
@@ -399,7 +399,7 @@ fn folds_end_where_an_epoch_does() {
     let failover = simulate("produce\nstop 1\nproduce");
     let end = checked(&failover, failover.end());
     assert_ne!(end.brokers[1].cells[0].epoch, end.brokers[1].cells[1].epoch);
-    assert!(!end.epochs_matter());
+    assert!(!end.are_epochs_relevant());
 }
 
 #[test]

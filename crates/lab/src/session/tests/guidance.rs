@@ -6,7 +6,7 @@ use highwater_summary::prevention::Prevention;
 
 use super::*;
 use crate::explain::Remark;
-use crate::link::or_front;
+use crate::link::or_front_scenario;
 use crate::session::naming;
 use crate::toggle::Toggle;
 
@@ -93,7 +93,11 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
 
 #[test]
 fn only_a_bare_address_opens_the_front_page() {
-    let origin = |query| Session::from_link(&or_front(query)).origin().clone();
+    let origin = |query| {
+        Session::from_link(&or_front_scenario(query))
+            .origin()
+            .clone()
+    };
     for query in [
         "",
         "?",

@@ -200,7 +200,7 @@ fn hurried_playback_still_shows_the_timer_the_decision_and_the_new_leader() {
         "at 0ms produce\nat 1s kill 1\nat 20s produce".to_owned(),
     ));
     session.apply(Command::PlayPause);
-    session.hurry(100.0);
+    session.speed_up_to_fit(100.0);
     assert!(session.remaining_playback() < 101.0);
     let (mut counting, mut deciding, mut after) = (0, 0, 0);
     while session.playing() {

@@ -36,11 +36,11 @@ fn the_playhead_stays_within_the_range() {
     session.apply(Command::NextEvent);
     assert_eq!(session.playhead().at, Millis(560));
     // The slider covers only this range.
-    assert_eq!(session.scrub(Millis(520), 10_000), 0);
-    assert_eq!(session.scrub(Millis(560), 10_000), 10_000);
-    assert_eq!(session.unscrub(0, 10_000).at, Millis(520));
+    assert_eq!(session.slider_position(Millis(520), 10_000), 0);
+    assert_eq!(session.slider_position(Millis(560), 10_000), 10_000);
+    assert_eq!(session.instant_at_slider(0, 10_000).at, Millis(520));
     // In a folded pause, one slider position covers many milliseconds.
-    assert!((550..=560).contains(&session.unscrub(10_000, 10_000).at.0));
+    assert!((550..=560).contains(&session.instant_at_slider(10_000, 10_000).at.0));
 }
 
 #[test]
