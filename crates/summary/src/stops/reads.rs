@@ -91,7 +91,11 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         let fault = (is_late || end.is_none()).then(|| first_fault(facts, &request, broker));
         match fault.flatten() {
             Some(at) if is_late || is_consumer_stuck(facts, broker) => {
-                request.start = at;
+                // A second fault does not shorten a wait that an earlier one began.
+                let before = facts.index.at(start);
+                if !before.is_blocked(Node::Consumer, broker) && !before.is_unresponsive(broker) {
+                    request.start = at;
+                }
                 waits.push(request);
             }
             // A slow response without a fault during the request is due to an earlier fault, such as held messages.
@@ -139,19 +143,20 @@ fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     replica.filter(|id| status.is_unresponsive(*id))
 }
 
-/// The time of the first fault that could keep broker `to` from answering the consumer's request.
-fn first_fault(facts: Facts<'_>, request: &Interval, to: BrokerId) -> Option<Millis> {
+/// The time of the first fault during the consumer's request that could keep broker `target` from answering it.
+fn first_fault(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
+    let link = [Node::Consumer, Node::Broker(target)];
     let is_fault = |event: &&Event| match event.kind {
         EventKind::BrokerStopped { broker, .. }
         | EventKind::Incident {
             broker,
             what: Incident::Frozen | Incident::Blackholed,
-        } => broker == to,
+        } => broker == target,
         EventKind::LinkChanged {
             from,
             to,
             state: LinkState::Cut | LinkState::Held,
-        } => from == Node::Consumer || to == Node::Consumer,
+        } => link.contains(&from) && link.contains(&to),
         EventKind::ConsumerStopped { .. } => true,
         _ => false,
     };

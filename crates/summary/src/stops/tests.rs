@@ -73,6 +73,22 @@ fn too_few_replicas_stop_writes_for_good_but_not_reads() {
 }
 
 #[test]
+fn a_second_fault_does_not_shorten_a_stop_of_reads() {
+    let period = |second: &str| {
+        let (stops, _) = stops(&format!(
+            "at 0ms produce / at 1s hold consumer 1 / at 3s produce / at 9s {second} \
+             / at 12s release consumer 1 / at 12s release 1 consumer / at 20s produce"
+        ));
+        only(&stops.reads).period.start
+    };
+    let start = period("check");
+    assert!(start < Millis(2_000), "{start:?}");
+    for second in ["cut consumer 2", "hold 3 consumer", "hold 1 consumer"] {
+        assert_eq!(period(second), start, "{second}");
+    }
+}
+
+#[test]
 fn a_stop_is_not_endless_while_a_deposed_leader_takes_writes() {
     for fault in ["kill 2", "freeze 2"] {
         let (stops, _) = stops(&format!(
