@@ -6,7 +6,7 @@ pub mod prevention;
 pub mod views;
 
 use std::collections::BTreeMap;
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use highwater_core::check::{Property, random, same_again, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
@@ -322,9 +322,7 @@ pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + 
             })
             .collect();
         for worker in workers {
-            if let Ok(tally) = worker.join() {
-                total.add(tally);
-            }
+            total.add(worker.join().unwrap_or_else(|panic| resume_unwind(panic)));
         }
     });
     total.failures = total.failed.len() as u64;
