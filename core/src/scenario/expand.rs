@@ -363,10 +363,7 @@ impl Expander {
             self.simulation_count = MAX_SIMULATIONS;
             return None;
         };
-        Some(run.at(Instant {
-            at,
-            position: u32::MAX,
-        }))
+        Some(run.at(Instant::end_of(at)))
     }
 
     /// Simulates the script up to `when`, to learn which voters run. A `start` can fail: a node exits if it cannot
