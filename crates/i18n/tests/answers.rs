@@ -260,7 +260,7 @@ fn data_and_copies_name_what_happened() {
             "",
             "m3–m6 lost … made broker 3 the leader",
         ),
-        ("state-d", "", "m2: outcome unknown (in the log"),
+        ("state-d", "", "m2: outcome unknown (in the partition"),
         ("wait 1s", "", "nothing sent … no ack … never stopped"),
     ] {
         assert_answer(script, settings, phrases);
