@@ -70,7 +70,7 @@ impl Runtime {
     }
 
     /// Runs a main class and reads its output. The cluster's logs stay in the cache directory until the next run.
-    fn drive<T: DeserializeOwned>(
+    fn run_main_class<T: DeserializeOwned>(
         &self,
         class: &str,
         plan: Option<&Plan>,
