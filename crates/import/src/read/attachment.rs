@@ -7,8 +7,8 @@ use crate::entry::Scope;
 use crate::problem::UncertainConfig;
 use crate::reading::Reading;
 
-/// Marks the settings of an unmatched configuration or cluster as unverified, and drops their defaults. If the input
-/// has no cluster at all, every configuration is assumed to be in use.
+/// Marks the settings of an unused configuration, or of a cluster whose configuration is missing, as unverified, and
+/// drops their defaults. If the input has no cluster at all, every configuration is assumed to be in use.
 pub fn check(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
@@ -31,8 +31,8 @@ pub fn check(reading: &mut Reading) {
         reading.add_uncertain_config(resource.at, kind);
         doubtful.insert(resource.section);
     }
-    // Settings are merged across clusters, so one cluster's configuration would hide the defaults of a cluster without
-    // one.
+    // A cluster without a configuration is uncertain if another cluster has one: settings are merged across clusters,
+    // so that configuration would hide this cluster's defaults.
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {

@@ -9,7 +9,7 @@ use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
 use crate::reading::{Format, Reading};
 
-/// The number of words searched for a heading, which follows at most a logger's prefix.
+/// A heading is searched for only in this many words at the start of a line, which leaves room for a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
 
 /// The format, scope and owner of the settings below a heading.
@@ -49,8 +49,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
                 _ => {}
             }
-            // A broker's setting is accepted in a client's block too, because it must come from a file pasted right
-            // below.
+            // A broker's setting is accepted in any block, because it must come from a file pasted right below. The
+            // exception is `replication.factor`, which is also a Kafka Streams setting.
             if let Some((name, owner)) = keys::find(&key)
                 && (block.owner == Some(owner)
                     || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))
@@ -75,7 +75,7 @@ impl ConfigBlock {
                     || text.trim_end().ends_with('}')
                     || (line.indent() > 0 && text.contains('='))
             }
-            // A wrapped list of servers does not end the block.
+            // A logged block continues with `key = value` lines, and with the wrapped lines of a list.
             _ => {
                 text.contains(" =") || text.contains("\t=") || text.trim_end().ends_with([',', ']'])
             }

@@ -12,10 +12,10 @@ use crate::location::Location;
 use crate::reading::{Format, Reading};
 use crate::software::{self, MIRROR_MAKER, QUARKUS};
 
-/// The argument of kafka-go's `NewWriter`, which turns `RequiredAcks: 0` into `all`.
+/// The start of the config literal for kafka-go's `NewWriter`, which treats `RequiredAcks: 0` as `all`.
 pub const WRITER_CONFIG: &str = "kafka.WriterConfig{";
 
-/// Text that shows which library a program produces with.
+/// Substrings of source code or dependency lists, and the client library that each indicates.
 const LIBRARIES: [(&str, Client); 13] = [
     ("sarama.NewConfig", Client::Sarama),
     ("sarama.NewSyncProducer", Client::Sarama),
@@ -32,7 +32,7 @@ const LIBRARIES: [(&str, Client); 13] = [
     ("new KafkaProducer", Client::Java),
 ];
 
-/// The groups of Spring properties, in the order in which they are merged into a producer's config.
+/// The prefixes of Spring properties, in the order in which they are merged into a producer's config.
 const SPRING_GROUPS: [&str; 6] = [
     "spring.cloud.stream.kafka.binder.",
     "spring.kafka.properties.",
@@ -113,14 +113,13 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a line mentions a library's `mark`, other than as the start of a longer name such as
-/// `confluent_kafka_topic`.
+/// Whether a line contains a library's `mark` with no `_` after it, which excludes `confluent_kafka_topic`.
 fn mentions_library(text: &str, mark: &str) -> bool {
     // `contains` is several times faster than `split` on the many lines without the mark.
     text.contains(mark) && text.split(mark).skip(1).any(|rest| !rest.starts_with('_'))
 }
 
-/// Blanks each `RequiredAcks: 0` inside a [`WRITER_CONFIG`], where zero means "use the default".
+/// Blanks each line that sets `RequiredAcks` to zero inside a `kafka.WriterConfig`, where zero means "use the default".
 fn skip_unset_acks(lines: &mut [Line]) {
     let mut depth = 0_usize;
     for line in lines {
@@ -186,7 +185,8 @@ pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
     )
 }
 
-/// Whether Spring Boot ignores this key. Most client settings work only below `properties`.
+/// Whether Spring Boot ignores this key. Of the imported producer settings, only `acks` and `retries` work directly
+/// below `spring.kafka.producer`. The others must be below `properties`.
 pub fn is_ignored_by_spring(path: &str) -> bool {
     match path.strip_prefix("spring.kafka.producer.") {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
@@ -194,7 +194,8 @@ pub fn is_ignored_by_spring(path: &str) -> bool {
     }
 }
 
-/// Completes the layer of a Spring or Quarkus key, and records the profiles and defaults that the key implies.
+/// Sets the profile, channel and Spring precedence in the `layer` of a Spring or Quarkus key, and records the profiles
+/// and defaults that the key implies.
 pub fn read_framework(
     path: &str,
     key: &str,

@@ -24,12 +24,13 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
-/// Sets the scope of the command's `key=value` pairs. Returns whether it read a replication factor.
+/// Reads a command's image and options, and sets the scope for its `key=value` pairs in `context`. Returns whether it
+/// read a replication factor.
 pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| words(command).skip_while(|word| *word != name).nth(1);
-    // A `docker run` without `KAFKA_` variables probably runs a command-line tool, so its image need not be the
-    // brokers'.
+    // The image of a `docker run` without `KAFKA_` variables is ignored, because it probably runs a command-line tool
+    // and may differ from the brokers' image.
     if let Some((image, tag)) = words(command).find_map(Image::parse)
         && (command.contains("KAFKA_") || !has("run"))
     {
@@ -83,7 +84,8 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     factor.is_some()
 }
 
-/// Updates the context so that the `key=value` pairs of a `docker run` are read as the environment of a broker.
+/// Updates the context so that the `key=value` pairs of a `docker run` are read as a broker's environment. Also adds
+/// the image's defaults, unless the command refers to a config or environment file.
 fn enter_docker_run(
     command: &str,
     software: Option<&'static Software>,

@@ -35,13 +35,13 @@ const ERROR_PHRASES: [&str; 9] = [
 ];
 /// Parts of a command line that make `kafka-topics.sh --describe` list only some topics.
 const FILTERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
-/// The programs that pass on every line of their input. Any other program in a pipeline may be a filter.
+/// The programs that drop no line of their input. Any other program in a pipeline may be a filter.
 const PASS_THROUGH: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
 
 /// Finds the `--describe` commands that list only part of a cluster.
 pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
-    // An option such as `--under-replicated-partitions` may print nothing, so it counts only once a partition follows
-    // it.
+    // An option such as `--under-replicated-partitions` may print nothing, so the input is marked as filtered only once
+    // a partition line follows the command.
     let mut state_filter = None;
     let mut lines = lines.iter().peekable();
     while let Some(line) = lines.next() {
@@ -112,7 +112,7 @@ fn is_error(line: &Line) -> bool {
     let is_exception = text.starts_with(|c: char| c.is_ascii_lowercase())
         && text.ends_with("Exception")
         && !text.contains([' ', '=']);
-    // Programs and configs mention errors too, but inside a block or a string.
+    // Source code and configs mention errors too, so indented lines, comments, JSON and strings are not tool output.
     let is_output = line.indent() <= 1 && !line.is_comment() && !text.starts_with(['{', '"']);
     text.starts_with("Error while executing")
         || (is_output
@@ -132,7 +132,7 @@ fn has_isr_column(text: &str) -> bool {
     text.contains("Isr:") || text.contains("isrs:")
 }
 
-/// Warns if the text ends inside a line of `--describe` in a way that leaves every field valid.
+/// Warns if `--describe` output is cut off in its last line, at a point where the remaining fields still parse.
 pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
     let [earlier @ .., previous, last] = lines else {
         return;
@@ -149,7 +149,8 @@ pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
     }
 }
 
-/// Compares the partitions that were read with the headers of their topics, and with the topics that have configs.
+/// Warns about topics with fewer partitions than their header states, partitions without a header, and topics that
+/// appear only in `kafka-configs.sh` output while others are described.
 pub fn check_counts(reading: &mut Reading) {
     let mut numbers: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for (_, partition) in reading

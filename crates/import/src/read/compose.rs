@@ -58,7 +58,8 @@ pub fn volume_name(mount: &Node) -> Option<&str> {
     short.or(mount.text("source"))
 }
 
-/// The volumes that the file creates and that only brokers mount. They start empty, so they cannot hold a config file.
+/// The names of the volumes that start empty and so cannot hold a config file: those declared without options, and
+/// mounted only by brokers that run their image's default command.
 pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
     let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());
@@ -77,7 +78,7 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     names
 }
 
-/// The value of `KAFKA_name` or `KAFKA_CFG_name`.
+/// The value of the environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
 fn variable<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
     let entries = service.get("environment")?.entries().iter();
     let entries = entries.filter_map(|(key, value)| Some((&**key, value.scalar()?)));

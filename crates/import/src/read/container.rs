@@ -54,7 +54,8 @@ pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     (!runs_tool(node)).then_some((image, text, tag.unwrap_or(name)))
 }
 
-/// Whether a container seems to run a broker, whatever its image is.
+/// Whether a container seems to run a broker: its image is named `kafka` or it mounts a `server.properties`, and it
+/// does not just run a tool.
 pub fn runs_broker(node: &Node) -> bool {
     let is_kafka = |name: &str| {
         let last = name.rsplit('/').next().unwrap_or_default();
@@ -75,7 +76,7 @@ pub fn runs_tool(node: &Node) -> bool {
     !is_broker && commands(node).any(|command| TOOLS.iter().any(|tool| command.contains(tool)))
 }
 
-/// Whether a container bypasses the image's script that turns variables into settings.
+/// Whether a container calls `kafka-server-start`, bypassing the image's script that turns variables into settings.
 pub fn starts_kafka_itself(node: &Node) -> bool {
     commands(node).any(|command| command.contains("kafka-server-start"))
 }
@@ -98,7 +99,7 @@ pub fn runs_connect(node: &Node) -> bool {
     CONNECT_IMAGES.contains(&&*format!("{owner}/{name}"))
 }
 
-/// The volume that gives the broker a `server.properties`.
+/// The first mount that may supply a `server.properties`: the file itself or a config folder.
 pub fn mounted_config(node: &Node) -> Option<&Node> {
     let is_config = |target: &str| {
         target.ends_with("/server.properties")

@@ -17,7 +17,7 @@ pub struct Context {
     /// The software that this text configures, if it is known. A file is assumed to be Kafka's until it shows
     /// otherwise.
     pub software: Option<&'static Software>,
-    /// The length in bytes of the path prefix at which the software's own document starts.
+    /// The length in bytes of the dotted path to the map at which the config of `software` starts.
     pub root: usize,
     /// If this text is a string inside a document, the string's path from `root`.
     pub prefix: Option<Rc<str>>,
@@ -47,7 +47,7 @@ impl Context {
         self.software.is_some_and(|own| own.name == software.name)
     }
 
-    /// Converts a path in the document to one that starts at the software's own document.
+    /// Converts a dotted path from the top of the document to one from the top of the config of `software`.
     pub fn relative(&self, path: &str) -> String {
         let own = path.get(self.root..).unwrap_or_default();
         join(
@@ -91,7 +91,7 @@ impl Context {
             })
     }
 
-    /// Whether a command or a line of code in this context is passed to Kafka unchanged.
+    /// Whether this text is in a place whose settings `software` passes to Kafka unchanged.
     pub fn is_verbatim(&self) -> bool {
         self.software
             .is_some_and(|software| software.holds_config(&self.relative("")))

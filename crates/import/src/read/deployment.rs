@@ -30,7 +30,8 @@ pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
     pub context: &'a mut Context,
     pub reading: &'a mut Reading,
-    /// The software whose document starts at this map.
+    /// The software whose config starts at this map. `None` if the map is nested in such a config, or is not
+    /// recognized.
     pub identified: Option<&'static Software>,
     /// The name under which Terraform or CloudFormation declares this map.
     pub resource_name: &'a str,
@@ -124,7 +125,7 @@ impl Deployment<'_> {
         }
     }
 
-    /// Warns that settings come from a file that is not in the input.
+    /// Warns that min ISR is unresolved, because settings come from a file that is not in the input.
     fn warn_unseen_file(&mut self, node: &Node) {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }

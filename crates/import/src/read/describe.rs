@@ -15,7 +15,7 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading, ShownConfigs};
 
-/// The most lines that one wrapped line may span.
+/// The maximum number of input lines that are joined into one unwrapped line.
 const MAX_WRAPPED: usize = 60;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
@@ -151,7 +151,8 @@ fn continues_record(record: &str, rest: &[Line]) -> bool {
     adds_column || is_value || (!is_complete && is_word(&rest[0]) && !next.contains(['=', ':']))
 }
 
-/// Cuts text into records. A new one starts when a topic, partition or leader is named again.
+/// Splits text into records, each a topic's header or a partition. A new one starts when a `Topic`, `Partition` or
+/// `Leader` label repeats.
 fn records(text: &str) -> impl Iterator<Item = Fields<'_>> {
     let mut labels = labels(text).peekable();
     std::iter::from_fn(move || {
@@ -198,7 +199,8 @@ fn read_partition(
     record.add_to(reading, Format::Describe, at, topic);
     reading.expect_header(at, topic);
     infer_release(record, at, reading);
-    // Only `--zookeeper` hides inherited values, and a tool that is new enough to print the ELR lacks that option.
+    // The configs include inherited values unless the tool ran with `--zookeeper`. A tool that is new enough to print
+    // the ELR lacks that option.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ShownConfigs::Overrides
         && (uses_bootstrap_server || record.get(Field::Elr).is_some())

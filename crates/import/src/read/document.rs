@@ -17,7 +17,7 @@ use crate::software::{KAFKA, PLATFORM, join};
 
 /// The limit on nesting. The parser has its own, but aliases can nest deeper than the syntax does.
 const MAX_DEPTH: usize = 60;
-/// No setting has a longer key.
+/// Keys are truncated to this length, which no setting's key exceeds.
 const MAX_KEY_BYTES: usize = 250;
 const FACTOR_KEYS: [&str; 5] = [
     "replicationFactor",
@@ -75,7 +75,8 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     .visit(root, &context);
 }
 
-/// Whether a document may be the values of a Helm chart.
+/// Whether a document may be the values of a Helm chart: it looks like a Kafka chart, or it has nested maps and no
+/// top-level key of another known format.
 fn may_be_helm_values(root: &Node) -> bool {
     let others = [
         "services",
@@ -293,7 +294,7 @@ impl<'a> Visitor<'a> {
             .add_topic(name.or(own_key.and_then(topic_name)), ShownConfigs::Hidden);
     }
 
-    /// The topics that Bitnami's chart creates. They default to the chart's replication factor, not the brokers'.
+    /// Reads the topics that Bitnami's chart creates. They default to the chart's replication factor, not the brokers'.
     fn visit_provisioning(&mut self, node: &'a Node, context: &Context) {
         if node.text("enabled") == Some("false") {
             return;

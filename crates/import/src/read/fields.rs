@@ -107,7 +107,7 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '|' | '[' | ']' | '"' | '\'' | '`' | '*')
 }
 
-/// The name, if Kafka allows it for a topic.
+/// The text without surrounding quotes or brackets, if it is 1 to 249 bytes of letters, digits, `.`, `_` and `-`.
 pub fn topic_name(text: &str) -> Option<&str> {
     let name = text.trim_matches(|c| is_separator(c) || c == '<' || c == '>');
     let is_legal = name

@@ -1,4 +1,5 @@
-//! Terraform. Literals, and the defaults of variables and locals in the same file, are evaluated.
+//! Parses Terraform into a document tree. Only literals, and locals and variable defaults in the same file, are
+//! evaluated.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -167,7 +168,7 @@ impl Converter<'_> {
                 });
                 Value::Map(entries.collect())
             }
-            // The reference shows which configuration a cluster uses.
+            // A reference to an MSK configuration is kept as text, because it shows which configuration a cluster uses.
             _ if source.contains(MSK_CONFIGURATION) && source.contains(".arn") => {
                 Value::Scalar(format!("${{{source}}}").into())
             }

@@ -23,7 +23,7 @@ const CHART_KEYS: [&str; 5] = [
 pub enum MapOwner {
     /// The map is a part of whatever encloses it.
     Inherited,
-    /// The map is the top of this software's document.
+    /// The map is the top of this software's config.
     Known(&'static Software),
     /// The map configures a chart, an operator or an image that is not known.
     Unknown,
@@ -99,7 +99,7 @@ fn identify_resource(node: &Node) -> MapOwner {
                     .is_none_or(|spec| uses_image(spec, Image::Confluent));
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
-        // Only a custom resource has a domain as its group, and this one belongs to an unknown operator.
+        // Any other API group with a dot is assumed to belong to an unknown operator.
         Some(group) if group.contains('.') => MapOwner::Unknown,
         _ => MapOwner::Inherited,
     }
@@ -162,7 +162,8 @@ pub fn is_chart(node: &Node) -> bool {
     match container::broker_image(node) {
         Some((Image::Bitnami, ..)) if node.get("image/repository").is_some() => true,
         Some(_) if node.has_any(&["imageTag", "brokers"]) => true,
-        // Confluent's charts for other components have the same keys.
+        // Confluent's charts for other components have the same keys, so a chart with an `image` string must also have
+        // `brokers`.
         _ => {
             (has_groups || has_listeners || node.has_any(&CHART_KEYS))
                 && (node.text("image").is_none() || node.has_any(&["brokers"]))
@@ -171,7 +172,8 @@ pub fn is_chart(node: &Node) -> bool {
 }
 
 fn identify_chart(node: &Node) -> Option<&'static Software> {
-    // Other charts have borrowed these charts' keys, but count their brokers differently.
+    // `replicas` indicates an unknown chart that uses the same keys as Bitnami's or Confluent's, but counts its brokers
+    // differently.
     if node.has_any(&["replicas"]) {
         None
     } else if node.has_any(&["configurationOverrides", "imageTag", "brokers"]) {
@@ -181,7 +183,7 @@ fn identify_chart(node: &Node) -> Option<&'static Software> {
     }
 }
 
-/// Whether a chart or a resource names no image, or names the `wanted` one that it was made for.
+/// Whether a chart or a resource names either no image or the `wanted` one.
 fn uses_image(node: &Node, wanted: Image) -> bool {
     container::image_name(node)
         .is_none_or(|name| Image::parse(name).is_some_and(|(image, _)| image == wanted))
@@ -191,8 +193,8 @@ fn identify_cp_helm(node: &Node) -> Option<&'static Software> {
     uses_image(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
-/// Identifies the generation of Bitnami's chart. If the keys of several are mixed, the newest counts, because it
-/// ignores older keys.
+/// Identifies the generation of Bitnami's chart. If keys of several generations are mixed, the newest is chosen,
+/// because it ignores older keys.
 fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
@@ -226,7 +228,7 @@ pub fn chart_groups(node: &Node) -> impl Iterator<Item = &Node> {
     groups.into_iter().flatten()
 }
 
-/// Whether a chart's value is not empty.
+/// Whether a YAML scalar is neither blank nor null.
 pub fn is_set(value: &str) -> bool {
     !["", "~", "null"].contains(&value.trim())
 }

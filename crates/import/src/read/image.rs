@@ -14,7 +14,7 @@ pub enum Image {
     Bitnami,
     Confluent,
     ConfluentLocal,
-    /// Its tag is the release of Debezium.
+    /// This image's tag is a Debezium release, not a Kafka release.
     Debezium,
     Strimzi,
     Wurstmeister,
@@ -74,7 +74,8 @@ impl Image {
         }
     }
 
-    /// Records the Kafka release that an image's tag implies, and warns about tags with unknown behaviour.
+    /// Records the Kafka release that an image's tag implies. Marks the config as uncertain if a Debezium image may
+    /// ignore the configured voters.
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
         // A variable such as `${TAG:-7.6.1}` counts as its default.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);

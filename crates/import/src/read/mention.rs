@@ -4,7 +4,7 @@ use crate::keys::{
     self, ACKS, CONTROLLED_SHUTDOWN, IDEMPOTENCE, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VOTERS,
 };
 
-/// Parts of [`keys::dotted`] text, and the setting that each suggests.
+/// Substrings to search for in [`keys::dotted`] text, and the setting that each suggests.
 const PHRASES: [(&str, &str); 24] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
@@ -32,7 +32,8 @@ const PHRASES: [(&str, &str); 24] = [
     (".enable.idempot", IDEMPOTENCE),
 ];
 
-/// Code that builds a topic, whose replication factor is an argument or a default that is not read.
+/// Substrings of code that builds a topic. The replication factor in such code is an argument or a default, which the
+/// import cannot read.
 const TOPIC_BUILDERS: [&str; 12] = [
     "TopicBuilder",
     "NewTopic(",

@@ -34,7 +34,7 @@ const BROKER_PREFIXES: [(&str, &str); 7] = [
     ("controlled.", keys::CONTROLLED_SHUTDOWN),
 ];
 
-/// A key with its place in the input.
+/// A key and its value, with their place in the input.
 struct Pair<'a> {
     /// The dotted key with its parents.
     path: &'a str,
@@ -148,7 +148,8 @@ pub fn read(
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
     if is_misspelt || client::is_ignored_by_spring(path) || usage == Usage::Ignored {
-        // Brokers have a few settings with a client's name, such as `retry.backoff.ms`.
+        // An ignored client key other than `acks` gets no warning, because brokers have a few settings with the same
+        // name as a client's, such as `retry.backoff.ms`.
         if usage != Usage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             reading.formats.insert(context.format);
             reading.warn(at, Problem::IgnoredKey(name.to_owned()));

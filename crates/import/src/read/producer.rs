@@ -10,7 +10,7 @@ use crate::reading::Reading;
 
 /// The constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON: &str = "KafkaProducer(";
-/// Text that creates a producer or a config whose default may not be `acks=all`.
+/// Substrings of code that creates a producer or a config whose default may not be `acks=all`.
 const CONSTRUCTORS: [&str; 4] = [PYTHON, "kafka.Writer{", WRITER_CONFIG, "sarama.NewConfig("];
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
@@ -19,7 +19,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         if !code.clone().any(|line| count_producers(line.text) > 0) {
             continue;
         }
-        // Each entry is the line of a producer, and whether `acks` is set between that line and the next producer.
+        // Each entry is the line of a producer, and whether `acks` is set between that line and the next producer. A
+        // `kafka.WriterConfig` counts as set, because it defaults to `all`.
         let mut producers: Vec<(&Line, bool)> = Vec::new();
         let mut has_acks = false;
         for line in code {
@@ -36,8 +37,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         }
-        // A single producer's `acks` may be set before its constructor. If `acks` is set nowhere, only a Python
-        // producer is recorded, because its default depends on the version.
+        // If the section sets `acks`, record the first producer without it, unless that is the only producer: its
+        // `acks` may precede its constructor. Otherwise record the first Python producer, whose default depends on the
+        // version.
         let hidden = producers.iter().find(|(line, is_set)| {
             if has_acks {
                 !is_set && producers.len() > 1
@@ -61,7 +63,7 @@ fn count_producers(code: &str) -> usize {
     counts.sum::<usize>() + usize::from(has_no_config)
 }
 
-/// Whether a line of code, rather than of a config file pasted next to it, is about `acks`.
+/// Whether a line mentions `acks` and looks like source code, rather than a config file pasted next to it.
 fn sets_acks(text: &str) -> bool {
     let is_code = text.contains(['"', '\'', '(', ','])
         || text.contains("RequiredAcks")

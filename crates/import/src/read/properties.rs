@@ -23,7 +23,8 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             text.pop();
             text += next.text.trim();
         }
-        // In code, TOML or INI, a repeated key belongs to another block and replaces nothing.
+        // The end of a code block or a TOML or INI heading splits the section, so a repeated key does not replace the
+        // earlier value.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             reading.concatenated_sections.insert(line.section);
         }
@@ -68,8 +69,8 @@ struct Nesting {
 }
 
 impl Nesting {
-    /// Advances past a line, and returns whether it is inside a heading or a block, and so configures some other
-    /// program.
+    /// Advances past a line, and returns whether it configures a program other than Kafka: it is below a heading, or it
+    /// has a broker's setting inside braces.
     fn advance(&mut self, line: &str, section: Section) -> bool {
         if self.section != section {
             *self = Nesting {
@@ -83,7 +84,8 @@ impl Nesting {
         self.has_heading |= heading.is_some_and(|name| name.chars().all(is_key_character));
         let depth = self.depth + line.matches('{').count();
         self.depth = depth.saturating_sub(line.matches('}').count());
-        // Programs set `acks` inside braces too, but never a broker's settings.
+        // Client code sets `acks` and idempotence inside braces too, so only a broker's setting there indicates another
+        // program's config.
         let is_for_broker = || {
             let names = mention::settings(line);
             names.iter().any(|name| ![ACKS, IDEMPOTENCE].contains(name))

@@ -1,4 +1,5 @@
-//! The voters: from `kafka-metadata-quorum.sh describe`, or from the configs of a dynamic quorum.
+//! Reads the KRaft voters from `kafka-metadata-quorum.sh describe`, or infers them from the configs of a dynamic
+//! quorum.
 
 use std::collections::BTreeSet;
 
@@ -33,12 +34,13 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a follower may be down, given its lag in records and, if it is known, in milliseconds.
+/// Whether a follower's `delay` in milliseconds exceeds the fetch timeout. If the delay is unknown, any `lag` other
+/// than 0 records counts as behind.
 fn is_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > FETCH_TIMEOUT_MS)
 }
 
-/// Reads the lag that `--status` reports for the slowest voter, which it does not name.
+/// Records the quorum's leader if `--status` shows that a follower is behind. The output does not name that follower.
 fn read_status_lag(lines: &[Line], reading: &mut Reading) {
     let value = |index: usize, label: &str| {
         let text = lines.get(index)?.text.trim_start();
@@ -146,7 +148,8 @@ fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
     );
 }
 
-/// Counts the addresses of a dynamic quorum. Returns whether the dotted key is the one that lists them.
+/// Records the number of addresses in `controller.quorum.bootstrap.servers`, keeping the largest in the input. Returns
+/// whether the dotted `key` is that setting.
 pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Reading) -> bool {
     if !key.ends_with(BOOTSTRAP_CONTROLLERS) {
         return false;
@@ -155,7 +158,7 @@ pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Readin
     let addresses = BTreeSet::from_iter(addresses.filter(|it| !["", "null"].contains(it)));
     let count = match addresses.len() {
         0 => return true,
-        // A variable may hold any number of addresses, so the count is unknown.
+        // A variable may hold any number of addresses, so the count is 0, which means unknown.
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };

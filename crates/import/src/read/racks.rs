@@ -47,15 +47,15 @@ fn parse_endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, Strin
     id(port).and(id(node)).zip(Some(rack.join(" ")))
 }
 
-/// Parses `host:9092 (id: 1 rack: az1 isFenced: false) -> (` into the node and its rack. Releases before 4.0 end after
-/// the rack.
+/// Parses `host:9092 (id: 1 rack: az1 isFenced: false) -> (` into the node and its rack. Releases before 4.0 omit
+/// `isFenced`.
 fn parse_api_heading(text: &str) -> Option<(u32, &str)> {
     if !text.contains("(id: ") {
         return None;
     }
     let (address, node) = text.split_once("(id: ")?;
-    // Runbooks often omit the `->`. Client logs omit it too, but are excluded because they have words before the
-    // address.
+    // A heading without `->`, as runbooks often quote it, is accepted only if the address starts the line. That
+    // excludes client logs, which print nodes in the same way.
     let bare = node
         .strip_suffix(')')
         .filter(|_| !address.trim().contains(' '));

@@ -36,7 +36,8 @@ fn drop_ignored_keys(reading: &mut Reading) {
             };
             reading.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
-        // An image's defaults apply to the internal topics, which a dedicated controller does not create.
+        // A dedicated controller creates no internal topics, so its image's defaults for the settings outside the
+        // simulator's model are dropped.
         let is_unused = layer.scope == Scope::SoftwareDefault
             && keys::is_outside_model(entry.name)
             && reading.controllers.contains_key(&layer.section);

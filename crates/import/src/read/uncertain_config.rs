@@ -71,8 +71,8 @@ fn wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a No
     })
 }
 
-/// Finds a YAML block whose key is repeated, because parsers either keep the last or reject the file. Terraform repeats
-/// blocks on purpose.
+/// Finds the value of a repeated YAML key that holds a collection or may hold config. Parsers either keep the last
+/// value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
 fn repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     let entries = map.entries().iter();
@@ -83,7 +83,7 @@ fn repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
         .map(|(_, value)| value)
 }
 
-/// The status of a Kubernetes resource, if it shows that what runs may differ from the `spec`.
+/// The status of a Kubernetes resource, if it shows that the running state may differ from the `spec`.
 pub fn unready_status(resource: &Node) -> Option<&Node> {
     let status = resource.get("status")?;
     let is_failure = |condition: &Node| {

@@ -10,7 +10,8 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// Prose and code with a colon also start like YAML. A syntax error is reported only in text that has one of these.
+/// A syntax error is reported only in text that has one of these substrings, because prose and code with a colon also
+/// look like YAML.
 const MARKERS: [&str; 12] = [
     "kafka:",
     "kafka\"",
@@ -96,8 +97,8 @@ fn parse_document(
     mark_used(&mut lines[..used]);
 }
 
-/// Replaces JSON's escaped surrogate pairs, such as `\ud83d\ude00`, which YAML rejects. They never occur in a name that
-/// the import reads.
+/// Rewrites each `\ud` escape to `\ue`, because YAML rejects JSON's surrogate pairs such as `\ud83d\ude00`. Such
+/// characters never occur in a name that the import reads.
 fn without_surrogates(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
     text.scan([' '; 2], |previous, c| {
         let is_surrogate = matches!(c, 'd' | 'D') && *previous == ['\\', 'u'];
@@ -106,7 +107,7 @@ fn without_surrogates(text: impl Iterator<Item = char>) -> impl Iterator<Item = 
     })
 }
 
-/// The first entry that is indented with a tab. YAML forbids that, so the nesting that was read is a guess.
+/// The location of the first entry that is indented with a tab. YAML forbids that, so the parsed nesting is a guess.
 fn first_tab(lines: &[Line]) -> Option<Location> {
     let margin = lines[0].indent();
     let has_tab = |line: &&Line| {

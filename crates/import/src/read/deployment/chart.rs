@@ -1,4 +1,4 @@
-//! The values of Bitnami's and Confluent's charts.
+//! Reads the values of Bitnami's and Confluent's Helm charts.
 
 use super::{BROKER, Deployment};
 use crate::keys::DECIDED_BY_CONTROLLER;

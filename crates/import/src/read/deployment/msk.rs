@@ -29,8 +29,8 @@ impl Deployment<'_> {
         if count.is_none() && version.is_none() {
             let configuration = resource(Some(self.resource_name));
             self.reading.msk_configurations.push(configuration);
-            // MSK's defaults depend on the cluster. The riskier ones are assumed, and a cluster in the input overrides
-            // them.
+            // This is a configuration resource. MSK's defaults depend on the cluster, so the riskier ones are added
+            // with the lowest precedence, and a cluster in the input overrides them.
             for (name, value) in msk_defaults(0, false) {
                 self.add_default(node, Scope::Inferred, name, value);
             }
@@ -67,8 +67,8 @@ impl Deployment<'_> {
     }
 }
 
-/// The name of the configuration resource that a cluster uses. Empty if Terraform refers to it through a variable or
-/// pins a revision.
+/// The name of the configuration resource that a cluster uses, or `None` if it uses none. The name is empty if the
+/// reference cannot be resolved, as with a variable, a data source or a pinned revision.
 fn configuration_name(cluster: &Node) -> Option<&str> {
     if let Some(info) = cluster.get("ConfigurationInfo") {
         let attribute = info.items("Arn/Fn::GetAtt").iter().chain(info.items("Arn"));
