@@ -68,10 +68,10 @@ pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     reading.index.clear();
     reading.partitions.sort_by_key(|(at, _)| *at);
     reading.entries.sort_by_key(|entry| entry.at);
-    attachment::check(&mut reading);
-    sections::apply(&mut reading);
+    attachment::check_msk_configurations(&mut reading);
+    sections::finalize_entries(&mut reading);
     quorum::infer_dynamic_voters(&mut reading);
-    producer::check(&mut reading);
+    producer::warn_missing_acks(&mut reading);
     completeness::check_counts(&mut reading);
     Ok(reading)
 }

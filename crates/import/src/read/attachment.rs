@@ -9,7 +9,7 @@ use crate::reading::Reading;
 
 /// Marks the settings of an unused configuration, or of a cluster whose configuration is missing, as unverified, and
 /// drops their defaults. If the input has no cluster at all, every configuration is assumed to be in use.
-pub fn check(reading: &mut Reading) {
+pub fn check_msk_configurations(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
     let names = configurations.iter();
@@ -23,13 +23,13 @@ pub fn check(reading: &mut Reading) {
         let name = cluster.configuration.as_deref();
         name.is_some_and(|name| !defined.contains(name))
     });
-    let mut doubtful = BTreeSet::new();
+    let mut unmatched_sections = BTreeSet::new();
     let unused = unused.map(|it| (it, UncertainConfig::Unattached));
     for (resource, kind) in
         unused.chain(undefined.map(|it| (it, UncertainConfig::UnseenConfiguration)))
     {
         reading.add_uncertain_config(resource.at, kind);
-        doubtful.insert(resource.section);
+        unmatched_sections.insert(resource.section);
     }
     // A cluster without a configuration is uncertain if another cluster has one: settings are merged across clusters,
     // so that configuration would hide this cluster's defaults.
@@ -40,7 +40,7 @@ pub fn check(reading: &mut Reading) {
     }
     reading.entries.retain_mut(|entry| {
         let layer = &mut entry.layer;
-        if !doubtful.contains(&layer.section) {
+        if !unmatched_sections.contains(&layer.section) {
             return true;
         }
         layer.is_unverified = true;

@@ -38,7 +38,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         for (key, value) in pairs(&text) {
             let key = keys::dotted(key);
             release::read_setting(&key, value, line.at, reading);
-            quorum::read_bootstrap(&key, value, line.at, reading);
+            quorum::read_bootstrap_controllers(&key, value, line.at, reading);
             match (key.as_str(), &block.scope) {
                 (RACK, Scope::Broker(node)) => reading.add_listed_rack(*node, value),
                 (RACK, Scope::Static) => reading.racks.add_configured(line.section, value),

@@ -13,15 +13,15 @@ use crate::reading::{Format, Reading};
 use crate::software::{self, MIRROR_MAKER, QUARKUS};
 
 /// The start of the config literal for kafka-go's `NewWriter`, which treats `RequiredAcks: 0` as `all`.
-pub const WRITER_CONFIG: &str = "kafka.WriterConfig{";
+pub const WRITER_CONFIG_MARKER: &str = "kafka.WriterConfig{";
 
 /// Substrings of source code or dependency lists, and the client library that each indicates.
-const LIBRARIES: [(&str, Client); 13] = [
+const LIBRARY_MARKERS: [(&str, Client); 13] = [
     ("sarama.NewConfig", Client::Sarama),
     ("sarama.NewSyncProducer", Client::Sarama),
     ("sarama.NewAsyncProducer", Client::Sarama),
     ("kafka.Writer{", Client::KafkaGo),
-    (WRITER_CONFIG, Client::KafkaGo),
+    (WRITER_CONFIG_MARKER, Client::KafkaGo),
     ("kafkajs", Client::KafkaJs),
     ("confluent_kafka", Client::Librdkafka),
     ("confluent-kafka-go", Client::Librdkafka),
@@ -33,7 +33,7 @@ const LIBRARIES: [(&str, Client); 13] = [
 ];
 
 /// The prefixes of Spring properties, in the order in which they are merged into a producer's config.
-const SPRING_GROUPS: [&str; 6] = [
+const SPRING_KEY_PREFIXES: [&str; 6] = [
     "spring.cloud.stream.kafka.binder.",
     "spring.kafka.properties.",
     "spring.kafka.producer.",
@@ -43,7 +43,7 @@ const SPRING_GROUPS: [&str; 6] = [
 ];
 
 /// The key suffixes that follow the name of a Quarkus channel, as in `mp.messaging.outgoing.NAME.topic`.
-const CHANNEL_ATTRIBUTES: [&str; 6] = [
+const CHANNEL_KEY_SUFFIXES: [&str; 6] = [
     ".connector",
     ".topic",
     ".acks",
@@ -84,7 +84,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         .iter()
         .filter(|line| !line.text.is_empty() && !line.is_comment())
     {
-        let library = LIBRARIES
+        let library = LIBRARY_MARKERS
             .iter()
             .find(|(mark, _)| mentions_library(line.text, mark));
         // kcat's log lines contain "rdkafka#", but do not show that a producer uses that library.
@@ -96,7 +96,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
             if previous.replace((line.section, mark)) != Some((line.section, mark)) {
                 let layer = Layer::new(Scope::SoftwareDefault, line.section);
                 for (name, value) in keys::client_defaults(client) {
-                    let waits_for_all = name == ACKS && mark == WRITER_CONFIG;
+                    let waits_for_all = name == ACKS && mark == WRITER_CONFIG_MARKER;
                     let value = if waits_for_all { "all" } else { &value };
                     reading.add_setting(Format::Properties, line.at, layer.clone(), name, value);
                 }
@@ -109,7 +109,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         }
     }
     if previous.is_some() {
-        skip_unset_acks(lines);
+        blank_zero_acks_lines(lines);
     }
 }
 
@@ -120,10 +120,10 @@ fn mentions_library(text: &str, mark: &str) -> bool {
 }
 
 /// Blanks each line that sets `RequiredAcks` to zero inside a `kafka.WriterConfig`, where zero means "use the default".
-fn skip_unset_acks(lines: &mut [Line]) {
+fn blank_zero_acks_lines(lines: &mut [Line]) {
     let mut depth = 0_usize;
     for line in lines {
-        let inside = match line.text.split_once(WRITER_CONFIG) {
+        let inside = match line.text.split_once(WRITER_CONFIG_MARKER) {
             Some((_, rest)) => {
                 depth = 1;
                 rest
@@ -164,7 +164,7 @@ pub fn read_literal_acks(
         if is_literal {
             let layer = Layer {
                 section: context.layer.section,
-                is_unverified: !context.is_verbatim(),
+                is_unverified: !context.is_passed_to_kafka(),
                 ..Layer::default()
             };
             reading.has_client = true;
@@ -215,7 +215,7 @@ pub fn read_framework(
     let after = |marker| path.split_once(marker).map(|(_, rest)| rest);
     let (mut has_default, mut is_uncertain) = (false, true);
     if let Some(rest) = after("mp.messaging.outgoing.") {
-        let channel = CHANNEL_ATTRIBUTES
+        let channel = CHANNEL_KEY_SUFFIXES
             .iter()
             .find_map(|attribute| rest.strip_suffix(attribute));
         has_default =
@@ -223,8 +223,8 @@ pub fn read_framework(
         is_uncertain = false;
         layer.channel = channel.map(Rc::from);
     } else if path.contains("spring.kafka.") || path.contains("spring.cloud.stream.") {
-        let group = SPRING_GROUPS.iter().rposition(|group| path.contains(group));
-        layer.spring_rank = Some(group.unwrap_or(SPRING_GROUPS.len()) as u8);
+        let group = SPRING_KEY_PREFIXES.iter().rposition(|group| path.contains(group));
+        layer.spring_rank = Some(group.unwrap_or(SPRING_KEY_PREFIXES.len()) as u8);
         if path.contains("kafka.streams.") {
             layer.channel = Some("streams".into());
         } else if let Some(rest) = after(".bindings.") {

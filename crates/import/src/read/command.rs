@@ -35,7 +35,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
         && (command.contains("KAFKA_") || !has("run"))
     {
         image.read_tag(tag, at, reading);
-        if has("run") && context.is_verbatim() {
+        if has("run") && context.is_passed_to_kafka() {
             enter_docker_run(command, image.software(tag), at, context, reading);
         }
     }
@@ -61,7 +61,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
         return false;
     }
     let topic = option("--topic").or(entity("topics"));
-    context.layer.is_unverified |= !context.is_verbatim();
+    context.layer.is_unverified |= !context.is_passed_to_kafka();
     if topic.is_some() || factor.is_some() {
         reading.formats.insert(context.format);
         context.layer.scope = reading.add_topic(topic.and_then(topic_name), ShownConfigs::Hidden);

@@ -34,9 +34,9 @@ const ERROR_PHRASES: [&str; 9] = [
     "closed by remote host",
 ];
 /// Parts of a command line that make `kafka-topics.sh --describe` list only some topics.
-const FILTERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
+const TOPIC_FILTER_MARKERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
 /// The programs that drop no line of their input. Any other program in a pipeline may be a filter.
-const PASS_THROUGH: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
+const PASS_THROUGH_PROGRAMS: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
 
 /// Finds the `--describe` commands that list only part of a cluster.
 pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
@@ -82,9 +82,9 @@ fn has_filter(command: &str) -> bool {
     let keeps_lines = |stage: &str| {
         let path = stage.trim_start_matches('&').split_whitespace().next();
         path.and_then(|path| path.rsplit('/').next())
-            .is_some_and(|program| PASS_THROUGH.contains(&program))
+            .is_some_and(|program| PASS_THROUGH_PROGRAMS.contains(&program))
     };
-    FILTERS.iter().any(|filter| command.contains(filter))
+    TOPIC_FILTER_MARKERS.iter().any(|filter| command.contains(filter))
         || !arguments
             .replace("||", ";")
             .split('|')

@@ -11,9 +11,9 @@ use super::tree::Node;
 pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
     let has_id = ["NODE_ID", "BROKER_ID"]
         .iter()
-        .any(|name| variable(service, name).is_some());
+        .any(|name| kafka_variable(service, name).is_some());
     let is_configured = has_broker_image && service.has_any(&["environment", "env_file"]);
-    let is_controller = variable(service, "PROCESS_ROLES") == Some("controller");
+    let is_controller = kafka_variable(service, "PROCESS_ROLES") == Some("controller");
     let replicas = service.text("deploy/replicas").or(service.text("scale"));
     ((has_id || is_configured) && !is_controller)
         .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
@@ -21,7 +21,7 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
 
 /// The tmpfs mount that holds a broker's log directory, if there is one.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
-    let directories = match variable(service, "LOG_DIRS") {
+    let directories = match kafka_variable(service, "LOG_DIRS") {
         Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
         None => image.data_directories().to_vec(),
     };
@@ -53,7 +53,7 @@ pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option
 }
 
 /// The name of the volume, or the path on the host, that a mount takes its files from.
-pub fn volume_name(mount: &Node) -> Option<&str> {
+pub fn mount_source(mount: &Node) -> Option<&str> {
     let short = mount.scalar().and_then(|text| text.split(':').next());
     short.or(mount.text("source"))
 }
@@ -70,7 +70,7 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
         } else if container::broker_image(service).is_none()
             || service.has_any(&["command", "entrypoint"])
         {
-            for name in service.items("volumes").iter().filter_map(volume_name) {
+            for name in service.items("volumes").iter().filter_map(mount_source) {
                 names.remove(name);
             }
         }
@@ -79,7 +79,7 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
 }
 
 /// The value of the environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
-fn variable<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
+fn kafka_variable<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
     let entries = service.get("environment")?.entries().iter();
     let entries = entries.filter_map(|(key, value)| Some((&**key, value.scalar()?)));
     let items = service

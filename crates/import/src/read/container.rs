@@ -3,7 +3,7 @@
 use super::image::Image;
 use super::tree::Node;
 
-const TOOLS: [&str; 6] = [
+const TOOL_COMMAND_MARKERS: [&str; 6] = [
     "kafka-topics",
     "kafka-console",
     "kafka-configs",
@@ -34,7 +34,7 @@ const CONNECT_IMAGES: [&str; 6] = [
 /// The folders from which the known images take a `server.properties`.
 const CONFIG_FOLDERS: [&str; 3] = ["/kafka/config", "/mnt/shared/config", "/etc/kafka"];
 
-fn name_node(node: &Node) -> Option<&Node> {
+fn image_name_node(node: &Node) -> Option<&Node> {
     let image = node.get("image")?;
     let name = image.get("repository").or(image.get("application"));
     Some(name.unwrap_or(image))
@@ -42,12 +42,12 @@ fn name_node(node: &Node) -> Option<&Node> {
 
 /// The name of a container's image, whether or not the import knows that image.
 pub fn image_name(node: &Node) -> Option<&str> {
-    name_node(node)?.scalar().filter(|name| !name.is_empty())
+    image_name_node(node)?.scalar().filter(|name| !name.is_empty())
 }
 
 /// The known image that a container or chart runs as a broker, its tag, and the node that has the tag.
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
-    let name = name_node(node)?;
+    let name = image_name_node(node)?;
     let (image, inline_tag) = Image::parse(name.scalar()?)?;
     let tag = node.get("image/tag").or(node.get("imageTag"));
     let text = tag.and_then(Node::scalar).unwrap_or(inline_tag);
@@ -61,19 +61,19 @@ pub fn runs_broker(node: &Node) -> bool {
         let last = name.rsplit('/').next().unwrap_or_default();
         last.split([':', '@']).next() == Some("kafka")
     };
-    let mounts_file = mounts(node).any(|(_, target)| target.ends_with("/server.properties"));
+    let mounts_file = mounts_with_targets(node).any(|(_, target)| target.ends_with("/server.properties"));
     (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_tool(node)
 }
 
 /// Whether a container only uses the image's tools, for example to create topics.
 pub fn runs_tool(node: &Node) -> bool {
     let is_broker = starts_kafka_itself(node)
-        || texts(node, &["environment", "env"]).any(|variable| {
+        || strings_under(node, &["environment", "env"]).any(|variable| {
             ["LISTENERS", "NODE_ID", "PROCESS_ROLES"]
                 .iter()
                 .any(|word| variable.contains(word))
         });
-    !is_broker && commands(node).any(|command| TOOLS.iter().any(|tool| command.contains(tool)))
+    !is_broker && commands(node).any(|command| TOOL_COMMAND_MARKERS.iter().any(|tool| command.contains(tool)))
 }
 
 /// Whether a container calls `kafka-server-start`, bypassing the image's script that turns variables into settings.
@@ -100,18 +100,18 @@ pub fn runs_connect(node: &Node) -> bool {
 }
 
 /// The first mount that may supply a `server.properties`: the file itself or a config folder.
-pub fn mounted_config(node: &Node) -> Option<&Node> {
+pub fn config_mount(node: &Node) -> Option<&Node> {
     let is_config = |target: &str| {
         target.ends_with("/server.properties")
             || CONFIG_FOLDERS
                 .iter()
                 .any(|folder| target.trim_end_matches('/').ends_with(folder))
     };
-    let (mount, _) = mounts(node).find(|(_, target)| is_config(target))?;
+    let (mount, _) = mounts_with_targets(node).find(|(_, target)| is_config(target))?;
     Some(mount)
 }
 
-fn mounts(node: &Node) -> impl Iterator<Item = (&Node, &str)> {
+fn mounts_with_targets(node: &Node) -> impl Iterator<Item = (&Node, &str)> {
     let mounts = node
         .items("volumes")
         .iter()
@@ -126,11 +126,11 @@ fn mounts(node: &Node) -> impl Iterator<Item = (&Node, &str)> {
 }
 
 fn commands(node: &Node) -> impl Iterator<Item = &str> {
-    texts(node, &["command", "entrypoint", "args"])
+    strings_under(node, &["command", "entrypoint", "args"])
 }
 
 /// The strings, list items and map keys below these keys.
-fn texts<'a>(node: &'a Node, keys: &'static [&str]) -> impl Iterator<Item = &'a str> {
+fn strings_under<'a>(node: &'a Node, keys: &'static [&str]) -> impl Iterator<Item = &'a str> {
     keys.iter().flat_map(move |key| {
         let items = node.items(key).iter();
         let entries = node.get(key).map(Node::entries).unwrap_or_default();

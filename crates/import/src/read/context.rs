@@ -48,7 +48,7 @@ impl Context {
     }
 
     /// Converts a dotted path from the top of the document to one from the top of the config of `software`.
-    pub fn relative(&self, path: &str) -> String {
+    pub fn relative_path(&self, path: &str) -> String {
         let own = path.get(self.root..).unwrap_or_default();
         join(
             self.prefix.as_deref().unwrap_or_default(),
@@ -57,13 +57,13 @@ impl Context {
     }
 
     /// The relative path of the map or string that holds a key.
-    pub fn parent(&self, path: &str, key: &str) -> String {
-        self.relative(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
+    pub fn parent_path(&self, path: &str, key: &str) -> String {
+        self.relative_path(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
     /// A key's parent path within an application's config. `None` unless the key is in a plain file or is an
     /// environment variable of a container.
-    pub fn application_parent<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
+    pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is(&PLATFORM) {
             is_passed.then_some("")
@@ -78,7 +78,7 @@ impl Context {
             .software
             .map(|software| (software.usage(key), software));
         let applications = self.applications.iter().filter_map(|&application| {
-            let parent = self.application_parent(key.parent, key.text)?;
+            let parent = self.application_parent_path(key.parent, key.text)?;
             // Client libraries do not read environment variables.
             let can_read = !is_variable(key.text) || application.name != LIBRARIES.name;
             can_read.then(|| (application.usage(&InputKey { parent, ..*key }), application))
@@ -92,15 +92,15 @@ impl Context {
     }
 
     /// Whether this text is in a place whose settings `software` passes to Kafka unchanged.
-    pub fn is_verbatim(&self) -> bool {
+    pub fn is_passed_to_kafka(&self) -> bool {
         self.software
-            .is_some_and(|software| software.holds_config(&self.relative("")))
+            .is_some_and(|software| software.holds_config(&self.relative_path("")))
     }
 
     /// The known software for which the map at this path defines a topic.
     pub fn topic_software(&self, path: &str) -> Option<&'static Software> {
         let applications = self.applications.iter().filter(|_| self.is(&KAFKA));
-        let path = self.relative(path);
+        let path = self.relative_path(path);
         self.software
             .iter()
             .chain(applications)

@@ -19,9 +19,9 @@ use crate::software::{
     CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PLATFORM, Software, TOOLS,
     confluent_operator_defaults,
 };
-pub use msk::MSK_CONFIGURATION;
+pub use msk::MSK_CONFIGURATION_PREFIX;
 
-const BROKER: NodeRoles = NodeRoles {
+const BROKER_ONLY_ROLES: NodeRoles = NodeRoles {
     is_broker: true,
     is_controller: false,
 };
@@ -58,7 +58,7 @@ impl Deployment<'_> {
         match node.text("kind") {
             Some("Kafka") => self.read_kafka_resource(node),
             Some("KafkaNodePool") => self.read_node_pool(node),
-            Some("KRaftController") => self.read_controller(node),
+            Some("KRaftController") => self.read_kraft_controller(node),
             Some("StatefulSet" | "Deployment") => self.read_workload(node),
             _ => {}
         }
@@ -105,12 +105,12 @@ impl Deployment<'_> {
             return;
         };
         self.reading.has_known_image = true;
-        let mount = container::mounted_config(node).filter(|mount| {
-            compose::volume_name(mount)
+        let mount = container::config_mount(node).filter(|mount| {
+            compose::mount_source(mount)
                 .is_none_or(|name| !self.reading.empty_volumes.contains(name))
         });
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
-            self.warn_unseen_file(file);
+            self.warn_external_file(file);
         } else if mount.is_some() || self.context.is(&CUSTOM_CONFIG_CONTAINER) {
             let at = (self.locate)(mount.unwrap_or(image));
             self.reading.mounted_config.get_or_insert(at);
@@ -126,7 +126,7 @@ impl Deployment<'_> {
     }
 
     /// Warns that min ISR is unresolved, because settings come from a file that is not in the input.
-    fn warn_unseen_file(&mut self, node: &Node) {
+    fn warn_external_file(&mut self, node: &Node) {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
 
@@ -158,13 +158,13 @@ impl Deployment<'_> {
             let count = node
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));
-            self.add_pool(self.standalone_id(node), "", count, BROKER);
+            self.add_pool(self.single_deployment_id(node), "", count, BROKER_ONLY_ROLES);
             self.warn_if_ephemeral_storage(node.get("spec/kafka/storage"));
         }
     }
 
     /// Reads Confluent's `KRaftController` resource.
-    fn read_controller(&mut self, node: &Node) {
+    fn read_kraft_controller(&mut self, node: &Node) {
         self.record_software(node);
         let at = (self.locate)(node);
         let roles = NodeRoles {
@@ -172,7 +172,7 @@ impl Deployment<'_> {
             is_controller: true,
         };
         self.add_pool(
-            self.standalone_id(node),
+            self.single_deployment_id(node),
             "",
             node.get("spec/replicas"),
             roles,
@@ -210,7 +210,7 @@ impl Deployment<'_> {
             .into_iter()
             .flat_map(|storage| storage.items("volumes").iter().chain([storage]));
         let mut types = volumes.filter_map(|volume| volume.get("type"));
-        self.warn_ephemeral(types.find(|kind| kind.scalar() == Some("ephemeral")));
+        self.warn_ephemeral_at(types.find(|kind| kind.scalar() == Some("ephemeral")));
     }
 
     fn read_workload(&mut self, node: &Node) {
@@ -236,7 +236,7 @@ impl Deployment<'_> {
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
             || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
-        self.warn_ephemeral(
+        self.warn_ephemeral_at(
             volumes()
                 .find_map(|volume| volume.get("emptyDir"))
                 .filter(|_| !persists),
@@ -244,8 +244,8 @@ impl Deployment<'_> {
         if node.text("kind") == Some("StatefulSet") {
             let id = DeploymentId::StatefulSets(namespace(node));
             match node.get("spec/replicas") {
-                None => self.add_nodes(id, node, &self.name(node), 1, BROKER),
-                count => self.add_pool(id, &self.name(node), count, BROKER),
+                None => self.add_nodes(id, node, &self.name(node), 1, BROKER_ONLY_ROLES),
+                count => self.add_pool(id, &self.name(node), count, BROKER_ONLY_ROLES),
             }
         }
     }
@@ -259,10 +259,10 @@ impl Deployment<'_> {
         for (name, service) in services.entries() {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
-                self.warn_ephemeral(compose::data_on_tmpfs(file, service, image));
+                self.warn_ephemeral_at(compose::data_on_tmpfs(file, service, image));
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
-                self.add_nodes(id.clone(), service, name, count, BROKER);
+                self.add_nodes(id.clone(), service, name, count, BROKER_ONLY_ROLES);
             }
         }
     }
@@ -279,7 +279,7 @@ impl Deployment<'_> {
         self.reading.warn((self.locate)(node), problem);
     }
 
-    fn standalone_id(&self, node: &Node) -> DeploymentId {
+    fn single_deployment_id(&self, node: &Node) -> DeploymentId {
         DeploymentId::Single((self.locate)(node))
     }
 
@@ -307,7 +307,7 @@ impl Deployment<'_> {
         self.reading.add_pool(id, name, Pool { at, count, roles });
     }
 
-    fn warn_ephemeral(&mut self, node: Option<&Node>) {
+    fn warn_ephemeral_at(&mut self, node: Option<&Node>) {
         if let Some(node) = node {
             self.warn(node, Problem::EphemeralStorage);
         }

@@ -16,7 +16,7 @@ use crate::problem::Problem;
 use crate::reading::{Format, Reading, ShownConfigs};
 
 /// The maximum number of input lines that are joined into one unwrapped line.
-const MAX_WRAPPED: usize = 60;
+const MAX_WRAPPED_LINES: usize = 60;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut topic = String::new();
@@ -33,7 +33,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             index += 1;
             continue;
         }
-        let (joined, count) = unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED)]);
+        let (joined, count) = unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED_LINES)]);
         for mut record in records(&joined) {
             if let Some(name) = record.get(Field::Topic).and_then(topic_name) {
                 name.clone_into(&mut topic);

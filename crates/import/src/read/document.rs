@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::deployment::Deployment;
 use super::fields::topic_name;
-use super::identify::{MapOwner, identify, is_chart};
+use super::identify::{MapOwner, identify_owner, is_chart};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
@@ -196,7 +196,7 @@ impl<'a> Visitor<'a> {
         }
         let mut identified = None;
         if context.is(&KAFKA) && context.prefix.is_none() {
-            match identify(&self.keys, node) {
+            match identify_owner(&self.keys, node) {
                 MapOwner::Inherited => {}
                 MapOwner::Known(software) => {
                     identified = Some(software);
@@ -339,7 +339,7 @@ impl<'a> Visitor<'a> {
         let mut context = Context {
             embedded: true,
             root: 0,
-            prefix: Some(outer.relative(&self.path).into()),
+            prefix: Some(outer.relative_path(&self.path).into()),
             ..outer.clone()
         };
         if [".properties", ".yml", ".yaml"]
@@ -348,7 +348,7 @@ impl<'a> Visitor<'a> {
         {
             context.layer.section = self.reading.new_section();
             context.layer.profile = client::profile_of_file(self.key(0));
-            let parent = outer.parent(&self.path, self.key(0));
+            let parent = outer.parent_path(&self.path, self.key(0));
             let is_data = outer.is(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
             self.reading.has_config_map_properties |=
                 is_data && self.key(0).ends_with("server.properties");

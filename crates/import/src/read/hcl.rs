@@ -9,7 +9,7 @@ use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Body, Structure};
 
 use super::context::Context;
-use super::deployment::MSK_CONFIGURATION;
+use super::deployment::MSK_CONFIGURATION_PREFIX;
 use super::document;
 use super::line::{Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
@@ -17,7 +17,7 @@ use crate::limit::InputLimit;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading};
 
-const BLOCKS: [&str; 7] = [
+const BLOCK_STARTS: [&str; 7] = [
     "resource \"",
     "variable \"",
     "module \"",
@@ -29,7 +29,7 @@ const BLOCKS: [&str; 7] = [
 
 pub fn read(lines: &mut [Line], context: &Context, reading: &mut Reading) {
     let opens = |line: &Line| {
-        BLOCKS
+        BLOCK_STARTS
             .iter()
             .any(|block| line.text.trim_start().starts_with(block))
     };
@@ -169,7 +169,7 @@ impl Converter<'_> {
                 Value::Map(entries.collect())
             }
             // A reference to an MSK configuration is kept as text, because it shows which configuration a cluster uses.
-            _ if source.contains(MSK_CONFIGURATION) && source.contains(".arn") => {
+            _ if source.contains(MSK_CONFIGURATION_PREFIX) && source.contains(".arn") => {
                 Value::Scalar(format!("${{{source}}}").into())
             }
             _ => match self

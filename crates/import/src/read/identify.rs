@@ -37,7 +37,7 @@ impl From<Option<&'static Software>> for MapOwner {
 
 /// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in which a list's items
 /// repeat the list's key.
-pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
+pub fn identify_owner(keys: &[&str], node: &Node) -> MapOwner {
     // kubectl wraps several resources in the `items` of a `kind: List`, which is skipped.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
         [] if node.has_any(&["kind"]) => identify_resource(node),
@@ -57,10 +57,10 @@ pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
         {
             identify_container(node)
         }
-        ["spec", pod @ .., list, _] if is_pod(pod) && *list == "containers" => {
+        ["spec", pod @ .., list, _] if is_pod_spec_path(pod) && *list == "containers" => {
             identify_container(node)
         }
-        ["spec", pod @ .., list, _] if is_pod(pod) && *list == "initContainers" => {
+        ["spec", pod @ .., list, _] if is_pod_spec_path(pod) && *list == "initContainers" => {
             MapOwner::Known(&known::TOOLS)
         }
         ["resource", "aws_msk_cluster" | "aws_msk_configuration", _] => {
@@ -78,7 +78,7 @@ pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
     }
 }
 
-fn is_pod(keys: &[&str]) -> bool {
+fn is_pod_spec_path(keys: &[&str]) -> bool {
     matches!(
         keys,
         [] | ["template", "spec"] | ["jobTemplate", "spec", "template", "spec"]
@@ -96,7 +96,7 @@ fn identify_resource(node: &Node) -> MapOwner {
             let is_known = ["Kafka", "KafkaTopic", "KRaftController"].contains(&kind)
                 && node
                     .get("spec")
-                    .is_none_or(|spec| uses_image(spec, Image::Confluent));
+                    .is_none_or(|spec| has_no_image_other_than(spec, Image::Confluent));
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
         // Any other API group with a dot is assumed to belong to an unknown operator.
@@ -119,7 +119,7 @@ fn identify_strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
         "KafkaTopic" => Some(&known::STRIMZI_TOPIC),
         "Kafka" => node
             .get("spec/kafka")
-            .is_none_or(|kafka| uses_image(kafka, Image::Strimzi))
+            .is_none_or(|kafka| has_no_image_other_than(kafka, Image::Strimzi))
             .then_some(&known::STRIMZI),
         "KafkaNodePool" => Some(&known::STRIMZI_NODE_POOL),
         "KafkaConnect" | "KafkaConnector" | "KafkaMirrorMaker2" => Some(&known::STRIMZI_CONNECT),
@@ -142,7 +142,7 @@ fn identify_container(node: &Node) -> MapOwner {
         return MapOwner::Known(&known::PLATFORM);
     };
     if container::starts_kafka_itself(node)
-        || (image == Image::Bitnami && container::mounted_config(node).is_some())
+        || (image == Image::Bitnami && container::config_mount(node).is_some())
     {
         return MapOwner::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
@@ -184,13 +184,13 @@ fn identify_chart(node: &Node) -> Option<&'static Software> {
 }
 
 /// Whether a chart or a resource names either no image or the `wanted` one.
-fn uses_image(node: &Node, wanted: Image) -> bool {
+fn has_no_image_other_than(node: &Node, wanted: Image) -> bool {
     container::image_name(node)
         .is_none_or(|name| Image::parse(name).is_some_and(|(image, _)| image == wanted))
 }
 
 fn identify_cp_helm(node: &Node) -> Option<&'static Software> {
-    uses_image(node, Image::Confluent).then_some(&known::CP_HELM)
+    has_no_image_other_than(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
 /// Identifies the generation of Bitnami's chart. If keys of several generations are mixed, the newest is chosen,
@@ -216,10 +216,10 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     };
     // Since chart 24, a top-level `replicaCount` has no effect. Values that combine it with newer keys may be for
     // another chart.
-    let is_in_doubt = node.has_any(&["replicaCount"])
+    let may_be_other_chart = node.has_any(&["replicaCount"])
         && !node.has_any(&["controller", "broker", "image"])
         && node.has_any(&["overrideConfiguration", "extraConfig", "extraConfigYaml"]);
-    (uses_image(node, Image::Bitnami) && !is_in_doubt).then_some(software)
+    (has_no_image_other_than(node, Image::Bitnami) && !may_be_other_chart).then_some(software)
 }
 
 /// A Bitnami chart's values for all nodes, and for each group of nodes.

@@ -1,6 +1,6 @@
 //! Container images of brokers: their names, the release in their tags, and where they keep logs.
 
-use super::release::{after_scala, leading_version};
+use super::release::{strip_scala_version, leading_version};
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
@@ -89,7 +89,7 @@ impl Image {
                 .split_once("-kafka-")
                 .map(|(_, tag)| leading_version(tag).to_owned()),
             Image::Apache | Image::Bitnami | Image::Wurstmeister => {
-                Some(leading_version(after_scala(tag).unwrap_or(tag)).to_owned())
+                Some(leading_version(strip_scala_version(tag).unwrap_or(tag)).to_owned())
             }
         };
         match release.as_deref() {

@@ -5,7 +5,7 @@ use crate::keys::{
 };
 
 /// Substrings to search for in [`keys::dotted`] text, and the setting that each suggests.
-const PHRASES: [(&str, &str); 24] = [
+const SETTING_PHRASES: [(&str, &str); 24] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
     (".producer.ack.", ACKS),
@@ -34,7 +34,7 @@ const PHRASES: [(&str, &str); 24] = [
 
 /// Substrings of code that builds a topic. The replication factor in such code is an argument or a default, which the
 /// import cannot read.
-const TOPIC_BUILDERS: [&str; 12] = [
+const TOPIC_BUILDER_MARKERS: [&str; 12] = [
     "TopicBuilder",
     "NewTopic(",
     "NewTopic::new",
@@ -50,7 +50,7 @@ const TOPIC_BUILDERS: [&str; 12] = [
 ];
 
 /// Words that mark a key as another component's setting, such as `storage` in `config.storage.replication.factor`.
-const OTHER_COMPONENTS: [&str; 18] = [
+const OTHER_COMPONENT_WORDS: [&str; 18] = [
     "reporter",
     "confluent",
     "storage",
@@ -73,7 +73,7 @@ const OTHER_COMPONENTS: [&str; 18] = [
 
 /// The key prefixes before `.replication.factor` for the topics of tiered storage, Connect, MirrorMaker and Schema
 /// Registry.
-const COMPONENT_TOPICS: [&str; 10] = [
+const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "remote.log.metadata.topic",
     "topic.creation.default",
     "config.storage",
@@ -86,10 +86,10 @@ const COMPONENT_TOPICS: [&str; 10] = [
     "kafkastore.topic",
 ];
 
-/// The entry of [`COMPONENT_TOPICS`] whose replication factor a dotted key sets.
+/// The entry of [`COMPONENT_TOPIC_KEY_PREFIXES`] whose replication factor a dotted key sets.
 pub fn component_topic(key: &str) -> Option<&'static str> {
     let prefix = key.strip_suffix(".replication.factor")?;
-    COMPONENT_TOPICS
+    COMPONENT_TOPIC_KEY_PREFIXES
         .into_iter()
         .find(|topic| prefix.ends_with(topic))
 }
@@ -97,7 +97,7 @@ pub fn component_topic(key: &str) -> Option<&'static str> {
 /// The settings that a text seems to be about.
 pub fn settings(text: &str) -> Vec<&'static str> {
     let words = format!(".{}.", keys::dotted(text));
-    let found = PHRASES.iter().filter(|(phrase, _)| words.contains(phrase));
+    let found = SETTING_PHRASES.iter().filter(|(phrase, _)| words.contains(phrase));
     let mut names = Vec::from_iter(found.map(|(_, name)| *name));
     names.dedup();
     if builds_topic(text) && !names.contains(&REPLICATION_FACTOR) {
@@ -109,7 +109,7 @@ pub fn settings(text: &str) -> Vec<&'static str> {
 pub fn builds_topic(code: &str) -> bool {
     code.contains("opic")
         && !code.starts_with("import ")
-        && TOPIC_BUILDERS.iter().any(|mark| code.contains(mark))
+        && TOPIC_BUILDER_MARKERS.iter().any(|mark| code.contains(mark))
 }
 
 /// The setting that a key resembles, unless it belongs to another component.
@@ -121,7 +121,7 @@ pub fn in_key(key: &str) -> Option<&'static str> {
     };
     let is_other = keys::dotted(key)
         .split('.')
-        .any(|word| OTHER_COMPONENTS.contains(&word));
+        .any(|word| OTHER_COMPONENT_WORDS.contains(&word));
     (!is_other).then_some(name)
 }
 

@@ -14,17 +14,17 @@ use crate::software::{
 };
 
 /// Keys that identify a broker's config even if it leaves every imported setting at its default.
-const BROKER_SIGNATURES: [&str; 5] = [
+const BROKER_IDENTIFYING_KEYS: [&str; 5] = [
     "broker.id",
     "node.id",
     "process.roles",
     "zookeeper.connect",
     "log.dirs",
 ];
-const CLIENT_SIGNATURES: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
+const CLIENT_IDENTIFYING_KEYS: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
 
 /// The prefixes of the imported broker settings, used to guess which one a misspelt key meant.
-const BROKER_PREFIXES: [(&str, &str); 7] = [
+const BROKER_KEY_PREFIXES: [(&str, &str); 7] = [
     ("offset", keys::OFFSETS_FACTOR),
     ("transaction", keys::TRANSACTIONS_FACTOR),
     ("default.", keys::DEFAULT_REPLICATION_FACTOR),
@@ -46,8 +46,8 @@ struct Pair<'a> {
 }
 
 impl Pair<'_> {
-    fn parent(&self) -> String {
-        self.context.parent(self.path, self.key)
+    fn parent_path(&self) -> String {
+        self.context.parent_path(self.path, self.key)
     }
 
     /// The key without Quarkus's `%profile.` prefix, and without the object name of a Go or C# field such as
@@ -67,7 +67,7 @@ impl Pair<'_> {
     /// Decides whether the surrounding software reads or ignores this key, which resembles `setting`.
     fn usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
         let (usage, software) = self.context.usage(&InputKey {
-            parent: &self.parent(),
+            parent: &self.parent_path(),
             text: self.bare_key(),
             setting,
             is_for_client: owner != Owner::Broker,
@@ -79,9 +79,9 @@ impl Pair<'_> {
     }
 
     /// Whether the key is a `spring.*` property, in a place from which Spring reads it.
-    fn is_spring(&self) -> bool {
-        let parent = self.parent();
-        let parent = self.context.application_parent(&parent, self.key);
+    fn is_spring_property(&self) -> bool {
+        let parent = self.parent_path();
+        let parent = self.context.application_parent_path(&parent, self.key);
         parent.is_some_and(|parent| join(parent, &keys::dotted(self.key)).starts_with("spring."))
     }
 }
@@ -109,13 +109,13 @@ pub fn read(
     let path = if is_variable { &own_key } else { path };
     let mut layer = context.layer.clone();
     release::read_setting(&own_key, value, at, reading);
-    if quorum::read_bootstrap(&own_key, value, at, reading) {
+    if quorum::read_bootstrap_controllers(&own_key, value, at, reading) {
         return None;
     }
-    read_signature(&own_key, &pair, reading);
+    read_identifying_key(&own_key, &pair, reading);
     client::read_framework(path, key, value, at, context, &mut layer, reading);
     if !reading.has_standard_client {
-        reading.has_standard_client = (layer.spring_rank.is_some() && pair.is_spring())
+        reading.has_standard_client = (layer.spring_rank.is_some() && pair.is_spring_property())
             || context.is(&STRIMZI_CONNECT)
             || context.is(&CONNECT_IMAGE)
             || (key.ends_with("bootstrap.servers")
@@ -174,13 +174,13 @@ pub fn read(
 /// Warns about a key that only resembles a setting.
 fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
     let (context, at) = (pair.context, pair.at);
-    let prefix = BROKER_PREFIXES
+    let prefix = BROKER_KEY_PREFIXES
         .into_iter()
         .find(|(prefix, _)| own_key.starts_with(prefix));
     let intended = prefix.map(|(_, name)| name).filter(|_| name != keys::ACKS);
     let is_passed_on = context
         .software
-        .is_some_and(|software| software.holds_config(&pair.parent()));
+        .is_some_and(|software| software.holds_config(&pair.parent_path()));
     if pair.key.starts_with("KAFKA_") && pair.usage(name, Owner::Broker, reading) == Usage::Ignored
     {
         reading.warn(at, Problem::IgnoredKey(name.to_owned()));
@@ -215,7 +215,7 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
 }
 
 /// Reads the keys that identify a config as a broker's or a client's, and a node's id, rack and roles.
-fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
+fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let Pair {
         value, context, at, ..
     } = *pair;
@@ -231,10 +231,10 @@ fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
             reading.racks.add_configured(section, value);
         }
     }
-    let broker = BROKER_SIGNATURES
+    let broker = BROKER_IDENTIFYING_KEYS
         .into_iter()
         .find(|signature| bare == *signature);
-    let client = CLIENT_SIGNATURES
+    let client = CLIENT_IDENTIFYING_KEYS
         .into_iter()
         .find(|signature| key.ends_with(signature));
     let Some(signature) = broker.or(client) else {

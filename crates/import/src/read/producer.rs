@@ -1,6 +1,6 @@
 //! Finds producers in source code that do not set `acks`, so that another producer's value is not assumed for them.
 
-use super::client::WRITER_CONFIG;
+use super::client::WRITER_CONFIG_MARKER;
 use super::line::{Line, trailing_comment};
 use super::mention;
 use crate::entry::Scope;
@@ -9,9 +9,9 @@ use crate::problem::Problem;
 use crate::reading::Reading;
 
 /// The constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
-const PYTHON: &str = "KafkaProducer(";
+const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
 /// Substrings of code that creates a producer or a config whose default may not be `acks=all`.
-const CONSTRUCTORS: [&str; 4] = [PYTHON, "kafka.Writer{", WRITER_CONFIG, "sarama.NewConfig("];
+const CONSTRUCTOR_MARKERS: [&str; 4] = [PYTHON_CONSTRUCTOR, "kafka.Writer{", WRITER_CONFIG_MARKER, "sarama.NewConfig("];
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for section in lines.chunk_by(|a, b| a.section == b.section) {
@@ -27,7 +27,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
             // Counting two producers on a line is enough to show that the first lacks `acks`.
             producers.extend(std::iter::repeat_n(
-                (line, text.contains(WRITER_CONFIG)),
+                (line, text.contains(WRITER_CONFIG_MARKER)),
                 count_producers(text).min(2),
             ));
             if sets_acks(text) {
@@ -40,16 +40,16 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         // If the section sets `acks`, record the first producer without it, unless that is the only producer: its
         // `acks` may precede its constructor. Otherwise record the first Python producer, whose default depends on the
         // version.
-        let hidden = producers.iter().find(|(line, is_set)| {
+        let without_acks = producers.iter().find(|(line, is_set)| {
             if has_acks {
                 !is_set && producers.len() > 1
             } else {
-                line.text.contains(PYTHON)
+                line.text.contains(PYTHON_CONSTRUCTOR)
             }
         });
         reading
             .producers_without_acks
-            .extend(hidden.map(|(line, _)| line.at));
+            .extend(without_acks.map(|(line, _)| line.at));
     }
 }
 
@@ -59,7 +59,7 @@ fn count_producers(code: &str) -> usize {
     }
     let has_no_config =
         code.contains("sarama.New") && code.contains("Producer(") && code.contains(", nil)");
-    let counts = CONSTRUCTORS.iter().map(|mark| code.matches(mark).count());
+    let counts = CONSTRUCTOR_MARKERS.iter().map(|mark| code.matches(mark).count());
     counts.sum::<usize>() + usize::from(has_no_config)
 }
 
@@ -72,7 +72,7 @@ fn sets_acks(text: &str) -> bool {
 }
 
 /// Warns about the producers without `acks` if a value from elsewhere would be applied to them.
-pub fn check(reading: &mut Reading) {
+pub fn warn_missing_acks(reading: &mut Reading) {
     let has_other_value = reading.entries.iter().any(|entry| {
         entry.name == ACKS
             && !(reading.has_kafka_python_version && entry.layer.scope == Scope::SoftwareDefault)

@@ -14,7 +14,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
     let mut lines = lines
         .iter()
         .filter(|line| !line.text.is_empty() && !line.is_comment());
-    let mut nesting = Nesting::default();
+    let mut nesting = NestingTracker::default();
     while let Some(line) = lines.next().filter(|_| reading.exceeded.is_none()) {
         let mut text = line.text.trim().to_owned();
         while text.ends_with('\\')
@@ -62,20 +62,20 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
 
 /// Tracks the headings of INI and TOML files, and the blocks of formats such as HOCON. Kafka's files have neither.
 #[derive(Default)]
-struct Nesting {
+struct NestingTracker {
     section: Section,
     has_heading: bool,
     depth: usize,
 }
 
-impl Nesting {
+impl NestingTracker {
     /// Advances past a line, and returns whether it configures a program other than Kafka: it is below a heading, or it
     /// has a broker's setting inside braces.
     fn advance(&mut self, line: &str, section: Section) -> bool {
         if self.section != section {
-            *self = Nesting {
+            *self = NestingTracker {
                 section,
-                ..Nesting::default()
+                ..NestingTracker::default()
             };
         }
         let heading = line
@@ -192,7 +192,7 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             // A comma separates pairs, except in a list and in `30,000`, which must not be read as 30.
             let value = match value.split_once([',', ';']) {
                 Some((value, rest))
-                    if !is_list(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
+                    if !is_list_key(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
                 {
                     value
                 }
@@ -207,7 +207,7 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
         })
 }
 
-fn is_list(key: &str) -> bool {
+fn is_list_key(key: &str) -> bool {
     let ends = [
         "TOPICS",
         "ROLES",

@@ -103,13 +103,13 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     let mut voters = Vec::new();
     let is_leader = |row: &&Line| row.text.split_whitespace().next_back() == Some("Leader");
     let leader = rows.iter().find(is_leader);
-    let now = leader.and_then(last_caught_up);
+    let now = leader.and_then(last_caught_up_ms);
     for row in rows {
         match (node_id(row), row.text.split_whitespace().next_back()) {
             (Some(id), Some("Leader")) => voters.push(id),
             (Some(id), Some("Follower")) => {
                 let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
-                let times = now.zip(last_caught_up(row));
+                let times = now.zip(last_caught_up_ms(row));
                 if is_behind(lag, times.map(|(now, then)| now.saturating_sub(then))) {
                     reading.quorum.lagging.insert(id);
                 }
@@ -128,7 +128,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
 }
 
 /// When a node was last caught up, in milliseconds: since 1970, or with `--human-readable` a negative offset from now.
-fn last_caught_up(row: &Line) -> Option<i64> {
+fn last_caught_up_ms(row: &Line) -> Option<i64> {
     let mut cells = row.text.split_whitespace().rev().skip(1);
     match cells.next()? {
         "ago" => cells.nth(1)?.parse::<i64>().ok()?.checked_neg(),
@@ -150,7 +150,7 @@ fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
 
 /// Records the number of addresses in `controller.quorum.bootstrap.servers`, keeping the largest in the input. Returns
 /// whether the dotted `key` is that setting.
-pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Reading) -> bool {
+pub fn read_bootstrap_controllers(key: &str, value: &str, at: Location, reading: &mut Reading) -> bool {
     if !key.ends_with(BOOTSTRAP_CONTROLLERS) {
         return false;
     }

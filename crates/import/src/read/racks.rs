@@ -4,7 +4,7 @@ use super::fields::id;
 use super::line::Line;
 use crate::reading::{Format, Reading};
 
-const MAX_WORDS: usize = 20;
+const MAX_WORDS_PER_LINE: usize = 20;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     // The number of columns after the rack, while inside the table of endpoints.
@@ -12,7 +12,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut in_api_list = false;
     for line in lines {
         let text = line.text.trim();
-        let words = || Vec::from_iter(text.split_whitespace().take(MAX_WORDS));
+        let words = || Vec::from_iter(text.split_whitespace().take(MAX_WORDS_PER_LINE));
         if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
             trailing_columns = Some(words().len() - 4);
         } else if let Some((node, rack)) =

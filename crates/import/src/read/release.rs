@@ -11,7 +11,7 @@ use crate::location::Location;
 use crate::reading::Reading;
 
 /// Text that only a broker logs.
-const BROKER_LOG: [&str; 4] = [
+const BROKER_LOG_MARKERS: [&str; 4] = [
     "(kafka.server.",
     "[KafkaServer id",
     "[KafkaRaftServer",
@@ -21,7 +21,7 @@ const BROKER_LOG: [&str; 4] = [
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let has_broker_log = lines
         .iter()
-        .any(|line| BROKER_LOG.iter().any(|mark| line.text.contains(mark)));
+        .any(|line| BROKER_LOG_MARKERS.iter().any(|mark| line.text.contains(mark)));
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
@@ -52,7 +52,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                     if waits_for_all { "all" } else { "1" },
                 );
             }
-        } else if let Some(version) = after("kafka_").and_then(after_scala) {
+        } else if let Some(version) = after("kafka_").and_then(strip_scala_version) {
             // The tools may be from another release than the brokers, so only a path that a broker uses counts.
             if text.contains("server.properties")
                 || text.contains("kafka-server-start")
@@ -113,7 +113,7 @@ fn read_elr(level: &str, at: Location, reading: &mut Reading) {
 }
 
 /// Removes the Scala version from the start of an archive's version, such as `2.13-3.9.1`.
-pub fn after_scala(name: &str) -> Option<&str> {
+pub fn strip_scala_version(name: &str) -> Option<&str> {
     ["2.10-", "2.11-", "2.12-", "2.13-"]
         .iter()
         .find_map(|scala| name.strip_prefix(scala))

@@ -11,7 +11,7 @@ use crate::keys::{
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-pub fn apply(reading: &mut Reading) {
+pub fn finalize_entries(reading: &mut Reading) {
     drop_ignored_keys(reading);
     record_unknown_software(reading);
     for name in DECIDED_BY_CONTROLLER {
@@ -60,7 +60,7 @@ fn record_unknown_software(reading: &mut Reading) {
     let unverified = reading.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)
     });
-    let reader_of_file = reading
+    let unknown_file_consumer = reading
         .unknown_stateful_set
         .filter(|_| reading.has_broker_file)
         .or(reading
@@ -68,7 +68,7 @@ fn record_unknown_software(reading: &mut Reading) {
             .filter(|_| reading.has_config_map_properties))
         .filter(|_| !reading.has_known_image);
     let unverified = unverified.map(|entry| entry.at);
-    for at in unverified.into_iter().chain(reader_of_file) {
+    for at in unverified.into_iter().chain(unknown_file_consumer) {
         reading.add_unknown_software(at);
     }
     if let Some(at) = reading.mounted_config.filter(|_| !reading.has_broker_file) {

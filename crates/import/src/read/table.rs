@@ -11,7 +11,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut columns = Vec::new();
     let mut topic = "";
     for line in lines {
-        if let Some(name) = named_topic(line.text) {
+        if let Some(name) = parse_topic_heading(line.text) {
             topic = name;
         }
         if let Some(found) = header(line.text) {
@@ -21,7 +21,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             let mut cells = cells(line.text);
             let is_single_spaced = cells.len() == 1;
             if is_single_spaced {
-                cells = words(line.text);
+                cells = split_words(line.text);
             }
             let row = Fields(columns.iter().copied().zip(cells.iter().copied()).collect());
             if row.get(Field::Partition).and_then(id).is_none() {
@@ -40,7 +40,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
 }
 
 /// The topic in `Name: orders` or `Name  orders`.
-fn named_topic(line: &str) -> Option<&str> {
+fn parse_topic_heading(line: &str) -> Option<&str> {
     let name = line
         .trim()
         .strip_prefix("Name")?
@@ -60,14 +60,14 @@ fn header(line: &str) -> Option<Vec<Field>> {
         known.map_or(Field::Other, |(_, field)| *field)
     };
     let required = [Field::Partition, Field::Leader, Field::Replicas, Field::Isr];
-    [cells, words]
+    [cells, split_words]
         .into_iter()
         .map(|split| Vec::from_iter(split(line).into_iter().map(column)))
         .find(|columns| required.iter().all(|field| columns.contains(field)))
 }
 
 /// Splits a row at every space, except inside `[1 2]` and after a comma as in `1, 2`.
-fn words(line: &str) -> Vec<&str> {
+fn split_words(line: &str) -> Vec<&str> {
     let (mut in_list, mut previous) = (false, ' ');
     let separates = |c: char| {
         in_list = (in_list || c == '[') && c != ']';

@@ -17,7 +17,7 @@ use crate::software::{
 };
 
 /// Keys of Bitnami's chart, and the first release of Kafka whose charts all have them.
-const BITNAMI_KEYS: [(&str, Version); 3] = [
+const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
     ("extraConfig", Version::V3_5),
     ("extraConfigYaml", Version::V3_7),
     ("overrideConfiguration", Version::V4_0),
@@ -38,13 +38,13 @@ pub fn find<'a>(
     }
     let is_root = path.len() == context.root && context.prefix.is_none();
     let with_kind = |kind| move |node| (node, kind);
-    wrong_type(map, path, context)
+    find_wrong_type(map, path, context)
         .map(with_kind(UncertainConfig::WrongType))
-        .or_else(|| repeated_key(map, context).map(with_kind(UncertainConfig::CompetingKeys)))
+        .or_else(|| find_repeated_key(map, context).map(with_kind(UncertainConfig::CompetingKeys)))
         .or_else(|| {
             let root = Some(map).filter(|_| is_root)?;
             let status = unready_status(root).map(with_kind(UncertainConfig::NotReady));
-            status.or_else(|| in_bitnami_chart(root, context))
+            status.or_else(|| find_in_bitnami_chart(root, context))
         })
 }
 
@@ -63,17 +63,17 @@ fn may_hold_config(key: &str) -> bool {
     key.contains("onfig") || key.contains("erver")
 }
 
-fn wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a Node> {
+fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a Node> {
     let mut entries = map.entries().iter().filter(|(key, _)| may_hold_config(key));
     entries.find_map(|(key, value)| {
-        let path = join(&context.relative(path), &keys::dotted(key));
+        let path = join(&context.relative_path(path), &keys::dotted(key));
         (context.software?.config_type(&path)? != value_type(value)?).then_some(value)
     })
 }
 
 /// Finds the value of a repeated YAML key that holds a collection or may hold config. Parsers either keep the last
 /// value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
-fn repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
+fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     let entries = map.entries().iter();
     entries
@@ -110,7 +110,7 @@ pub fn unready_status(resource: &Node) -> Option<&Node> {
     is_unready.then_some(status)
 }
 
-fn in_bitnami_chart<'a>(
+fn find_in_bitnami_chart<'a>(
     values: &'a Node,
     context: &Context,
 ) -> Option<(&'a Node, UncertainConfig)> {
@@ -134,7 +134,7 @@ fn in_bitnami_chart<'a>(
     let is_newer = |(key, since): &(&str, Version)| {
         release < *since || (*key == "extraConfigYaml" && tag == "3.7.0")
     };
-    let mut newer = BITNAMI_KEYS.into_iter().filter(is_newer);
+    let mut newer = BITNAMI_KEY_MIN_RELEASES.into_iter().filter(is_newer);
     let key = newer.find_map(|(key, _)| stated(key).or(in_group(key)))?;
     Some((key, UncertainConfig::NewerKey))
 }

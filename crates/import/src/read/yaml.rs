@@ -12,7 +12,7 @@ use crate::reading::Reading;
 
 /// A syntax error is reported only in text that has one of these substrings, because prose and code with a colon also
 /// look like YAML.
-const MARKERS: [&str; 12] = [
+const KAFKA_CONFIG_MARKERS: [&str; 12] = [
     "kafka:",
     "kafka\"",
     "kind:",
@@ -75,10 +75,10 @@ fn parse_document(
     let has_marker = || {
         lines
             .iter()
-            .any(|line| MARKERS.iter().any(|marker| line.text.contains(marker)))
+            .any(|line| KAFKA_CONFIG_MARKERS.iter().any(|marker| line.text.contains(marker)))
     };
     let Some(error) = parsed.error else {
-        if let Some(at) = first_tab(lines).filter(|_| !is_json && has_marker()) {
+        if let Some(at) = first_tab_indented_entry(lines).filter(|_| !is_json && has_marker()) {
             reading.warn(at, Problem::InvalidSyntax);
         }
         return mark_used(lines);
@@ -108,7 +108,7 @@ fn without_surrogates(text: impl Iterator<Item = char>) -> impl Iterator<Item = 
 }
 
 /// The location of the first entry that is indented with a tab. YAML forbids that, so the parsed nesting is a guess.
-fn first_tab(lines: &[Line]) -> Option<Location> {
+fn first_tab_indented_entry(lines: &[Line]) -> Option<Location> {
     let margin = lines[0].indent();
     let has_tab = |line: &&Line| {
         let indentation = line.text.get(margin..line.indent());

@@ -1,6 +1,6 @@
 //! Reads the values of Bitnami's and Confluent's Helm charts.
 
-use super::{BROKER, Deployment};
+use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::keys::DECIDED_BY_CONTROLLER;
 use crate::problem::Problem;
 use crate::read::identify::{chart_groups, is_set};
@@ -24,13 +24,13 @@ impl Deployment<'_> {
         if has_groups {
             self.read_node_groups(node);
         } else if count.is_none() && self.context.is(&BITNAMI_CHART_23) {
-            self.add_nodes(self.standalone_id(node), node, "", 1, BROKER);
+            self.add_nodes(self.single_deployment_id(node), node, "", 1, BROKER_ONLY_ROLES);
         } else {
-            self.add_pool(self.standalone_id(node), "", count, BROKER);
+            self.add_pool(self.single_deployment_id(node), "", count, BROKER_ONLY_ROLES);
         }
         for group in chart_groups(node) {
             let enabled = group.get("persistence/enabled");
-            self.warn_ephemeral(enabled.filter(|enabled| enabled.scalar() == Some("false")));
+            self.warn_ephemeral_at(enabled.filter(|enabled| enabled.scalar() == Some("false")));
         }
         let Some(software) = software else { return };
 
@@ -50,7 +50,7 @@ impl Deployment<'_> {
                     .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
             });
         match file {
-            Some(file) => self.warn_unseen_file(file),
+            Some(file) => self.warn_external_file(file),
             None => self.add_defaults(node, software),
         }
     }
@@ -78,12 +78,12 @@ impl Deployment<'_> {
         let controllers = node.get("controller/replicaCount");
         let brokers = node.get("broker/replicaCount");
         match controllers {
-            Some(_) => self.add_pool(self.standalone_id(node), "controller", controllers, roles),
-            None => self.add_nodes(self.standalone_id(node), node, "controller", 3, roles),
+            Some(_) => self.add_pool(self.single_deployment_id(node), "controller", controllers, roles),
+            None => self.add_nodes(self.single_deployment_id(node), node, "controller", 3, roles),
         }
         match brokers {
-            Some(_) => self.add_pool(self.standalone_id(node), "broker", brokers, BROKER),
-            None => self.add_nodes(self.standalone_id(node), node, "broker", 0, BROKER),
+            Some(_) => self.add_pool(self.single_deployment_id(node), "broker", brokers, BROKER_ONLY_ROLES),
+            None => self.add_nodes(self.single_deployment_id(node), node, "broker", 0, BROKER_ONLY_ROLES),
         }
 
         // A setting that only one group of nodes states leaves the other group at Kafka's default.

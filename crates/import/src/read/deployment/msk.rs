@@ -1,6 +1,6 @@
 //! Amazon MSK, in Terraform and CloudFormation.
 
-use super::{BROKER, Deployment};
+use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::entry::Scope;
 use crate::read::release::{self, leading_version};
 use crate::read::tree::Node;
@@ -8,7 +8,7 @@ use crate::reading::MskResource;
 use crate::software::{MSK, msk_defaults};
 
 /// The start of a reference to a configuration in Terraform.
-pub const MSK_CONFIGURATION: &str = "aws_msk_configuration.";
+pub const MSK_CONFIGURATION_PREFIX: &str = "aws_msk_configuration.";
 
 impl Deployment<'_> {
     pub(super) fn read_msk(&mut self, node: &Node) {
@@ -36,7 +36,7 @@ impl Deployment<'_> {
             }
             return;
         }
-        self.add_pool(self.standalone_id(node), "", count, BROKER);
+        self.add_pool(self.single_deployment_id(node), "", count, BROKER_ONLY_ROLES);
         self.read_release(version);
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));
@@ -86,7 +86,7 @@ fn configuration_name(cluster: &Node) -> Option<&str> {
     let is_latest = info.text("revision").is_none_or(|it| it.contains('$'));
     let reference = info
         .text("arn")
-        .and_then(|arn| arn.split_once(MSK_CONFIGURATION));
+        .and_then(|arn| arn.split_once(MSK_CONFIGURATION_PREFIX));
     let reference = reference.filter(|(before, _)| is_latest && !before.ends_with("data."));
     let name = reference.and_then(|(_, rest)| rest.split(['.', '[']).next());
     Some(name.unwrap_or_default())
