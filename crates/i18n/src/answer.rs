@@ -69,8 +69,8 @@ fn failures(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Formats a part for a table of runs, which shows neither a timeline nor the cause. Writes therefore gives the
-/// producer's result and the reason for it. Data omits the brokers that still have a lost record.
+/// Formats a part for a table of runs, which shows neither a timeline nor the cause. The Writes cell therefore has the
+/// producer's result and its reason. The notes on lost records and on an endless stop of reads are omitted.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -106,7 +106,8 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     words
 }
 
-/// Formats a part briefly, for a cell of the grid of all settings. Writes is empty if no send failed or was delayed.
+/// Formats a part briefly, for a cell of the grid that compares combinations of settings. Returns an empty string for
+/// Writes if no send failed or was delayed.
 pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = part(text, answer, of);
     match of {
@@ -127,7 +128,7 @@ pub fn outage_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
     stop.causes.first().map(|cause| clause(text, cause))
 }
 
-/// The four parts and the cause, one per line.
+/// Formats the four parts, one per line, followed by a line with the cause if there is one.
 pub fn lines(text: &Text, answer: &Answer) -> Vec<String> {
     let mut lines: Vec<_> = Part::ALL
         .map(|each| part(text, answer, each).line(text))
@@ -223,7 +224,8 @@ fn copies(text: &Text, answer: &Answer) -> ValueAndNotes {
     (say!(text, AnswerCopiesOf, n, total), Vec::from_iter(note))
 }
 
-/// Whether sends failed although writes never stopped or waited. The failures then come first in the Writes part.
+/// Whether sends failed although writes were neither stopped nor delayed. The failures are then the value of the Writes
+/// part, not a note.
 fn has_failures_without_delay(answer: &Answer) -> bool {
     answer.failed > 0 && answer.writes.delay().0 == 0
 }

@@ -40,7 +40,7 @@ pub fn name(text: &Text, name: &str) -> String {
     }
 }
 
-/// The label of a form field for a setting. ELR keeps its short name, because the field takes `on` or `off` and not a
+/// The label of a setting's input field. ELR keeps its short name, because the field takes `on` or `off` and not a
 /// feature version.
 pub fn label(text: &Text, script_name: &str) -> String {
     match script_name {

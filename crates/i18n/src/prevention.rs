@@ -33,7 +33,7 @@ pub fn change(text: &Text, remedy: &Remedy) -> String {
     Vec::from_iter(remedy.change.pairs().map(each)).join(" + ")
 }
 
-/// Formats a remedy's side effects in brackets, to follow the text of [`change`].
+/// Formats a remedy's side effects in brackets, to follow the text of [`describe_remedy_settings`].
 pub fn costs_note(text: &Text, remedy: &Remedy) -> String {
     let costs = remedy.costs.iter().map(|each| cost(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));

@@ -193,7 +193,8 @@ fn produce(text: &Text, call: &Produce, first_record: Option<u64>) -> String {
     words
 }
 
-/// Explains why a step failed. Returns `None` if it succeeded, timed out, was interrupted or was never reached.
+/// Explains why a step failed or was skipped. Returns `None` if it succeeded, timed out, was interrupted or was never
+/// reached.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done | StepOutcome::NeverHappened => None,

@@ -52,7 +52,7 @@ pub struct Answer {
     pub new_leader: Option<BrokerId>,
     /// The fewest replicas that held a record when its ack was sent. `None` without an ack.
     pub copies: Option<Copies>,
-    /// The number and the `acks` of the record with the fewest copies, if its send overrode the `acks` setting.
+    /// The record number and `acks` of the record with the fewest copies, if its `acks` differs from the setting.
     pub acks_exception: Option<(u64, Acks)>,
     /// How long the application could get no ack.
     pub writes: Availability,
@@ -62,13 +62,13 @@ pub struct Answer {
     pub failed: u64,
     /// Whether every failed send was [rejected](is_rejection), so that none has an unknown outcome.
     pub all_rejected: bool,
-    /// The error for the last send that was rejected, if the run ends with writes still stopped for that reason.
+    /// The broker's error for the last failed send, if writes stay stopped because the ISR is below min ISR.
     pub rejection: Option<KafkaError>,
-    /// The condition that blocked writes during the longest interval of their longest stop.
+    /// The condition that blocked writes for the longest uninterrupted time within their longest service stop.
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether the stop of writes applied only to `acks=all`, while other writes were acknowledged.
+    /// Whether the longest stop of writes blocked only `acks=all` sends: another send was acknowledged during it.
     pub only_acks_all: bool,
-    /// Whether the simulator reached its limit. A stop without an end might then have ended later.
+    /// Whether a simulation limit ended the run early. A service stop without an end might then have ended later.
     pub cut_off: bool,
     /// Whether the run ends before an open transaction's timeout, which will make the records behind it readable.
     pub(crate) awaits_transaction_timeout: bool,
@@ -93,7 +93,8 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The error of the last send that the leader rejected, if writes are still stopped because the ISR is too small.
+/// The broker's error for the last send that failed during the final outage. `None` unless `stop` is endless and caused
+/// by an ISR below `min.insync.replicas`.
 fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
     let is_below_min_isr = stop.causes.iter().any(|found| {
         matches!(

@@ -37,7 +37,7 @@ pub enum Cause {
     },
     /// Unclean election was on, but no replica was running.
     NoReplicaUp,
-    /// The only candidate returned with a new disk and was passed over (KIP-858).
+    /// The only electable replica restarted with a new disk, so the controller did not elect it (KIP-858).
     NewDisk(BrokerId),
     /// An unclean election waited for the controller's periodic check.
     UncleanTimer,
@@ -55,7 +55,7 @@ pub enum Cause {
         fault: FollowerFault,
         removed: bool,
     },
-    /// The HW waited for these ISR members until they were too many records behind, as before Kafka 0.9.
+    /// The HW waited for these ISR members until they exceeded `replica.lag.max.messages` (before Kafka 0.9).
     TooFarBehind(BrokerSet),
     /// The HW waited for replicas outside the ISR that count as caught up.
     JoiningFollowers(BrokerSet),
@@ -98,7 +98,7 @@ pub enum Cause {
         position: Offset,
         exception: &'static str,
     },
-    /// The record was readable, but the broker held the consumer's fetch for its whole wait.
+    /// The record was readable, but the broker held the consumer's fetch for all of `fetch.max.wait.ms`.
     ConsumerFetchWait,
     /// The time was spent on network latency.
     Network,
@@ -212,9 +212,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// Returns the causes of a wait, the most important first: the longest, and others that took a second or a quarter of
-/// the wait. If the first is a client timeout about as long as the wait, it is the only one. A wait without an end has
-/// only the cause that applies at the end of the run.
+/// Returns the causes of a wait, the most important first: the longest, and others that took at least a second or a
+/// quarter of the wait. If the first is a client timeout about as long as the wait, it is the only one. A wait without
+/// an end has only the cause that applies at the end of the run.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -241,8 +241,8 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A client's timeout runs while the leader's session is still expiring, so it is ranked by its own share plus the
-    // session's.
+    // A client's timeout overlaps the leader's session timeout, so it is ranked by its own share of the time plus the
+    // session timeout's share.
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()
@@ -271,7 +271,7 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }
 
-/// Reassigns parts of a wait to the blocker that decided their length.
+/// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
 ///
 /// The wait for a dead leader's session counts as a wait for a candidate if no other replica could replace it, because
 /// a shorter session timeout would not have helped. A new controller restarts a follower's session, so the time before

@@ -64,7 +64,8 @@ pub fn longest<'a>(
     waits.rev().max_by_key(|wait| wait.period.length())
 }
 
-/// The longest wait of at least `SHORTEST_STALL` of which no list in `stops` covers more than half.
+/// The longest wait of at least `SHORTEST_STALL`. Ignores a wait if more than half of it lies within the service stops
+/// of any one list in `stops`.
 pub fn longest_outside<'a>(
     waits: &[RecordWait<'a>],
     stops: &[&[ServiceStop]],
@@ -81,12 +82,12 @@ pub fn longest_outside<'a>(
 }
 
 impl RecordWait<'_> {
-    /// The causes of a wait for an ack, longest first.
+    /// The causes of a wait for an ack, the most important first.
     pub fn ack_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
         self.causes(facts, explain)
     }
 
-    /// The causes of a wait for the consumer, longest first.
+    /// The causes of a wait for the consumer, the most important first.
     pub fn read_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
         let mut causes = self.causes(facts, explain_unreadable_record);
         let total = self.period.length();

@@ -87,12 +87,13 @@ impl<'a> Facts<'a> {
         Some(self.calls().get(record.send.0 as usize)?.acks)
     }
 
-    /// Whether any write of the run waits for the ISR.
+    /// Whether the `acks` setting is `all`, or any send overrides it with `all`.
     pub fn uses_acks_all(self) -> bool {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
-    /// How often the most frequently appended of `records` occurs in one replica's final log. At least 2.
+    /// Takes the one of `records` that was appended most often, and returns the most copies of it in any replica's
+    /// final log, but at least 2.
     pub fn most_copies(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
@@ -103,7 +104,7 @@ impl<'a> Facts<'a> {
         counts.fold(2, usize::max)
     }
 
-    /// Whether the script neither sends a record nor starts with any.
+    /// Whether the script sends no record and has no `start` section.
     pub fn has_no_records(self) -> bool {
         self.verdict.records.is_empty() && self.run.scenario.start.is_none()
     }

@@ -40,7 +40,7 @@ pub enum Finding {
     Data(Data),
     /// All acknowledged records are in the log; this is their count.
     Survived(usize),
-    /// Records are gone, but only by retention or without having been acknowledged.
+    /// Some records are not in the final log, but each was either deleted by retention or never acknowledged.
     NoAcknowledgedLoss,
     /// All records sent with `acks=0` are in the log.
     UnconfirmedInLog,
@@ -65,11 +65,11 @@ pub enum Finding {
     DeposedLeaderAck { broker: BrokerId, records: Records },
     /// An unclean election chose a broker without the lost records. `records` is empty if they predate the first step.
     UncleanLoss { broker: BrokerId, records: Records },
-    /// The loss goes back to this broker's power failure.
+    /// The loss was caused by this broker's power failure.
     PowerLoss(BrokerId),
-    /// The loss goes back to this broker's replaced disk.
+    /// The loss was caused by the replacement of this broker's disk.
     DiskWiped(BrokerId),
-    /// The loss goes back to this broker truncating to a stale HW.
+    /// The loss was caused by this broker truncating to a stale HW.
     TruncatedToHw(BrokerId),
     /// The partition has no leader, and no replica that can be elected has the lost records.
     NoElectableCopy,
@@ -116,7 +116,8 @@ pub enum Finding {
     },
     /// A cause of the stop or wait that the preceding finding reports.
     Because(WaitCause),
-    /// The cause of a stop that outlasts the run, where the preceding sentence is about something else.
+    /// The cause of a service stop that outlasts the run. It names the part, because no earlier finding reports the
+    /// stop.
     StillStoppedBecause(Part, WaitCause),
     /// The remaining time of a stop or wait, which the preceding causes do not account for.
     OtherWaits(Millis),
@@ -152,7 +153,7 @@ pub enum Finding {
         after: Millis,
         setting: &'static str,
     },
-    /// The client retried this error without reporting it.
+    /// The producer retried after this error, so the application never received it.
     OnlyRetried(KafkaError),
     /// The producer used an outdated leader and had no retries left.
     StaleMetadata { retries: u32 },

@@ -39,7 +39,7 @@ pub struct RunIndex {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct StatusChange {
-    /// The number of events that have happened.
+    /// The number of events up to and including the one that caused this change.
     events: u32,
     at: Millis,
     status: ClusterStatus,

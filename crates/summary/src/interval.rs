@@ -21,7 +21,7 @@ impl Period {
         self.end.map(|end| end.since(self.start))
     }
 
-    /// The duration for comparisons, in which a period without an end is the longest.
+    /// The duration, or `u64::MAX` ms if the period has no end, so that such a period compares as the longest.
     pub fn length(self) -> Millis {
         self.duration().unwrap_or(FOREVER)
     }
@@ -109,7 +109,7 @@ impl Interval {
     }
 }
 
-/// Sorts intervals and removes their overlaps. The one that began first keeps the shared time.
+/// Sorts intervals, gives overlapping time to the one that began first, and joins adjacent ones with the same blocker.
 pub fn flatten(mut intervals: Vec<Interval>) -> Vec<Interval> {
     intervals.sort_by_key(|interval| interval.start);
     let mut flat: Vec<Interval> = Vec::new();
@@ -148,13 +148,13 @@ pub fn outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
     parts
 }
 
-/// Merges two sorted lists without overlaps. Where both cover a time, the interval of `first` is kept.
+/// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of `first` is kept.
 pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     let rest = outside(second, &first);
     flatten([first, rest].concat())
 }
 
-/// A run of adjacent intervals (at least one) in which a client got no ack or record. A long one becomes a service stop.
+/// One or more adjacent intervals in which a client got no ack or record. A long gap becomes a service stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap(Vec<Interval>);
 

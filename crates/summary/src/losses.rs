@@ -21,7 +21,8 @@ pub enum UnnamedLoss {
     },
 }
 
-/// The event that lost a record, if it was acknowledged, readable or sent with `acks=0`, and is gone.
+/// The event in which a record was lost. `None` unless the record is gone although it was acknowledged, readable or
+/// sent with `acks=0`.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
         // If no election lost the record, the verdict dates the loss to the run's last event, which may be unrelated.

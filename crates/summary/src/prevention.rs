@@ -97,7 +97,8 @@ impl PreventionSearch {
             return;
         };
         if let Some(remedy) = self.try_change(change) {
-            // Only the smallest changes are wanted, so larger ones and other values of the same settings are dropped.
+            // Only the smallest remedies are wanted, so drop the larger candidates and those that change the same
+            // settings.
             (self.pending).retain(|next| next.size == size && !next.change.covers(&remedy.change));
             self.found.remedies.push(remedy);
             (self.found.remedies).sort_by_key(|remedy| cost::sort_key(&remedy.costs));

@@ -78,8 +78,8 @@ pub enum Opening {
     Step(u32),
     /// A timer caused this event.
     Timer(EventId),
-    /// Writes or reads resume after a long stop without a step or a cluster change, as when a client refreshes its
-    /// metadata.
+    /// Writes or reads resume after a long service stop, although no step or cluster change makes them resume. For
+    /// example, a client refreshes its metadata.
     Recovery(Service),
 }
 
@@ -128,7 +128,7 @@ impl Scenes {
         &self.0[self.index_at(instant)]
     }
 
-    /// The ends of the last scene that is over at `instant`, and of the one after it.
+    /// Returns the `end` of the last scene that is over at `instant`, and the `end` of the scene after that one.
     pub fn ends_around(&self, instant: Instant) -> (Option<Instant>, Option<Instant>) {
         let (over, later) = self
             .0
@@ -136,8 +136,8 @@ impl Scenes {
         (over.last().map(|s| s.end), later.first().map(|s| s.end))
     }
 
-    /// Returns each scene's place in the script: the last step so far, and the number of timer scenes since that step.
-    /// Scenes of two runs of one script correspond if their places are equal.
+    /// Returns each scene's position in the script: the last step that opened a scene, and the number of timer and
+    /// recovery scenes since. Scenes of two runs of one script correspond if their positions are equal.
     pub fn places(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
         self.0.iter().scan((None, 0), |place, scene| {
             *place = match scene.opening {
@@ -172,8 +172,8 @@ impl Scenes {
     }
 }
 
-/// Whether an event changes the cluster view. A failed attempt that will be repeated does not, and neither does a
-/// proposed ISR: it can come long after the rest of its scene, and only the controller's decision shows.
+/// Whether an event changes the cluster view. A failed attempt that will be repeated does not. Nor does an ISR
+/// proposal, because the view shows only the controller's decision.
 fn changes_cluster_view(event: &Event) -> bool {
     let is_attempt = matches!(
         event.kind,

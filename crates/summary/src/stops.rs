@@ -41,9 +41,9 @@ pub struct ServiceStop {
     pub period: Period,
     /// Whether the stop outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had, if this is a stop of writes during which the script sent nothing.
+    /// The result that a send would have had, if this is a stop of writes during which no send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The condition that blocked the client during the stop's longest interval.
+    /// The condition that blocked the client for the longest uninterrupted time within the stop.
     pub blocker: Option<Blocker>,
     /// The stop's causes, the most important first. A stop without an end has only the cause that applies at the end of
     /// the run.
@@ -113,12 +113,12 @@ pub(crate) fn longest(stops: &[ServiceStop]) -> Option<&ServiceStop> {
 fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     let status = facts.index.last();
     let partition = &status.partition;
-    // The periodic election of the preferred leader may replace a leader that cannot serve.
+    // The periodic preferred leader election may still replace the leader, and so end the stop.
     let may_rebalance = facts.settings().auto_leader_rebalance
         && !status.controller_down
         && (partition.replicas.first())
             .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
-    // Clients keep using a replaced leader until some broker's metadata has a new one.
+    // A deposed leader that still responds may keep serving clients until their metadata names a new leader.
     let has_deposed_leader = matches!(
         facts.verdict.unavailable,
         Some(

@@ -87,8 +87,8 @@ impl PartChange {
         }
     }
 
-    /// Compares the longest delays of writes or reads, then their longest service stops. If neither stop ends, the one
-    /// that starts earlier is the worse.
+    /// Compares the longest delays of writes or reads and, if those are the same, the longest service stops. If neither
+    /// stop ends, the one that starts earlier is the worse.
     pub fn of_availability(before: Availability, after: Availability) -> PartChange {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.stop, after.stop)
@@ -111,7 +111,7 @@ impl PartChange {
 pub struct AnswerDiff([PartChange; 4]);
 
 impl AnswerDiff {
-    /// The parts of an answer, the most serious first.
+    /// The parts of an answer, in order of how serious a difference in them is, the most serious first.
     pub const BY_WEIGHT: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
     /// Compares the answers part by part. [`PartChange::Better`] means that `after` is the better one.

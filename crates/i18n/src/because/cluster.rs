@@ -1,4 +1,4 @@
-//! Captions for role changes, controller events and consumer events.
+//! Captions for role changes, follower events, controller events, consumer events, queries and transactions.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{

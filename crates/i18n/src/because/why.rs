@@ -78,7 +78,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a produce response by explaining the broker's event that completed or rejected the request.
+    /// Explains a produce response by the broker event that completed or rejected the request. A not-leader error with
+    /// no retries left is blamed on the producer's cached metadata instead.
     fn why_broker_responded(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
@@ -430,7 +431,7 @@ fn is_requested_by_broker(kind: &EventKind) -> bool {
     }
 }
 
-/// The followers whose LEOs the replication rule in `cause` read.
+/// The followers whose LEOs are among the input values recorded in `cause`.
 fn followers_with_leo_input(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     cause.numbers.iter().filter_map(|n| match n.quantity {
         Quantity::FollowerLeo { follower, .. } => Some(follower),
@@ -487,7 +488,7 @@ fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
     }
 }
 
-/// Whether a broker leaves the ELR because it registered after a crash, which may have shortened its log.
+/// Whether the partition changed because a broker registered after an unclean shutdown.
 fn is_registration_after_crash(kind: &EventKind) -> bool {
     matches!(
         kind,

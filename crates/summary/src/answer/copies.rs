@@ -9,7 +9,7 @@ use highwater_core::sim::{RecordVerdict, Run};
 
 use crate::facts::Facts;
 
-/// The fewest copies that any record had at its ack.
+/// The smallest number of replicas that held a record when the leader acknowledged it, over all records of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copies {
     /// The number of replicas whose log held the record.
@@ -25,7 +25,7 @@ impl Copies {
     }
 }
 
-/// The first record that had the fewest copies at its ack.
+/// The ack that was sent when the fewest replicas held its record. In a tie, the earliest such ack.
 #[derive(Clone, Copy)]
 pub(super) struct WeakestAck {
     pub record: u64,
@@ -71,7 +71,8 @@ fn fewest_holders(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
                 EventKind::Truncated {
                     broker, from, to, ..
                 } => {
-                    // A follower that restarts at a later offset discards its whole log.
+                    // A truncation to a higher offset means that the follower discarded its whole log to continue
+                    // there.
                     let end = if to > from { Offset(0) } else { to };
                     logs.entry(broker).or_default().truncate(end)
                 }

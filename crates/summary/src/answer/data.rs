@@ -30,7 +30,7 @@ pub enum Data {
         /// Whether the transaction was committed.
         commit: bool,
     },
-    /// The run was cut off before anything was lost.
+    /// A simulation limit ended the run early, and nothing had been lost by then.
     Incomplete,
     /// These records are in the log more than once. The number is the most copies that one of them has.
     Duplicated(Records, usize),
@@ -42,7 +42,7 @@ pub enum Data {
     Unknown(Records, usize),
     /// Nothing is lost, but there is no leader, and the next election may change that.
     NothingLostYet,
-    /// Everything is in the log, but it was sent with `acks=0`.
+    /// Nothing is missing, but every record was sent with `acks=0`, so none was acknowledged.
     Unconfirmed,
     /// The leader has every acknowledged record.
     NothingLost,

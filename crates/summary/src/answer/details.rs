@@ -66,7 +66,8 @@ impl FullVerdict {
     }
 }
 
-/// The strongest claim about durability that a run without losses supports.
+/// The finding that says that nothing was lost, worded as strongly as the run justifies. `None` after a loss or in an
+/// incomplete run. `uneventful` means that the run has no other problem.
 fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
     let records = &facts.verdict.records;
     let dropped_some =
@@ -84,8 +85,8 @@ fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     })
 }
 
-/// Lists the longest stop, then the others of a second or more. Omits a stop if an overlapping one in `reported` has
-/// the same causes.
+/// Returns the findings for the longest service stop, then for the others of a second or more. Omits a stop if the
+/// overlapping stops in `reported` already have all of its causes.
 fn stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
     let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
     stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
@@ -109,7 +110,8 @@ fn stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<V
         .collect()
 }
 
-/// Reports the longest wait for an ack and the longest wait for the consumer, apart from waits during a stop.
+/// Reports a record's longest wait for an ack and its longest wait for the consumer. Ignores waits that lie mostly
+/// within service stops, which are reported separately.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,

@@ -121,8 +121,8 @@ fn skipped(facts: Facts<'_>) -> Option<DataHarm> {
     Some(DataHarm::new(Data::Skipped(records), [cause]))
 }
 
-/// Reports the sends whose outcome the producer cannot know. No cause is given, because the stop or the error that
-/// affected them is reported separately.
+/// Finds the records whose outcome the producer cannot know. No cause is given, because the service stop or the error
+/// that affected them is reported separately.
 fn unknown(facts: Facts<'_>) -> Option<DataHarm> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;

@@ -21,7 +21,7 @@ fn events_at_outage_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] 
     &later[..later.partition_point(|event| event.at == outage.wait.start)]
 }
 
-/// The leader whose expired session began this outage.
+/// The leader whose session expired in the millisecond in which this outage began, if there is one.
 fn expired_leader(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
     let leader = facts
         .partition_at(outage.wait.start.since(Millis(1)))
@@ -80,7 +80,7 @@ pub fn leader_lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
     Some(findings)
 }
 
-/// Reports the planned leader changes.
+/// Reports the planned leader changes in one finding. `None` if there were none.
 pub fn handover(facts: Facts<'_>) -> Option<Finding> {
     let outages = facts.impact.outages.iter();
     let waits: Vec<_> = outages

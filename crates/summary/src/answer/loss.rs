@@ -28,7 +28,7 @@ pub fn causes(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     causes
 }
 
-/// Explains the loss of records that were acknowledged but never committed.
+/// Explains the loss of `acks=1` records that were acknowledged but never committed.
 fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
     let premature = |r: &RecordVerdict| {
         r.lost.is_some()

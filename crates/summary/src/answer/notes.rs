@@ -85,7 +85,7 @@ pub fn unconfirmed(facts: Facts<'_>) -> Option<Finding> {
     )
 }
 
-/// Describes the `acks=all` write that was committed with the smallest ISR, if that ISR lacked a replica.
+/// Reports the replicas that were missing from the smallest ISR with which an `acks=all` write was committed.
 pub fn acked_without(facts: Facts<'_>) -> Option<Finding> {
     let writes = facts
         .verdict
@@ -159,7 +159,7 @@ pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
     None
 }
 
-/// Reports an ISR below the minimum that did not stop writes, because none used `acks=all`.
+/// Reports an ISR below `min.insync.replicas` that did not stop writes, because no write used `acks=all`.
 pub fn unenforced_min_isr(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut outages = facts.impact.outages.iter();
     outages

@@ -18,8 +18,8 @@ use crate::interval::Period;
 /// The maximum number of causes that the answer gives for one problem. The full verdict has the others.
 const MAX_CAUSES: usize = 2;
 
-/// Chooses the causes of `harm`, the worst problem with records, and of a service stop that outlasts the run. If there
-/// is no such problem or it has no causes, chooses those of the longest stop or wait.
+/// Chooses the causes of `problem`, the worst problem with records, and of a service stop that outlasts the run. If
+/// there is no such problem or it has no causes, chooses those of the longest stop or wait.
 pub(super) fn reasons(
     facts: Facts<'_>,
     harm: Option<&DataHarm>,
@@ -65,7 +65,8 @@ fn explain_delay(
     max_causes: usize,
 ) -> Vec<Finding> {
     let (write_time, read_time) = (writes.availability.delay(), reads.availability.delay());
-    // One outage stops writes and reads, so reads are explained first only if the consumer waited clearly longer.
+    // One outage usually delays both clients, so reads are explained first only if their delay is at least a second
+    // longer than that of writes, or at least twice as long.
     let is_reads_first = read_time.since(write_time) >= LONG_WAIT.min(write_time)
         && (reads.worst.iter()).any(|(_, causes)| !causes.is_empty());
     let (first, second) = match is_reads_first {
@@ -76,8 +77,8 @@ fn explain_delay(
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    // If the main cause took three quarters of the time, it is the only one reported. The exception is a second cause
-    // that is a timeout and took at least a tenth.
+    // If the main cause took at least three quarters of the time, it is the only one reported, unless the second cause
+    // is a timeout that took at least a second and at least a tenth of the time.
     let is_timeout = |cause: &WaitCause| {
         cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
     };
@@ -142,7 +143,7 @@ fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<F
         .or(facts.has_no_records().then_some(Finding::SendHint))
 }
 
-/// Returns the finding that explains why the record with the fewest copies was acknowledged.
+/// Explains why the leader could send `ack` with the number of copies that its record had then.
 fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
     let WeakestAck { record, copies, .. } = ack;
     match ack.acks {

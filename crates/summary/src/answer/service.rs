@@ -19,13 +19,13 @@ pub struct Availability {
     pub stop: Option<Period>,
     /// Whether that stop outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had, if the script sent nothing during that stop.
+    /// The result that a send would have had during that stop. `None` for reads, or if a real send overlapped the stop.
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of stops of a second or more.
     pub count: usize,
     /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
     pub longest_wait: Option<Period>,
-    /// The timeout that decided the length of the stop or, if there was no stop, of the longest wait.
+    /// The timeout that decided the length of the longest stop or, without a stop, of a longest wait of 200 ms or more.
     pub limit: Option<Limit>,
 }
 
@@ -44,7 +44,7 @@ impl Availability {
         })
     }
 
-    /// The length of the [`late`](Availability::late) wait or else of the stop. Zero if there is neither.
+    /// The length of [`Availability::wait_longer_than_stop`] or else of the longest stop. Zero if there is neither.
     pub fn delay(self) -> Millis {
         let worst = self.late().or(self.stop);
         worst.map_or(Millis(0), Period::length)
@@ -100,7 +100,7 @@ impl<'a> ServiceDelays<'a> {
         }
     }
 
-    /// The stop that the answer reports.
+    /// The longest service stop, or the first one in a tie.
     pub fn longest_stop(&self) -> Option<&'a ServiceStop> {
         stops::longest(self.stops)
     }

@@ -74,7 +74,7 @@ fn leader_with_expired_session(facts: Facts<'_>, interval: &Interval) -> Option<
     has_expired.then_some(leader)
 }
 
-/// The fault that all of `brokers` had in the middle of the interval.
+/// The fault that all of `brokers` had in the middle of the interval. `Slow` if any of them could reach the leader.
 fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> FollowerFault {
     let status = facts.index.at(interval.middle());
     if brokers.minus(&status.down).is_empty() {
@@ -103,7 +103,7 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }
 
-/// The setting that delayed a follower's next fetch response until the second half of the interval, if one did.
+/// The fetch wait or fetch back-off setting, if it delayed the follower until the second half of the interval.
 fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Option<Limit> {
     let settings = facts.settings();
     let wait = Limit::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);

@@ -22,7 +22,8 @@ pub fn explain_unavailable_leader(
     }
 }
 
-/// The session timeout that ended an interval. A controller that takes over restarts every session.
+/// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft controller started
+/// during the interval, which restarts every session.
 pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
     let mut events = facts.events_during(interval).iter();
     let is_restarted =

@@ -39,7 +39,7 @@ pub struct ClusterStatus {
     isolated: BrokerSet,
     /// Both directions of every link that is cut.
     cuts: Set<(Node, Node)>,
-    /// The directions in which the script holds messages back.
+    /// The links, as (sender, receiver), on which the script holds messages back.
     held: Set<(Node, Node)>,
 }
 
@@ -193,7 +193,7 @@ impl ClusterStatus {
                 if how != Stop::Clean {
                     self.crashed.insert(broker);
                 }
-                // A `bounce` step restarts the broker without ending a controlled shutdown that has begun.
+                // A controlled shutdown that has begun stays in progress across the unclean stop of a `bounce` step.
                 if how == Stop::Clean || !matches!(action, Some(Action::Bounce { .. })) {
                     self.stopping.remove(broker);
                 }

@@ -19,7 +19,8 @@ pub(super) struct Candidate {
 
 /// The changes to try, smallest first. Among the values of one setting, the closest to the current value is first.
 ///
-/// Every change is tried alone. Only those that work against this kind of harm are combined.
+/// Every change is tried alone. Only changes that can help are combined: those for availability against a stall,
+/// otherwise those for durability, and the newest Kafka release.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     let (mut helpful, mut opposite) =
         (durability_changes(settings), availability_changes(settings));
@@ -90,7 +91,7 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     if !settings.unclean_leader_election {
         changes.push(single_change("unclean.leader.election.enable", true));
     }
-    // A producer with explicit idempotence refuses to start with another acks than all.
+    // A producer with explicit `enable.idempotence=true` refuses to start unless `acks=all`.
     if settings.acks != Acks::Leader && (!settings.idempotence || settings.idempotence_by_default) {
         changes.push(single_change("acks", 1));
     }

@@ -28,7 +28,7 @@ pub enum ChangeCost {
     FailedSends(u64),
     /// A record has fewer copies at its ack.
     FewerCopies(Copies),
-    /// The change gives up a protection against loss, which this run happens not to need.
+    /// The change weakens durability, for example by a lower `acks`, although this run shows no effect of that.
     Risk,
 }
 
@@ -168,7 +168,8 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
         || (before.elr_enabled() && !after.elr_enabled())
 }
 
-/// Among the `harmed` records, returns those that are rejected after the change, and those that get no ack otherwise.
+/// Returns two subsets of `harmed`: the records that are rejected after the change, and the others that get no ack. A
+/// record in the final log that had no ack before the change either is in neither.
 fn refused_and_unacknowledged(
     harmed: &[u64],
     [before, after]: [&Verdict; 2],

@@ -63,7 +63,8 @@ fn timed_out_client(event: &Event) -> Option<usize> {
     }
 }
 
-/// Whether a send is scripted to lose a message or repeats another send, which makes it a scene of its own.
+/// Whether a send is scripted to lose a message or repeats another send. Such a send gets its own scene, except under
+/// steady traffic.
 fn is_lossy_or_repeated_send(action: &Action) -> bool {
     matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
 }

@@ -62,7 +62,8 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, 
     }
 }
 
-/// For each broker in `cause`, the last event up to the start of the delay in which it left the ISR or stopped fetching.
+/// For each broker that `cause` blames, the last event up to the start of the delay in which it left the ISR or, for a
+/// follower that held the HW back, in which its fetching was paused.
 fn origin_events<'a>(
     run: &'a Run,
     answer: &Answer,

@@ -20,7 +20,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
 
     let mut waits = outside(&consumer_waits(facts), &outages);
-    // After any leader change the consumer backs off once before it finds the new leader.
+    // After any leader change the consumer backs off once before it finds the new leader, so short waits are ignored.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
 
@@ -91,14 +91,15 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         let fault = (is_late || end.is_none()).then(|| first_fault(facts, &request, broker));
         match fault.flatten() {
             Some(at) if is_late || is_consumer_stuck(facts, broker) => {
-                // A second fault does not shorten a wait that an earlier one began.
+                // The wait starts at the fault, unless the broker was already unreachable when the request was sent.
                 let before = facts.index.at(start);
                 if !before.is_blocked(Node::Consumer, broker) && !before.is_unresponsive(broker) {
                     request.start = at;
                 }
                 waits.push(request);
             }
-            // A slow response without a fault during the request is due to an earlier fault, such as held messages.
+            // A slow response without a fault during the request is due to an earlier fault, such as held messages,
+            // unless the configured link latency is high enough to explain it.
             None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
             None if end.is_none() && is_consumer_stuck(facts, broker) => waits.push(request),
             None if let Some(replica) =
@@ -123,7 +124,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
     flatten(waits)
 }
 
-/// Whether the consumer has thrown an exception, or gets no response from this broker, at the end of the run.
+/// Whether, at the end of the run, the consumer has stopped with an exception or its link to `broker` is cut or held.
 fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     let mut events = facts.run.events.iter().rev();
     let has_stopped = events.find_map(|event| match event.kind {

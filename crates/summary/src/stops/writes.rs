@@ -21,7 +21,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let is_relevant =
         |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
     let writes: Vec<&Write> = facts.impact.writes.iter().filter(is_relevant).collect();
-    // Each send's time from its call to its result. With `acks=0` that is one millisecond.
+    // Each send's period from its call to its result. An `acks=0` send has no result, and counts as one millisecond.
     let sends = writes.iter().map(|write| match &write.ack {
         Some(wait) => Period::from(wait),
         None => {
@@ -45,7 +45,8 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     gaps(facts, &writes).iter().map(stop).collect()
 }
 
-/// The periods without an ack that are long enough, or have a clear enough cause, to count as stops.
+/// The periods without an ack that count as service stops. The shorter a period, the stronger the evidence of an outage
+/// or fault that it needs.
 fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
