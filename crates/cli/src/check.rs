@@ -60,7 +60,7 @@ impl Args {
         let checker = search(question, self.states)?;
         let report = CheckReport {
             seconds: start.elapsed().as_secs_f64(),
-            violations: self.violations(&checker),
+            violations: self.reported_violations(&checker),
             checker,
         };
         if self.json {
@@ -88,8 +88,8 @@ impl Args {
         })
     }
 
-    /// The counterexamples to print. Without `--property`, only a lost record gets one.
-    fn violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
+    /// Returns the counterexamples to print. Without `--property`, only the one that loses an acknowledged record.
+    fn reported_violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
         let question = checker.question();
         checker
             .found()

@@ -70,7 +70,7 @@ impl Args {
         let stop = stop::simulate(&self.stop, &report)?;
         let results = ImportResults::new(report, stop, !self.no_ladders);
         if self.json {
-            terminal::print_json(&json::document(&results))?;
+            terminal::print_json(&json::to_json(&results))?;
         } else {
             let (text, site) = (Text::english(), self.links.then(|| self.site.address()));
             let mut writer = ReportWriter::new(&results.report, &text, site);
@@ -90,7 +90,7 @@ impl Args {
         else {
             return Ok(());
         };
-        let message = summary::reason(&results.report, reason);
+        let message = summary::describe_reason(&results.report, reason);
         Err(if reason.answer() == ImportAnswer::Risk {
             Error::Risk(message)
         } else {

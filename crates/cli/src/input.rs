@@ -74,7 +74,7 @@ impl Input {
 
     /// Parses this input's bytes as a script, a JSON scenario or a recording.
     pub fn parse(&self, bytes: &[u8]) -> Result<File> {
-        let parsed = file::read(bytes).map_err(|errors| self.invalid(&errors))?;
+        let parsed = file::read(bytes).map_err(|errors| self.parse_error(&errors))?;
         for duplicate in file::duplicate_settings(bytes) {
             terminal::warn(&format!(
                 "warning: {self}: {duplicate}; the last value is used"
@@ -85,10 +85,10 @@ impl Input {
 
     /// Parses the bytes as a [`Script`], which unlike a scenario keeps the zones, the voters and the client's name.
     pub fn parse_script(&self, bytes: &[u8]) -> Result<Script> {
-        file::read_script(bytes).map_err(|errors| self.invalid(&errors))
+        file::read_script(bytes).map_err(|errors| self.parse_error(&errors))
     }
 
-    fn invalid(&self, errors: &[ScriptError]) -> Error {
+    fn parse_error(&self, errors: &[ScriptError]) -> Error {
         Error::lines(errors.iter().map(|error| format!("{self}: {error}")))
     }
 }

@@ -20,14 +20,15 @@ impl Overrides {
         self.apply_with(|pairs| names::set_all(settings, pairs))
     }
 
-    /// Applies the settings to a script, which expands its zones and voters again. Fails if a step is no longer valid.
+    /// Applies the `--set` pairs to a script and expands its zones and voters again. Fails if a pair or the resulting
+    /// scenario is invalid.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
         self.apply_with(|pairs| script.set_all(pairs))?;
         let scenario = script.scenario();
         reject(
             check(scenario)
                 .iter()
-                .map(|fault| format!("{source} with --set: {}", describe_fault(scenario, fault))),
+                .map(|fault| format!("{source} with --set: {}", describe_scenario_error(scenario, fault))),
         )
     }
 
@@ -58,7 +59,7 @@ pub fn parse_pair(text: &str) -> Result<(String, String)> {
     }
 }
 
-fn describe_fault(scenario: &Scenario, fault: &Fault) -> String {
+fn describe_scenario_error(scenario: &Scenario, fault: &Fault) -> String {
     let place = match fault.place {
         Place::Title => "title".to_owned(),
         Place::Start(argument) => format!("start, {argument}"),

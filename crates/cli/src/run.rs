@@ -76,9 +76,9 @@ impl Args {
                     terminal::warn(&format!("note: {note}"));
                 }
             }
-            return with_answer(run_json::to_json(&run), script, &run);
+            return add_answer_to_json(run_json::to_json(&run), script, &run);
         }
-        self.transcript(script, &run)
+        self.format_run(script, &run)
     }
 
     fn run_recording(&self, trace: &Trace) -> String {
@@ -92,17 +92,18 @@ impl Args {
         }
         if self.json {
             let json = run_json::recording_to_json(&run, trace, &report.comparisons());
-            return with_answer(json, script, &run);
+            return add_answer_to_json(json, script, &run);
         }
         format!(
             "{}\n{}",
-            self.transcript(script, &run),
+            self.format_run(script, &run),
             comparison::text(trace, &report)
         )
     }
 
-    /// Formats the scenes or the transcript with its full verdict, followed by the answer.
-    fn transcript(&self, script: &Script, run: &sim::Run) -> String {
+    /// Formats a run as text: its title, its scenes (`--story`) or its events and verdict, the answer, and any
+    /// warnings.
+    fn format_run(&self, script: &Script, run: &sim::Run) -> String {
         let text = Text::bundled(self.lang);
         let title = &run.scenario.title;
         let mut out = String::new();
@@ -113,7 +114,7 @@ impl Args {
         let impact = sim::Impact::new(run, &verdict);
         let summary = Summary::new(run, &verdict, &impact);
         if self.story {
-            out.push_str(&story::text(
+            out.push_str(&story::format_scenes(
                 &text, script, run, &verdict, &impact, &summary,
             ));
         } else {
@@ -174,8 +175,8 @@ impl Args {
     }
 }
 
-/// Adds the `answer` key to a run's JSON object, without parsing it again.
-fn with_answer(mut object: String, script: &Script, run: &sim::Run) -> String {
+/// Appends the `answer` key to `object`, a serialized JSON object that must end with its closing brace.
+fn add_answer_to_json(mut object: String, script: &Script, run: &sim::Run) -> String {
     object.pop();
     let verdict = sim::verdict(run);
     let answer = Answer::with_verdict(run, &verdict);

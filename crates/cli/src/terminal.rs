@@ -35,7 +35,8 @@ pub fn print_json(value: &impl serde::Serialize) -> Result {
     )
 }
 
-/// Standard output. Each write must hold whole characters, as those of `serde_json` do.
+/// A writer to standard output that escapes control characters. Each write must hold whole UTF-8 characters, as the
+/// writes of `serde_json` do.
 struct EscapedStdout;
 
 impl Write for EscapedStdout {
@@ -59,7 +60,8 @@ fn write_stderr(text: &str) {
     let _ = io::stderr().write_all(text.as_bytes());
 }
 
-/// Uses JSON's escape syntax, so that JSON output keeps its meaning.
+/// Escapes control and bidirectional formatting characters, except newline and tab. It uses JSON's `\uXXXX` syntax, so
+/// that JSON output keeps its meaning.
 fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {

@@ -37,10 +37,10 @@ struct FinishedTable {
 
 impl Args {
     pub fn execute(self) -> Result {
-        // A later `--set` replaces an earlier one, so that advice can be appended to the command.
+        // A later `--set` replaces an earlier one, so that the user can append a suggested setting to the same command.
         let query = Query::from_iter(self.overrides.pairs.iter().cloned());
         if query.is_custom() || query.cluster().is_err() {
-            // This call is only for its errors, which name every invalid pair as the user typed it.
+            // Called only to validate: its errors name every invalid pair as the user typed it.
             (self.overrides).apply_to_script(&mut Script::default(), &"what-if")?;
         }
         let invalid = |error: InvalidParameter| Error::Input(format!("--set {error}"));
@@ -66,13 +66,13 @@ impl Args {
         if self.json {
             terminal::print_json(&table.to_json())
         } else {
-            terminal::print(&(table.lines().join("\n") + "\n"))
+            terminal::print(&(table.text_lines().join("\n") + "\n"))
         }
     }
 }
 
 impl FinishedTable {
-    fn lines(&self) -> Vec<String> {
+    fn text_lines(&self) -> Vec<String> {
         let (text, ladder) = (&self.text, &self.report.ladder);
         let mut lines = vec![
             text.sentences([
@@ -92,9 +92,9 @@ impl FinishedTable {
                 (say!(text, AnswerWrites), &row.writes),
                 (say!(text, AnswerReads), &row.reads),
             ] {
-                lines.push(format!("  {name:<7} {}", with_note(cell)));
+                lines.push(format!("  {name:<7} {}", format_cell(cell)));
             }
-            lines.extend(self.notes(row).iter().map(|note| format!("  {note}")));
+            lines.extend(self.row_notes(row).iter().map(|note| format!("  {note}")));
             lines.push(String::new());
         }
         let advice = self.report.advice.iter();
@@ -108,7 +108,7 @@ impl FinishedTable {
         lines
     }
 
-    fn notes(&self, row: &RowText) -> Vec<String> {
+    fn row_notes(&self, row: &RowText) -> Vec<String> {
         let timeouts = Some(row.timeouts.clone()).filter(|words| !words.is_empty());
         let notes = row.notes(&self.text, &self.report.ladder).into_iter();
         Vec::from_iter(timeouts.into_iter().chain(notes.map(|note| note.text)))
@@ -182,12 +182,12 @@ impl FinishedTable {
             "search": search,
             "lagging": lagging,
             "silent": row.silent.as_deref().map(run),
-            "notes": self.notes(words),
+            "notes": self.row_notes(words),
         })
     }
 }
 
-fn with_note(cell: &CellText) -> String {
+fn format_cell(cell: &CellText) -> String {
     match cell.note.as_str() {
         "" => cell.value.clone(),
         note => format!("{} ({note})", cell.value),

@@ -24,23 +24,23 @@ pub struct Claim {
     /// The translation key of the claim's heading.
     pub title: Key,
     body: Key,
-    /// The ids of the supporting recordings. An id also matches with a dotted suffix, such as `.elr`.
+    /// The ids of the supporting recordings. `name` also matches variants with a dotted suffix, such as `name.elr`.
     pub recordings: &'static [&'static str],
-    confirm: fn(&[Recording<'_>]) -> Result<Slots>,
+    confirm: fn(&[SupportingRecording<'_>]) -> Result<PlaceholderValues>,
 }
 
 /// The values for the placeholders in a claim's text, by placeholder name.
-pub type Slots = Vec<(&'static str, String)>;
+pub type PlaceholderValues = Vec<(&'static str, String)>;
 
 /// A recording that supports a claim, with the facts derived from it.
-pub struct Recording<'a> {
+pub struct SupportingRecording<'a> {
     /// The recording and the simulator's replay of it.
     pub replay: &'a Replay,
     /// The derived facts, such as lost records. The recording and the replay agree on them.
     pub facts: RecordingFacts,
 }
 
-impl Recording<'_> {
+impl SupportingRecording<'_> {
     fn release(&self) -> &str {
         &self.replay.trace.kafka
     }
@@ -51,9 +51,9 @@ pub struct ConfirmedClaim<'a> {
     /// The claim's definition.
     pub claim: Claim,
     /// The values for the placeholders in the claim's text.
-    pub slots: Slots,
+    pub slots: PlaceholderValues,
     /// The supporting recordings, oldest Kafka version first.
-    pub recordings: Vec<Recording<'a>>,
+    pub recordings: Vec<SupportingRecording<'a>>,
 }
 
 /// Checks every claim against its recordings in `all`, and skips those that have none.
@@ -84,12 +84,12 @@ impl ConfirmedClaim<'_> {
 fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     let mut recordings = Vec::new();
     for replay in all.iter().filter(|replay| claim.is_about(&replay.trace.id)) {
-        recordings.push(Recording {
-            facts: facts(replay)?,
+        recordings.push(SupportingRecording {
+            facts: verified_facts(replay)?,
             replay,
         });
     }
-    recordings.sort_by_key(|r| (version(&r.replay.trace.kafka), r.replay.trace.id.clone()));
+    recordings.sort_by_key(|r| (release_sort_key(&r.replay.trace.kafka), r.replay.trace.id.clone()));
     if recordings.is_empty() {
         return Ok(None);
     }
@@ -101,11 +101,11 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     }))
 }
 
-/// Derives facts, such as lost records and truncations, from a recording.
+/// Derives facts, such as lost records and truncations, from a recording and from its replay.
 ///
 /// # Errors
 /// Fails if the simulator's replay yields different facts.
-pub fn facts(replay: &Replay) -> Result<RecordingFacts> {
+pub fn verified_facts(replay: &Replay) -> Result<RecordingFacts> {
     let min_isr = replay.trace.settings.min_insync_replicas;
     let recorded = RecordingFacts::of(&replay.recorded, min_isr);
     let model = RecordingFacts::of(&replay.model, min_isr);
@@ -128,7 +128,7 @@ impl Claim {
 }
 
 /// Splits a release such as `3.7.2` into its numbers, so that releases can be ordered.
-pub fn version(release: &str) -> Vec<u32> {
+pub fn release_sort_key(release: &str) -> Vec<u32> {
     release
         .split('.')
         .filter_map(|part| part.parse().ok())

@@ -81,7 +81,7 @@ pub struct RecordingFacts {
     pub replaced: Vec<ReplacedRecord>,
     /// The first offset at which running ISR members hold different records in the final state, with each one's record.
     pub divergence: Option<(Offset, BTreeMap<BrokerId, u64>)>,
-    /// The batches that were appended but failed with an error.
+    /// The `acks=all` batches that the leader appended, but for which the producer received an error.
     pub refused_after_append: Vec<RefusedAfterAppend>,
     /// The first config change that emptied the ELR while there was no leader, if any.
     pub emptied: Option<EmptiedElr>,
@@ -107,10 +107,10 @@ impl RecordingFacts {
         let kept = readable_records(last);
         facts.lost = facts.acknowledged.difference(&kept).copied().collect();
         facts.truncations = truncations(history);
-        facts.replaced = replaced(history);
+        facts.replaced = replaced_records(history);
         facts.divergence = first_divergence(last);
         facts.refused_after_append = refused_after_append(history, min_isr);
-        facts.emptied = emptied_elr(history);
+        facts.emptied = find_emptied_elr(history);
         facts
     }
 
@@ -174,7 +174,7 @@ fn truncations(history: &History) -> Vec<Truncation> {
     truncations
 }
 
-fn replaced(history: &History) -> Vec<ReplacedRecord> {
+fn replaced_records(history: &History) -> Vec<ReplacedRecord> {
     let mut list = Vec::new();
     for [before, after] in history.moments.array_windows() {
         for (broker, log) in &after.state.logs {
@@ -262,7 +262,7 @@ fn is_below_min_isr(state: &Observation, min_isr: u32) -> bool {
     isr.is_some_and(|isr| isr.iter().count() < min_isr as usize)
 }
 
-fn emptied_elr(history: &History) -> Option<EmptiedElr> {
+fn find_emptied_elr(history: &History) -> Option<EmptiedElr> {
     for (place, [before, after]) in history.moments.array_windows().enumerate() {
         let changed = after
             .actions

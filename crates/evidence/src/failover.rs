@@ -20,7 +20,7 @@ pub const TOLERANCE_PERCENT: u64 = 20;
 /// The absolute tolerance, which applies when [`TOLERANCE_PERCENT`] of Kafka's median is less.
 pub const TOLERANCE: Millis = Millis(1_500);
 
-/// The measurements of one cluster. Times are in milliseconds.
+/// The failover measurements taken on one real Kafka cluster. Times are in milliseconds.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FailoverRecording {
@@ -75,7 +75,7 @@ pub enum NodeFault {
 }
 
 impl NodeFault {
-    fn step(self) -> &'static str {
+    fn script_keyword(self) -> &'static str {
         match self {
             NodeFault::Stop => "stop",
             NodeFault::Kill => "kill",
@@ -108,8 +108,8 @@ pub struct FailoverCase {
 pub enum KnownDifference {
     /// Kafka's clients pause briefly when a controlled shutdown moves the leadership. The model's clients do not.
     Handover,
-    /// The time depends on when the leader's periodic check for lagging followers happens to run. The model's timing is
-    /// nearly the worst.
+    /// The outage's length depends on when the leader's periodic check for lagging followers runs. The model's check
+    /// runs at almost the worst moment, so its time is close to `longest`.
     LagCheck {
         /// The outage's length if a check runs just after the follower has exceeded `replica.lag.time.max.ms`.
         shortest: Millis,
@@ -134,13 +134,13 @@ impl OutageTimes {
         OutageTimes { kafka, model }
     }
 
-    /// The median of Kafka's times.
+    /// The median of Kafka's times. For an even count, it is the larger of the two middle values.
     pub fn median(&self) -> Millis {
         self.kafka[self.kafka.len() / 2]
     }
 
     /// Whether the model's time is within the tolerance of Kafka's median.
-    pub fn agrees(&self) -> bool {
+    pub fn is_within_tolerance(&self) -> bool {
         let median = self.median().0;
         self.model.0.abs_diff(median) <= TOLERANCE.0.max(median * TOLERANCE_PERCENT / 100)
     }
@@ -170,10 +170,10 @@ impl FailoverRecording {
             let leader_first = (take.fault, !take.leader, take.active);
             groups.entry(leader_first).or_default().push(*take);
         }
-        groups.values().map(|takes| self.case(takes)).collect()
+        groups.values().map(|takes| self.simulate_case(takes)).collect()
     }
 
-    fn case(&self, takes: &[Measurement]) -> Result<FailoverCase> {
+    fn simulate_case(&self, takes: &[Measurement]) -> Result<FailoverCase> {
         let Measurement {
             fault,
             leader,
@@ -186,7 +186,7 @@ impl FailoverRecording {
             (false, true) => (2, "1,2:active,3"),
             (false, false) => (2, "1,2,3:active"),
         };
-        let step = format!("{} {victim}", fault.step());
+        let step = format!("{} {victim}", fault.script_keyword());
         let cluster = self.cluster(voters)?;
         let lag = cluster.settings().replica_lag_time_max;
         let model = Simulated::of_fault(&cluster, &step)

@@ -82,7 +82,8 @@ impl Replay {
     }
 }
 
-/// Returns the values of `state` that the evidence page uses, if the recording has them at this step.
+/// Returns `state` reduced to the fields that the evidence page uses, without the values that the recording lacks at
+/// this step.
 fn comparable_values(state: &Observation, known: &Known) -> Observation {
     let seen = &known.state;
     let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);

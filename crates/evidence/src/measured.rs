@@ -100,7 +100,7 @@ impl TestResults {
     }
 
     /// Returns the results of the test suite named `source`.
-    pub fn of(&self, source: &str) -> Option<&SuiteResults> {
+    pub fn suite(&self, source: &str) -> Option<&SuiteResults> {
         self.checked.iter().find(|one| one.source == source)
     }
 }

@@ -5,8 +5,9 @@ use highwater_core::scenario::Action;
 use highwater_core::scenario::trace::{Ack, Trace};
 use highwater_core::sim;
 
-/// The prefix of the ids of zone recordings. Each has a fault, then a send, and then waits for the send's result.
-const PREFIX: &str = "zone-";
+/// The id prefix of the recordings of zone failures. Each fails a zone, sends a record, and waits for the send's
+/// result.
+const RECORDING_ID_PREFIX: &str = "zone-";
 
 /// The time from a zone's failure to the next ack in one recording. A time is `None` if the send failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +27,7 @@ pub struct ZoneFailure {
 impl ZoneFailure {
     /// Reads the recorded time and simulates the model's. Returns `None` unless `trace` records a zone failure.
     pub fn of(trace: &Trace) -> Option<ZoneFailure> {
-        if !trace.id.starts_with(PREFIX) {
+        if !trace.id.starts_with(RECORDING_ID_PREFIX) {
             return None;
         }
         let scenario = trace.scenario();

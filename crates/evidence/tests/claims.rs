@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::scenario::trace::{Ack, LogEntry, Trace};
-use highwater_evidence::claim::{CLAIMS, confirm_all, facts};
+use highwater_evidence::claim::{CLAIMS, confirm_all, verified_facts};
 use highwater_evidence::facts::RecordingFacts;
 use highwater_evidence::files;
 use highwater_evidence::history::{History, Replay};
@@ -31,7 +31,7 @@ fn every_recording_tells_the_same_as_its_run() {
     let (mut lost, mut cut, mut refused) = (0, 0, 0);
     for replay in &all {
         assert_eq!(replay.report.differing(), 0, "{}", replay.trace.id);
-        let facts = facts(replay).unwrap();
+        let facts = verified_facts(replay).unwrap();
         lost += usize::from(!facts.lost.is_empty());
         cut += facts.truncations.len();
         refused += facts.refused_after_append.len();

@@ -22,7 +22,7 @@ fn each_time_of_the_model_is_near_kafkas_median_or_explained() {
                 all.all(|time| (from..=to).contains(time))
             };
             let holds = match case.difference {
-                None => times.agrees(),
+                None => times.is_within_tolerance(),
                 Some(KnownDifference::Handover) => {
                     all_within(Millis(0), Millis(3_000)) && times.model < times.median()
                 }
@@ -80,6 +80,6 @@ fn the_tolerance_is_a_fifth_of_the_median_or_a_second_and_a_half() {
             kafka: [0, median, 99_000].map(Millis).into(),
             model: Millis(model),
         };
-        assert_eq!(times.agrees(), agrees, "{times:?}");
+        assert_eq!(times.is_within_tolerance(), agrees, "{times:?}");
     }
 }

@@ -26,7 +26,7 @@ fn results_cover_every_case() {
         ),
     ] {
         assert_eq!(
-            measured.of(name).unwrap().passed,
+            measured.suite(name).unwrap().passed,
             count as u64,
             "{name}: run `cargo xtask evidence`"
         );

@@ -3,7 +3,7 @@
 use highwater_i18n::{Text, say};
 use highwater_lab::link::query::{encode, parameters};
 
-use crate::content::{Scope, Step};
+use crate::content::{RecapScope, Step};
 
 /// The page that the Next button returns to after the reader has retried a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub enum ReturnPage {
     /// The end of the same lesson.
     Lesson,
     /// A recap.
-    Recap(Scope),
+    Recap(RecapScope),
 }
 
 impl ReturnPage {
@@ -24,7 +24,7 @@ impl ReturnPage {
     }
 
     fn from_name(name: &str) -> Option<ReturnPage> {
-        let mut all = Scope::ALL
+        let mut all = RecapScope::ALL
             .map(ReturnPage::Recap)
             .into_iter()
             .chain([ReturnPage::Lesson]);
@@ -95,8 +95,8 @@ impl Address {
     }
 }
 
-/// The query of another step. It keeps the parameters of an embedded lesson.
-pub fn with_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
+/// Builds the query string that opens `step`. Of the current query `search`, it keeps only `embed` and `theme`.
+pub fn query_for_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
     let mut query = format!("?step={step}");
     query.extend(retry.map(|retry| format!("&retry={}", retry.name())));
     for parameter in parameters(search) {

@@ -183,8 +183,8 @@ pub fn present(result: &RunResult) -> Instant {
     result.settle(result.times.last().copied().unwrap_or_default())
 }
 
-/// Whether an action would change nothing, such as restarting a broker that is running.
-pub fn is_pointless(action: &Action, cluster: &ClusterSnapshot) -> bool {
+/// Whether an action would change nothing, such as starting a broker that is already running.
+pub fn has_no_effect(action: &Action, cluster: &ClusterSnapshot) -> bool {
     let replica = |id| cluster.replica(Node::Broker(id));
     match *action {
         Action::Start { broker, .. } => replica(broker).is_some_and(|replica| replica.is_up()),

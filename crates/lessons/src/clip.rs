@@ -61,7 +61,7 @@ pub struct LessonClip {
     pub end: Cue,
     /// The highlighted record.
     pub record: Option<u64>,
-    /// The main view, then the folded ones.
+    /// The main view, then the views that start collapsed.
     pub views: Vec<View>,
     /// The visible parts of the cluster view, and the visible timelines if they are the main view.
     pub parts: Parts,
@@ -118,8 +118,8 @@ impl LessonClip {
         session
     }
 
-    /// Whether a folded view must wait for the answer. Only the cluster view can hide single parts, and the
-    /// inspector prints every value.
+    /// Whether a collapsed view would reveal the answer, and so must stay closed until the reader has answered. Only
+    /// the cluster view can hide single parts, and the inspector shows every value.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,
@@ -130,7 +130,7 @@ impl LessonClip {
 
     /// The whole first run, for the reader to change.
     pub fn sandbox(&self) -> Session {
-        // A new session runs the default scenario, and the build makes hundreds of them.
+        // Cloned from a static, because a new session simulates the default scenario and the build needs hundreds.
         static NEW: LazyLock<Session> = LazyLock::new(Session::default);
         let mut session = NEW.clone();
         session.apply(Command::OpenText(

@@ -19,7 +19,7 @@ pub enum Page {
     Lesson(Lesson),
     /// A challenge.
     Challenge(Challenge),
-    /// The end of the core path or of the course.
+    /// The summary page at the end of the core path or of the course.
     Recap(Recap),
 }
 
@@ -48,12 +48,12 @@ pub struct Entry {
     /// Whether it is on the core path.
     pub core: bool,
     /// The questions that count towards the score. Empty for a challenge.
-    pub questions: Vec<Solution>,
+    pub questions: Vec<QuestionSolution>,
 }
 
 /// The data needed to grade a saved answer, and to list its question for a retry.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Solution {
+pub struct QuestionSolution {
     /// The number of the question's step, from 1.
     pub step: usize,
     /// The heading of the question's step, which may have `code` in backticks.
@@ -93,7 +93,7 @@ pub struct Lesson {
     pub steps: Vec<Step>,
     /// The page to read next.
     pub next: Link,
-    /// Prerequisite lessons, and recordings of real clusters that show the same.
+    /// Links to prerequisite lessons, and to recordings of real clusters that show the same behaviour.
     pub related: Vec<Link>,
     /// The glossary terms in its prose: id and wording.
     pub terms: Vec<(String, String)>,
@@ -106,13 +106,15 @@ pub struct Step {
     pub heading: String,
     /// Its text.
     pub body_html: String,
-    /// The text that appears after playback, in a step without a question.
+    /// The text that appears after playback. Empty in a step with a question or without playback.
     pub after_html: String,
-    /// The label of the button that starts playback. `None` for a still picture, and for a question without `press`.
+    /// The label of the button that starts playback. `None` for a still picture, and for a question whose step has no
+    /// `press` key in `lesson.toml`.
     pub action: Option<String>,
     /// The part of a run that it plays.
     pub clip: LessonClip,
-    /// A sentence on the run's non-default settings, if any. `None` in a comparison and without narration.
+    /// A sentence that lists the run's non-default settings. `None` if there are none, if the step compares two runs,
+    /// or if its narration is off.
     pub settings: Option<String>,
     /// The names of runs A and B, if it compares two.
     pub comparison: Option<[String; 2]>,
@@ -173,39 +175,39 @@ pub struct Challenge {
 
 /// The lessons that a recap covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Scope {
+pub enum RecapScope {
     /// The core path.
     Core,
     /// The whole course.
     Course,
 }
 
-impl Scope {
+impl RecapScope {
     /// Both scopes, in the order of their recap pages.
-    pub const ALL: [Scope; 2] = [Scope::Core, Scope::Course];
+    pub const ALL: [RecapScope; 2] = [RecapScope::Core, RecapScope::Course];
 
-    /// The folder of its recap, beside those of the lessons.
+    /// The name of its recap page's folder in `lessons/`.
     pub fn slug(self) -> &'static str {
         match self {
-            Scope::Core => "core-recap",
-            Scope::Course => "course-recap",
+            RecapScope::Core => "core-recap",
+            RecapScope::Course => "course-recap",
         }
     }
 
     /// The title of its recap.
     pub fn title(self, text: &Text) -> String {
         match self {
-            Scope::Core => say!(text, RecapCore),
-            Scope::Course => say!(text, RecapCourse),
+            RecapScope::Core => say!(text, RecapCore),
+            RecapScope::Course => say!(text, RecapCourse),
         }
     }
 }
 
-/// The end of the core path or of the course.
+/// The summary page at the end of the core path or of the course.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Recap {
     /// The lessons that it covers.
-    pub scope: Scope,
+    pub scope: RecapScope,
     /// Each lesson with its takeaway.
     pub lessons: Vec<(Entry, String)>,
     /// The recommended settings.

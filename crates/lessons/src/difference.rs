@@ -1,11 +1,11 @@
-//! Chooses the parts of the answer that a lesson shows under two runs.
+//! Chooses which parts of two runs' results (data, copies, writes, reads) a lesson compares.
 
 use highwater_summary::answer::Availability;
 use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
-/// Returns up to three parts, in this order: the data if both runs have the same loss, the most serious part that
-/// differs, and, in a trade-off, the most serious part that clearly favours the other run.
+/// Returns up to three parts, in this order: `Data` if both runs have the same data loss, the most serious part that
+/// differs, and the most serious part that clearly favours the other run, which makes the comparison a trade-off.
 pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
@@ -14,10 +14,11 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     };
     let is_clear = |part| match part {
         Part::Data | Part::Copies => is_harmful(part),
-        Part::Writes => are_far_apart(a.writes, b.writes),
-        Part::Reads => are_far_apart(a.reads, b.reads),
+        Part::Writes => are_outages_far_apart(a.writes, b.writes),
+        Part::Reads => are_outages_far_apart(a.reads, b.reads),
     };
-    // Skip a harmless data difference ("nothing lost", "nothing lost so far") to show the outage behind it instead.
+    // Skip `Data` if neither run has a loss or a warning ("nothing lost", "nothing lost so far"), so that an outage is
+    // shown instead.
     let mut differing = (AnswerDiff::BY_WEIGHT.into_iter())
         .filter(|part| diff.differs(*part) && (*part != Part::Data || is_harmful(*part)));
     let main = differing.next();
@@ -28,8 +29,8 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     parts.into_iter().flatten().collect()
 }
 
-/// Whether exactly one of the outages is endless or, if neither is, one delay is more than twice the other.
-fn are_far_apart(a: Availability, b: Availability) -> bool {
+/// Whether two outages differ clearly: only one of them never ends, or both end and one delay is over twice the other.
+fn are_outages_far_apart(a: Availability, b: Availability) -> bool {
     if a.endless || b.endless {
         return a.endless != b.endless;
     }

@@ -5,7 +5,7 @@
 use highwater_lab::question::{Question, Response};
 use serde_json::{Map, Value};
 
-use crate::content::{Entry, Solution};
+use crate::content::{Entry, QuestionSolution};
 
 /// The key in `localStorage`.
 pub const STORAGE_KEY: &str = "highwater.lessons";
@@ -17,8 +17,8 @@ pub enum Grade {
     Right,
     /// The latest answer is wrong, or the reader asked for the solution.
     Missed,
-    /// There is no answer.
-    Open,
+    /// The reader has neither answered nor asked for the solution.
+    Unanswered,
 }
 
 /// The progress of all lessons and challenges.
@@ -59,11 +59,11 @@ impl Progress {
     }
 
     /// Grades the saved response to a question.
-    pub fn grade(&self, slug: &str, solution: &Solution) -> Grade {
+    pub fn grade(&self, slug: &str, solution: &QuestionSolution) -> Grade {
         let mut picks = match self.saved_response(slug, solution.step) {
             Some(Response::Picked(picks)) => picks,
             Some(Response::Revealed) => return Grade::Missed,
-            None => return Grade::Open,
+            None => return Grade::Unanswered,
         };
         if !solution.ordered {
             picks.sort_unstable();
@@ -83,13 +83,13 @@ impl Progress {
             .count()
     }
 
-    /// The questions to retry: the missed ones, and those that were opened and left unanswered.
-    pub fn to_retry(&self, entry: &Entry) -> Vec<Solution> {
+    /// Returns the missed questions, and the unanswered ones whose step was opened or whose lesson is marked as done.
+    pub fn questions_to_retry(&self, entry: &Entry) -> Vec<QuestionSolution> {
         let (slug, seen) = (&entry.slug, self.seen(&entry.slug));
-        let due = |solution: &&Solution| match self.grade(slug, solution) {
+        let due = |solution: &&QuestionSolution| match self.grade(slug, solution) {
             Grade::Right => false,
             Grade::Missed => true,
-            Grade::Open => self.is_done(slug) || seen.contains(&solution.step),
+            Grade::Unanswered => self.is_done(slug) || seen.contains(&solution.step),
         };
         entry.questions.iter().filter(due).cloned().collect()
     }

@@ -16,21 +16,21 @@ fn main() -> ExitCode {
         eprintln!("usage: rasterize WIDTH HEIGHT FILE.svg...");
         return ExitCode::from(2);
     };
-    // A missing font should not fail the build, so the caller checks which files were written.
+    // Errors are only warnings, so that a missing font does not fail the build. The caller checks which PNGs exist.
     match Rasterizer::new() {
-        Ok(rasterizer) => convert_all(&rasterizer, &arguments[2..], size),
+        Ok(rasterizer) => write_pngs(&rasterizer, &arguments[2..], size),
         Err(error) => eprintln!("warning: {error}"),
     }
     ExitCode::SUCCESS
 }
 
-fn convert_all(rasterizer: &Rasterizer, files: &[String], size: (u32, u32)) {
+fn write_pngs(rasterizer: &Rasterizer, files: &[String], size: (u32, u32)) {
     let threads = thread::available_parallelism().map_or(1, usize::from);
     thread::scope(|scope| {
         for first in 0..threads {
             scope.spawn(move || {
                 for file in files.iter().skip(first).step_by(threads) {
-                    if let Err(error) = convert(rasterizer, Path::new(file), size) {
+                    if let Err(error) = write_png(rasterizer, Path::new(file), size) {
                         eprintln!("warning: {file}: {error}");
                     }
                 }
@@ -39,7 +39,7 @@ fn convert_all(rasterizer: &Rasterizer, files: &[String], size: (u32, u32)) {
     });
 }
 
-fn convert(rasterizer: &Rasterizer, file: &Path, size: (u32, u32)) -> Result<(), Box<dyn Error>> {
+fn write_png(rasterizer: &Rasterizer, file: &Path, size: (u32, u32)) -> Result<(), Box<dyn Error>> {
     let png = rasterizer.draw(&fs::read_to_string(file)?, size, 1)?;
     Ok(fs::write(file.with_extension("png"), png)?)
 }

@@ -64,7 +64,7 @@ pub fn Document(
     let metadata = if embedded {
         view! { <meta name="robots" content="noindex" /> }.into_any()
     } else {
-        view! { <SearchMetadata page=page.clone() address /> }.into_any()
+        view! { <SearchEngineTags page=page.clone() address /> }.into_any()
     };
     view! {
         <!DOCTYPE html>
@@ -103,7 +103,7 @@ pub fn Document(
 
 /// Tags for search engines and link previews. Those that need absolute URLs are omitted without `address`.
 #[component]
-fn SearchMetadata(page: PageMetadata, address: Option<String>) -> impl IntoView {
+fn SearchEngineTags(page: PageMetadata, address: Option<String>) -> impl IntoView {
     let absolute = address.map(|address| {
         let url = |locale| format!("{address}{}", page.path(locale));
         let image = match &page.preview {

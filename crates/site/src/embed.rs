@@ -10,11 +10,11 @@ use crate::shell::Shell;
 use crate::site::{Site, text};
 
 pub fn write(site: &Site) -> Result<()> {
-    site.write("embed.html", html(site, &site.shell))
+    site.write("embed.html", render_html(site, &site.shell))
 }
 
 /// Renders `embed.html`, for the site or for the zip of self-hosted widget files.
-pub fn html(site: &Site, shell: &Shell) -> String {
+pub fn render_html(site: &Site, shell: &Shell) -> String {
     let page = PageMetadata {
         route: Route::Embed,
         locale: Locale::En,
@@ -30,8 +30,8 @@ pub fn html(site: &Site, shell: &Shell) -> String {
     })
 }
 
-/// Shown until the app starts. The style sheet picks the language and the state. The boot script adds the figure's
-/// text and completes the link.
+/// The widget's content until the app starts. CSS selects which language and which elements are visible. The boot
+/// script adds the figure's text and completes the link to the lab.
 #[component]
 fn Placeholder(locale: Locale, lab_url: String) -> impl IntoView {
     let text = text(locale);

@@ -23,13 +23,13 @@ use leptos::prelude::*;
 
 use crate::document::PageMetadata;
 use crate::site::{self, Site};
-use claims::Claims;
-use failover::Failovers;
-use lead::{EXAMPLE, Example, LeadSentence};
-use omissions::Omissions;
-use sources::{Incidents, RandomRuns, Recordings, Searches, UnitTests};
-use summary::{Limits, Totals};
-use zones::Zones;
+use claims::ClaimsSection;
+use failover::FailoverSection;
+use lead::{EXAMPLE_RECORDING_ID, ExampleComparison, LeadSentence};
+use omissions::OmissionsSection;
+use sources::{IncidentsSection, RandomRunsSection, RecordingsSection, SearchesSection, UnitTestsSection};
+use summary::{Limits, TestTotals};
+use zones::ZoneFailuresSection;
 
 pub fn write(site: &Site) -> Result<()> {
     let (root, cases) = (Path::new("."), Path::new(files::CASES));
@@ -39,8 +39,8 @@ pub fn write(site: &Site) -> Result<()> {
         .map(Replay::of)
         .collect();
     let claims = claim::confirm_all(&replays)?;
-    let example = replays.iter().find(|replay| replay.trace.id == EXAMPLE);
-    let example = example.with_context(|| format!("the recording {EXAMPLE} is missing"))?;
+    let example = replays.iter().find(|replay| replay.trace.id == EXAMPLE_RECORDING_ID);
+    let example = example.with_context(|| format!("the recording {EXAMPLE_RECORDING_ID} is missing"))?;
     let failovers = FailoverRecording::load(root)?;
     let failover_cases = failovers.cases()?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
@@ -61,19 +61,19 @@ pub fn write(site: &Site) -> Result<()> {
                 <main class="evidence" id="main">
                     <h1>{say!(text, EvidenceTitle)}</h1>
                     <LeadSentence replays=&replays />
-                    <Example replay=example />
+                    <ExampleComparison replay=example />
                     <p>{say!(text, EvidenceIntro)}</p>
-                    <Totals measured />
-                    <Omissions replays=&replays measured />
+                    <TestTotals measured />
+                    <OmissionsSection replays=&replays measured />
                     <Limits />
-                    <Claims claims=&claims />
-                    <Failovers recording=&failovers cases=&failover_cases />
-                    <Zones replays=&replays />
-                    <UnitTests cases=&unit_cases />
-                    <Recordings replays=&replays />
-                    <Incidents cases=&incidents.cases />
-                    <Searches searches=&searches measured />
-                    <RandomRuns measured />
+                    <ClaimsSection claims=&claims />
+                    <FailoverSection recording=&failovers cases=&failover_cases />
+                    <ZoneFailuresSection replays=&replays />
+                    <UnitTestsSection cases=&unit_cases />
+                    <RecordingsSection replays=&replays />
+                    <IncidentsSection cases=&incidents.cases />
+                    <SearchesSection searches=&searches measured />
+                    <RandomRunsSection measured />
                 </main>
             }
         })?;

@@ -15,8 +15,8 @@ use crate::document::PageMetadata;
 use crate::site::{self, Site};
 use figure::GalleryFigure;
 
-/// The site root, as seen from the gallery and from an example post.
-const ROOT: &str = "../../";
+/// The relative URL of the site root, from the gallery and from an example post.
+const SITE_ROOT: &str = "../../";
 
 /// Writes the gallery and the example posts in every language. Returns the paths of the figures' SVG files.
 pub fn write(site: &Site) -> Result<Vec<String>> {
@@ -26,7 +26,7 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
         for figure in &figures {
             for narrow in [false, true] {
                 let path = gallery_picture(&figure.id, locale, narrow);
-                site.write(&path, figure.picture(site::text(locale), ROOT, narrow))?;
+                site.write(&path, figure.fallback_svg(site::text(locale), SITE_ROOT, narrow))?;
                 pictures.push(path);
             }
         }
@@ -40,7 +40,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
     let text = site::text(locale);
     let mut sections = Vec::new();
     for (index, figure) in figures.iter().enumerate() {
-        let code = figure.code(text, ROOT);
+        let code = figure.snippet_html(text, SITE_ROOT);
         let (id, heading, query) = (figure.id.clone(), figure.heading(), figure.query.clone());
         sections.push(move || {
             view! {
@@ -64,7 +64,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
         description: say!(text, GalleryIntro),
         preview: None,
     };
-    let example = format!("{ROOT}embed-examples/{}/", locale.folder());
+    let example = format!("{SITE_ROOT}embed-examples/{}/", locale.folder());
     site.write_page(page, move || {
         view! {
             <main class="gallery" id="main">
@@ -87,7 +87,7 @@ fn fill_example_post(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> 
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;
     for figure in figures {
         let marker = format!("<!-- figure {} -->", figure.id);
-        post = post.replace(&marker, &figure.code(site::text(locale), ROOT));
+        post = post.replace(&marker, &figure.snippet_html(site::text(locale), SITE_ROOT));
     }
     ensure!(
         !post.contains("<!-- figure"),

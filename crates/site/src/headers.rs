@@ -6,10 +6,10 @@ use anyhow::{Context, Result};
 
 use crate::site::Site;
 
-const SOURCE: &str = "hosting/_headers";
+const BASE_HEADERS_FILE: &str = "hosting/_headers";
 
 pub fn write(site: &Site) -> Result<()> {
-    let mut rules = fs::read_to_string(SOURCE).with_context(|| format!("cannot read {SOURCE}"))?;
+    let mut rules = fs::read_to_string(BASE_HEADERS_FILE).with_context(|| format!("cannot read {BASE_HEADERS_FILE}"))?;
     for file in site.shell.hashed_files() {
         rules += &format!("/{file}\n  Cache-Control: public, max-age=31536000, immutable\n");
     }

@@ -1,5 +1,5 @@
-//! Writes `lessons/`: the index, every lesson and challenge, and the lessons' pictures. Also writes the search
-//! index, which is mostly their text.
+//! Writes `lessons/`: the index, every lesson, challenge and recap, and the lessons' pictures. Also writes the lab's
+//! search index, which consists mostly of lesson text.
 
 use std::panic::resume_unwind;
 use std::path::Path;
@@ -46,7 +46,7 @@ fn write_language(
     let index = serde_json::to_string(&search_index(text, &pages, recordings))?;
     site.write(&search::path(text.locale()), index)?;
     for content in pages {
-        let mut page = metadata(&content, text);
+        let mut page = page_metadata(&content, text);
         if let Route::Lesson(slug) = &page.route
             && let Some(lesson) = course.lesson(slug)
         {
@@ -66,7 +66,7 @@ fn write_language(
     Ok(())
 }
 
-fn metadata(content: &content::Page, text: &Text) -> PageMetadata {
+fn page_metadata(content: &content::Page, text: &Text) -> PageMetadata {
     let (route, title, description) = match content {
         content::Page::Index(_) => (
             Route::Course,

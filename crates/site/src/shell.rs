@@ -24,7 +24,8 @@ pub struct Shell {
     pub chinese: String,
     /// The inline script that `trunk serve` adds to reload the page.
     pub live_reload: Option<String>,
-    /// The URL of the lab, if it is not at the site root. Empty if there is no lab.
+    /// Overrides the lab's URL, which is the site root by default. An empty string means that there is no lab to link
+    /// to.
     pub lab_url: Option<String>,
 }
 
@@ -39,7 +40,7 @@ impl Shell {
     /// Joins and renames the files in `output` that the repository's `index.html` lists.
     pub fn build(output: &Path) -> Result<Shell> {
         let source = fs::read_to_string("index.html").context("cannot read index.html")?;
-        let built = String::from_utf8(take_files(output, &["index.html".to_owned()])?)?;
+        let built = String::from_utf8(concat_and_remove_files(output, &["index.html".to_owned()])?)?;
         let live_reload = built
             .split_once("<script>")
             .and_then(|(_, rest)| rest.split_once("</script>"))
@@ -50,7 +51,7 @@ impl Shell {
         }
 
         // The boot script keeps its name, so that an outdated page can still report that its module is gone.
-        let boot = take_files(output, &attribute_values(&source, "src/boot/")?)?;
+        let boot = concat_and_remove_files(output, &attribute_values(&source, "src/boot/")?)?;
         fs::write(output.join("boot.js"), &boot)?;
 
         let write = |stem: &str, extension: &str, content: &[u8]| -> Result<String> {
@@ -60,11 +61,11 @@ impl Shell {
         };
         let module = |name: &str| -> Result<Module> {
             Ok(Module {
-                js: write(name, "js", &take_files(output, &[format!("{name}.js")])?)?,
+                js: write(name, "js", &concat_and_remove_files(output, &[format!("{name}.js")])?)?,
                 wasm: write(
                     name,
                     "wasm",
-                    &take_files(output, &[format!("{name}_bg.wasm")])?,
+                    &concat_and_remove_files(output, &[format!("{name}_bg.wasm")])?,
                 )?,
             })
         };
@@ -75,7 +76,7 @@ impl Shell {
                 highwater_i18n::bundle(locale).as_bytes(),
             )
         };
-        let styles = take_files(output, &attribute_values(&source, "style/")?)?;
+        let styles = concat_and_remove_files(output, &attribute_values(&source, "style/")?)?;
         Ok(Shell {
             policy,
             stylesheet: write("style", "css", &styles)?,
@@ -91,7 +92,7 @@ impl Shell {
         })
     }
 
-    /// The URL at which a page finds the lab. Empty if there is none.
+    /// The lab's URL for links on the page at `route`. Empty in self-hosted widget files built without a site address.
     pub fn lab_url(&self, route: &Route) -> String {
         self.lab_url.as_deref().unwrap_or(route.root()).to_owned()
     }
@@ -133,8 +134,9 @@ fn attribute_values(html: &str, prefix: &str) -> Result<Vec<String>> {
     Ok(values)
 }
 
-/// Removes Trunk's copies of `sources` and returns them joined: many small requests would delay the first paint.
-fn take_files(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
+/// Deletes Trunk's copies of `sources` and returns their concatenated contents. Serving many small files would delay
+/// the first paint.
+fn concat_and_remove_files(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
     let mut content = Vec::new();
     for source in sources {
         let path = output.join(Path::new(source).file_name().unwrap_or_default());

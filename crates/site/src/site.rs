@@ -28,7 +28,7 @@ pub fn render<V: IntoView>(route: Route, locale: Locale, view: impl FnOnce() -> 
     })
 }
 
-/// A site that Trunk has built and that the hook adds files to.
+/// The output of a Trunk build, to which this program adds files.
 pub struct Site {
     output: PathBuf,
     pub shell: Shell,
@@ -50,7 +50,7 @@ impl Site {
         })
     }
 
-    /// Where a file is on disk, by its path from the site root.
+    /// Converts a path relative to the site root into a path in the output folder.
     pub fn path(&self, path: &str) -> PathBuf {
         self.output.join(path)
     }
@@ -84,7 +84,7 @@ impl Site {
         body: impl FnOnce() -> V,
     ) -> String {
         let address = self.address.clone();
-        without_markers(&render(page.route.clone(), page.locale, || {
+        without_hydration_markers(&render(page.route.clone(), page.locale, || {
             let body = body();
             view! { <Document page shell address>{body}</Document> }
         }))
@@ -93,12 +93,12 @@ impl Site {
     /// Writes `folder/index.html`, which forwards to the visitor's language.
     pub fn write_language_redirect(&self, folder: &str) -> Result<()> {
         let html = view! { <LanguageRedirect boot=self.shell.boot.clone() /> }.to_html();
-        self.write(&format!("{folder}/index.html"), without_markers(&html))
+        self.write(&format!("{folder}/index.html"), without_hydration_markers(&html))
     }
 }
 
 /// Removes Leptos's hydration markers. The app does not hydrate, and they would show as text in `<title>` and
 /// `<textarea>`.
-fn without_markers(html: &str) -> String {
+fn without_hydration_markers(html: &str) -> String {
     html.replace("<!>", "")
 }

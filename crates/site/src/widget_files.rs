@@ -11,7 +11,7 @@ use zip::write::SimpleFileOptions;
 use crate::embed;
 use crate::site::Site;
 
-/// Packs the widget, the licences and `pictures`, which are paths from the site root.
+/// Zips the widget's files, the licences and `pictures`, which are paths relative to the site root.
 pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     let mut shell = site.shell.clone();
     shell.lab_url = Some(site.address.clone().unwrap_or_default());
@@ -23,7 +23,7 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
         zip.start_file(format!("{FOLDER}/{name}"), SimpleFileOptions::default())?;
         Ok(zip.write_all(&content)?)
     };
-    add("embed.html", Ok(embed::html(site, &shell).into_bytes()))?;
+    add("embed.html", Ok(embed::render_html(site, &shell).into_bytes()))?;
     let unhashed = ["embed.js", "boot.js", "favicon.svg"].into_iter();
     let pictures = pictures.iter().map(String::as_str);
     for name in unhashed.chain(shell.widget_files()).chain(pictures) {

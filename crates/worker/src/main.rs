@@ -1,4 +1,4 @@
-//! Entry point of the web worker. It is a package of its own, so that it can have a faster profile than the app.
+//! Entry point of the web worker. It is a separate package, so that its Cargo profile can optimize for speed.
 
 use gloo_worker::{Bincode, Codec};
 use highwater_jobs::{Job, Request};
@@ -10,7 +10,7 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 fn main() {}
 
-/// A job with bincode-encoded messages. `worker_loader.js` drives it, or the page itself where workers are forbidden.
+/// A job with bincode-encoded messages. `worker_loader.js` runs it; where web workers are forbidden, the page does.
 #[wasm_bindgen]
 pub struct EncodedJob(Job);
 

@@ -9,7 +9,7 @@ const PROFILE: &str = if cfg!(debug_assertions) {
     ""
 };
 
-/// A finished search.
+/// The result of a search, which may have stopped early at the `--states` limit.
 pub struct CheckReport {
     pub checker: Checker,
     pub seconds: f64,

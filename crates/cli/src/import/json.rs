@@ -30,14 +30,14 @@ struct StopJson<'a> {
     voters: Option<Vec<u32>>,
 }
 
-pub fn document(results: &ImportResults) -> ImportJson<'_> {
+pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
     let (report, assessment) = (&results.report, results.assessment());
     let reason = |reason: &Reason| {
         let setting = match reason {
             Reason::UnknownSetting(name) => Some(name),
             _ => None,
         };
-        json!({"answer": reason.answer(), "message": summary::reason(report, reason), "setting": setting})
+        json!({"answer": reason.answer(), "message": summary::describe_reason(report, reason), "setting": setting})
     };
     ImportJson {
         report: ReportJson::new(report),

@@ -8,7 +8,7 @@ use super::ladders;
 pub struct ImportResults {
     pub report: ImportReport,
     pub stop: Option<PlannedStop>,
-    /// The ladder's report for each profile. The list is empty with `--no-ladders`.
+    /// The failure ladder's result for each of `report.profiles`, in the same order. Empty with `--no-ladders`.
     ladders: Vec<Option<LadderReport>>,
 }
 
@@ -44,7 +44,7 @@ impl ImportResults {
         }
     }
 
-    /// The assessment of `--stop` if it was given, or else that of any one failure.
+    /// The assessment of the brokers in `--stop` or, without that option, of the cluster under any single failure.
     pub fn assessment(&self) -> &Assessment {
         self.stop
             .as_ref()
@@ -63,7 +63,7 @@ impl ImportResults {
         })
     }
 
-    /// Each profile with its ladder, worst first.
+    /// Pairs each settings profile with its ladder. Profiles that lose a record to the mildest failure come first.
     pub fn durability(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
         let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));

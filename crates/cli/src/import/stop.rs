@@ -1,4 +1,4 @@
-//! The values of `--stop`.
+//! Parses the values of `--stop`, checks them against the input, and simulates stopping those brokers.
 
 use std::str::FromStr;
 

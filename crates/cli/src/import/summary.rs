@@ -10,18 +10,18 @@ use super::results::ImportResults;
 use super::writer::ReportWriter;
 
 const MAX_OTHER_REASONS: usize = 2;
-const MAX_STEPS: usize = 2;
+const MAX_NEXT_STEPS: usize = 2;
 const MAX_WARNINGS: usize = 3;
 const MAX_ZONES: usize = 2;
 
-/// Formats a reason for the answer, followed by the next step that resolves it.
-pub fn reason(report: &ImportReport, reason: &Reason) -> String {
+/// Formats one reason for an "at risk" or "unknown" answer, followed by what the user can do about it, if anything.
+pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
     let text = &Text::english();
     let sentence = words::reason(text, report, reason);
-    text.sentences([sentence].into_iter().chain(next_step(report, reason)))
+    text.sentences([sentence].into_iter().chain(describe_next_step(report, reason)))
 }
 
-fn next_step(report: &ImportReport, reason: &Reason) -> Option<String> {
+fn describe_next_step(report: &ImportReport, reason: &Reason) -> Option<String> {
     let text = &Text::english();
     match reason {
         Reason::UnknownSetting(name) => Some(format!(
@@ -41,27 +41,27 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
             let effect = words::effect(text, impact.effect, impact.partitions.len());
             format!("{effect}.")
         });
-        let effects = text.sentences(effects.chain(stopped_voters(results)));
-        writer.heading(format!("{}: {effects}", stop_title(text, stop)));
+        let effects = text.sentences(effects.chain(describe_stopped_voters(results)));
+        writer.print_heading(format!("{}: {effects}", stop_heading(text, stop)));
     } else if !summary.examples.is_empty() {
-        writer.heading("For example:".to_owned());
+        writer.print_heading("For example:".to_owned());
     }
     print_examples(writer, &summary, results.stop.as_ref());
 
-    writer.heading(words::scope(text, report, results.assessment()));
+    writer.print_heading(words::scope(text, report, results.assessment()));
     print_mildest_loss(writer, results);
-    print_zones(writer, results, MAX_ZONES);
+    print_zone_outages(writer, results, MAX_ZONES);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
     let hidden = warnings.len().saturating_sub(MAX_WARNINGS);
     for warning in warnings.into_iter().take(MAX_WARNINGS) {
-        writer.line(0, format!("warning: {warning}"));
+        writer.print_line(0, format!("warning: {warning}"));
     }
     let ignored = words::some_names(text, report.ignored.iter().cloned());
     if !ignored.is_empty() {
-        writer.line(0, format!("Ignored topics: {ignored}"));
+        writer.print_line(0, format!("Ignored topics: {ignored}"));
     }
     let more = if hidden > 0 { "warning, " } else { "" };
-    writer.line(
+    writer.print_line(
         0,
         format!("Use --all to list every {more}partition, broker and setting."),
     );
@@ -86,25 +86,25 @@ pub fn print_answer(
             text.sentences(headline.chain(words::assumptions(text, report)))
         }
     };
-    writer.line(0, first_line);
+    writer.print_line(0, first_line);
     for reason in reasons.by_ref().take(limit(MAX_OTHER_REASONS)) {
-        writer.line(1, reason);
+        writer.print_line(1, reason);
     }
     if reasons.len() > 0 {
-        writer.line(1, format!("Other reasons: {}", reasons.len()));
+        writer.print_line(1, format!("Other reasons: {}", reasons.len()));
     }
 
     let summary = ImportSummary::new(report, results.stop.as_ref());
     let causes = text.sentences(summary.causes.iter().map(|cause| words::cause(text, cause)));
     if !causes.is_empty() {
         let label = words::cause_label(text, assessment.answer());
-        writer.line(0, format!("{label} {causes}"));
+        writer.print_line(0, format!("{label} {causes}"));
     }
     let steps = words::next_steps(text, report, &summary.causes, assessment, |reason| {
-        next_step(report, reason)
+        describe_next_step(report, reason)
     });
-    for step in steps.into_iter().take(limit(MAX_STEPS)) {
-        writer.line(0, format!("{} {step}", say!(text, ImportNext)));
+    for step in steps.into_iter().take(limit(MAX_NEXT_STEPS)) {
+        writer.print_line(0, format!("{} {step}", say!(text, ImportNext)));
     }
     summary
 }
@@ -117,22 +117,22 @@ fn print_examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Opti
         .iter()
         .map(|index| &report.findings[*index])
     {
-        writer.partition(finding);
+        writer.print_partition(finding);
         let remarks = words::remarks(text, report, finding);
         match stop {
-            Some(stop) => writer.link(|| report.script(finding, Outage::Stop, &stop.brokers)),
+            Some(stop) => writer.print_link(|| report.script(finding, Outage::Stop, &stop.brokers)),
             None => {
                 if remarks != previous {
-                    writer.line(2, remarks.clone());
+                    writer.print_line(2, remarks.clone());
                 }
-                writer.link_to_worst_crash(finding);
+                writer.print_worst_crash_link(finding);
             }
         }
         previous = remarks;
     }
 }
 
-pub fn stop_title(text: &Text, stop: &PlannedStop) -> String {
+pub fn stop_heading(text: &Text, stop: &PlannedStop) -> String {
     let ids = words::some_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),
@@ -144,31 +144,32 @@ pub fn stop_title(text: &Text, stop: &PlannedStop) -> String {
     }
 }
 
-pub fn stopped_voters(results: &ImportResults) -> Option<String> {
+pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     Some(match &results.stopped_voters()?[..] {
         [] => "No voter of the controller quorum stops.".to_owned(),
         stopped => format!("Voters that stop: {}.", words::ids(stopped)),
     })
 }
 
-/// Prints the effect of losing each zone, except for a zone that `--stop` has already covered.
-pub fn print_zones(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
+/// Prints the effect of losing each zone, for up to `limit` zones. Skips zones whose loss stops nothing, and a zone
+/// that is the only one named in `--stop`.
+pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
     let losses = report.zones.iter();
     let losses = losses.filter(|zone| zone.stops_anything() && stopped != [zone.name.as_str()]);
     let hidden = losses.clone().count().saturating_sub(limit);
     for zone in losses.take(limit) {
-        writer.line(0, words::zone(text, report, zone));
+        writer.print_line(0, words::zone(text, report, zone));
     }
     let more = match hidden {
         0 => String::new(),
         n => format!("Other zones whose loss stops something: {n}. "),
     };
-    writer.line(0, more + &words::zone_coverage(text, report));
+    writer.print_line(0, more + &words::zone_coverage(text, report));
 }
 
-/// Returns the question about data loss that a ladder's headline answers.
+/// Returns the question about data loss that is printed before the failure ladders' results.
 pub fn loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),
@@ -194,8 +195,8 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
         Some(ladder_words::headline(text, ladder)),
         ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
     ];
-    writer.line(0, text.sentences(sentences.into_iter().flatten()));
+    writer.print_line(0, text.sentences(sentences.into_iter().flatten()));
     if let Some(Outcome::Violated { script, .. }) = &ladder.rung(failure).outcome {
-        writer.link(|| script.clone());
+        writer.print_link(|| script.clone());
     }
 }

@@ -26,23 +26,25 @@ impl<'a> ReportWriter<'a> {
         }
     }
 
+    /// Returns the first write error, if any.
     pub fn finish(self) -> Result {
         self.written
     }
 
-    /// Adds a line after an empty one.
-    pub fn heading(&mut self, heading: String) {
-        self.line(0, format!("\n{heading}"));
+    /// Prints an empty line and then `heading`.
+    pub fn print_heading(&mut self, heading: String) {
+        self.print_line(0, format!("\n{heading}"));
     }
 
-    /// Adds an indented line, unless it is empty.
-    pub fn line(&mut self, level: usize, line: String) {
+    /// Prints `line`, indented by two spaces per `level`. Does nothing if it is empty or an earlier write failed.
+    pub fn print_line(&mut self, level: usize, line: String) {
         if !line.is_empty() && self.written.is_ok() {
             self.written = terminal::print(&("  ".repeat(level) + line.trim_end() + "\n"));
         }
     }
 
-    pub fn link(&mut self, script: impl FnOnce() -> Option<String>) {
+    /// With `--links`, prints a link that opens the script in the lab. Otherwise `script` is not called.
+    pub fn print_link(&mut self, script: impl FnOnce() -> Option<String>) {
         if let Some(site) = &self.site
             && let Some(script) = script()
         {
@@ -50,24 +52,24 @@ impl<'a> ReportWriter<'a> {
                 content: Content::Script(script),
                 ..View::default()
             });
-            self.line(3, format!("{site}{query}"));
+            self.print_line(3, format!("{site}{query}"));
         }
     }
 
     /// Prints a partition's name, its state and the line of the input that describes it.
-    pub fn partition(&mut self, finding: &PartitionHealth) {
+    pub fn print_partition(&mut self, finding: &PartitionHealth) {
         let (report, text) = (self.report, self.text);
         let place = finding
             .at
             .map(|at| format!("({})", words::location(text, report, at)))
             .unwrap_or_default();
         let (name, state) = (finding.partition.name(), words::state(report, finding));
-        self.line(1, format!("{name}  {state}  {place}"));
+        self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
     /// Prints a lab link that crashes the broker whose loss would affect the partition most.
-    pub fn link_to_worst_crash(&mut self, finding: &PartitionHealth) {
+    pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
-        self.link(|| report.script(finding, Outage::Crash, broker.as_slice()));
+        self.print_link(|| report.script(finding, Outage::Crash, broker.as_slice()));
     }
 }

@@ -1,4 +1,4 @@
-//! Prints the scenes of a run.
+//! The output of `highwater run --story`.
 
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Impact, Run, Verdict};
@@ -10,8 +10,8 @@ use highwater_i18n::{Text, say};
 use highwater_summary::Summary;
 use highwater_summary::scenes::Scenes;
 
-/// Formats the Story view as text: each scene's title, with its consequences and its cells indented below.
-pub fn text(
+/// Formats the lab's Story view as text: each scene's title, with its details indented below.
+pub fn format_scenes(
     text: &Text,
     script: &Script,
     run: &Run,

@@ -9,7 +9,7 @@ use highwater_core::scenario::trace::Observation;
 use highwater_core::scenario::value::Action;
 use highwater_i18n::Key;
 
-use super::{Claim, Recording, Slots, record_names, version};
+use super::{Claim, SupportingRecording, PlaceholderValues, record_names, release_sort_key};
 use crate::facts::{RecordingFacts, RefusedAfterAppend};
 use crate::history::Replay;
 
@@ -20,21 +20,21 @@ pub const CLAIMS: &[Claim] = &[
         title: Key::FindingTruncateToHwTitle,
         body: Key::FindingTruncateToHw,
         recordings: &["history-truncate-to-hw"],
-        confirm: truncate_to_hw,
+        confirm: confirm_truncate_to_hw,
     },
     Claim {
         name: "Divergence",
         title: Key::FindingDivergenceTitle,
         body: Key::FindingDivergence,
         recordings: &["history-divergence"],
-        confirm: divergence,
+        confirm: confirm_divergence,
     },
     Claim {
         name: "LastStanding",
         title: Key::FindingLastStandingTitle,
         body: Key::FindingLastStanding,
         recordings: &["last-replica-standing"],
-        confirm: last_standing,
+        confirm: confirm_last_standing,
     },
     Claim {
         name: "LastStandingKept",
@@ -44,35 +44,35 @@ pub const CLAIMS: &[Claim] = &[
             "last-replica-standing-clean",
             "last-replica-standing-isolated",
         ],
-        confirm: last_standing_kept,
+        confirm: confirm_last_standing_kept,
     },
     Claim {
         name: "AfterAppend",
         title: Key::FindingAfterAppendTitle,
         body: Key::FindingAfterAppend,
         recordings: &["history-after-append"],
-        confirm: after_append,
+        confirm: confirm_error_after_append,
     },
     Claim {
         name: "MinIsrChange",
         title: Key::FindingMinIsrChangeTitle,
         body: Key::FindingMinIsrChange,
         recordings: &["min-isr-change-leaderless"],
-        confirm: min_isr_change,
+        confirm: confirm_min_isr_change,
     },
 ];
 
 /// Splits the recordings into those whose facts satisfy `shows` and the rest. Fails unless both groups are non-empty
 /// and every Kafka version in the first is older than every version in the second.
 fn split_by_release<'r, 'a>(
-    recordings: &'r [Recording<'a>],
+    recordings: &'r [SupportingRecording<'a>],
     shows: impl Fn(&RecordingFacts) -> bool,
-) -> Result<(Vec<&'r Recording<'a>>, Vec<&'r Recording<'a>>)> {
+) -> Result<(Vec<&'r SupportingRecording<'a>>, Vec<&'r SupportingRecording<'a>>)> {
     let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| shows(&r.facts));
     ensure!(!old.is_empty(), "no recording shows it");
     ensure!(!new.is_empty(), "every recording shows it");
-    let newest = old.iter().map(|r| version(r.release())).max();
-    let oldest = new.iter().map(|r| version(r.release())).min();
+    let newest = old.iter().map(|r| release_sort_key(r.release())).max();
+    let oldest = new.iter().map(|r| release_sort_key(r.release())).min();
     ensure!(
         newest < oldest,
         "a version that shows it is newer than one that does not"
@@ -80,21 +80,21 @@ fn split_by_release<'r, 'a>(
     Ok((old, new))
 }
 
-fn releases(recordings: &[&Recording<'_>]) -> String {
+fn join_releases(recordings: &[&SupportingRecording<'_>]) -> String {
     let mut list = Vec::from_iter(recordings.iter().map(|r| r.release()));
     list.dedup();
     list.join(", ")
 }
 
-fn first_release(recordings: &[&Recording<'_>]) -> String {
+fn first_release(recordings: &[&SupportingRecording<'_>]) -> String {
     recordings.first().map_or("", |r| r.release()).to_owned()
 }
 
-fn last_release(recordings: &[&Recording<'_>]) -> String {
+fn last_release(recordings: &[&SupportingRecording<'_>]) -> String {
     recordings.last().map_or("", |r| r.release()).to_owned()
 }
 
-fn has_elr(recording: &&Recording<'_>) -> bool {
+fn has_elr(recording: &&SupportingRecording<'_>) -> bool {
     recording.replay.trace.settings.elr_enabled()
 }
 
@@ -103,10 +103,12 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
     names.join(", ")
 }
 
-fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
+/// Confirms that only old releases lose `acks=all` records when a follower truncates to its HW and later becomes
+/// leader.
+fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let (old, new) = split_by_release(recordings, |facts| !facts.lost.is_empty())?;
     let mut slots = Vec::new();
-    for Recording { replay, facts } in &old {
+    for SupportingRecording { replay, facts } in &old {
         let id = &replay.trace.id;
         ensure!(
             !replay.trace.settings.unclean_leader_election,
@@ -134,7 +136,7 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
             ("hw", cut.to.to_string()),
         ];
     }
-    for Recording { replay, facts } in &new {
+    for SupportingRecording { replay, facts } in &new {
         ensure!(
             facts.lost.is_empty() && !facts.acks_all.is_empty(),
             "{}: lost {:?}",
@@ -142,14 +144,15 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
             facts.lost
         );
     }
-    slots.push(("old", releases(&old)));
+    slots.push(("old", join_releases(&old)));
     slots.push(("new", first_release(&new)));
     Ok(slots)
 }
 
-fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
+/// Confirms that only old releases leave ISR members with different records after a power loss and an unclean election.
+fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let (old, new) = split_by_release(recordings, |facts| facts.divergence.is_some())?;
-    for Recording { replay, .. } in old.iter().chain(&new) {
+    for SupportingRecording { replay, .. } in old.iter().chain(&new) {
         let settings = &replay.trace.settings;
         ensure!(
             settings.unclean_leader_election,
@@ -159,7 +162,7 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
         let power = count_actions(replay, |action| matches!(action, Action::PowerLoss { .. }));
         ensure!(power > 0, "{}: no power loss", replay.trace.id);
     }
-    for Recording { replay, facts } in &new {
+    for SupportingRecording { replay, facts } in &new {
         // Lost records show that the unclean election took place (the ZooKeeper controller and KRaft since 4.0 honour
         // the setting). The returning replica must then have replaced its divergent records with the leader's.
         let elected = !facts.lost.is_empty();
@@ -175,7 +178,7 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
     let (offset, records) = last.context("nothing is different")?;
     let kept = Vec::from_iter(records.values().map(|record| format!("m{record}")));
     Ok(vec![
-        ("old", releases(&old)),
+        ("old", join_releases(&old)),
         ("new", first_release(&new)),
         ("offset", offset.to_string()),
         ("brokers", broker_names(records.keys())),
@@ -199,10 +202,11 @@ fn final_leader(replay: &Replay) -> Option<BrokerId> {
     last.and_then(|moment| moment.state.leader.flatten())
 }
 
-fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
+/// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the last one loses power.
+fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let with_elr = Vec::from_iter(recordings.iter().filter(has_elr));
     ensure!(!with_elr.is_empty(), "no recording with ELR");
-    for Recording { replay, facts } in recordings {
+    for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
         ensure_safe_settings(replay)?;
         ensure!(
@@ -233,7 +237,7 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
         "the recordings lost different records"
     );
     Ok(vec![
-        ("elr", releases(&with_elr)),
+        ("elr", join_releases(&with_elr)),
         ("records", record_names(lost)),
         ("count", lost.len().to_string()),
         ("crashed", broker_names(&killed_brokers(newest.replay))),
@@ -245,8 +249,9 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
     ])
 }
 
-fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
-    for Recording { replay, facts } in recordings {
+/// Confirms that ELR keeps the records if a replica was stopped cleanly or isolated before the power loss.
+fn confirm_last_standing_kept(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
+    for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
         ensure_safe_settings(replay)?;
         if settings.elr_enabled() {
@@ -280,9 +285,11 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
     ])
 }
 
-fn after_append(recordings: &[Recording<'_>]) -> Result<Slots> {
+/// Confirms that a record stays in the log although its send failed after the ISR fell below `min.insync.replicas`.
+/// Only old releases report `NOT_ENOUGH_REPLICAS_AFTER_APPEND`; newer ones time out.
+fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let mut first = 0;
-    for Recording { replay, facts } in recordings {
+    for SupportingRecording { replay, facts } in recordings {
         let [refused] = facts.refused_after_append.as_slice() else {
             bail!("{}: {:?}", replay.trace.id, facts.refused_after_append);
         };
@@ -311,9 +318,10 @@ fn after_append(recordings: &[Recording<'_>]) -> Result<Slots> {
     ])
 }
 
-fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots> {
+/// Confirms that a config change empties the ELR of a leaderless partition, which then needs an unclean election.
+fn confirm_min_isr_change(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let mut slots = Vec::new();
-    for Recording { replay, facts } in recordings {
+    for SupportingRecording { replay, facts } in recordings {
         let emptied = facts.emptied.as_ref().with_context(|| {
             format!(
                 "{}: no ELR was emptied by a change of configuration",
@@ -330,18 +338,18 @@ fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots> {
             ("back", broker_names(&emptied.returned_unelected)),
         ];
     }
-    let all: Vec<&Recording<'_>> = recordings.iter().collect();
-    slots.push(("versions", releases(&all)));
+    let all: Vec<&SupportingRecording<'_>> = recordings.iter().collect();
+    slots.push(("versions", join_releases(&all)));
     Ok(slots)
 }
 
-fn actions(replay: &Replay) -> impl Iterator<Item = &Action> {
+fn recorded_actions(replay: &Replay) -> impl Iterator<Item = &Action> {
     let moments = replay.recorded.moments.iter();
     moments.flat_map(|moment| &moment.actions)
 }
 
 fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
-    actions(replay).filter(|action| wanted(action)).count()
+    recorded_actions(replay).filter(|action| wanted(action)).count()
 }
 
 /// Whether every killed broker that was in the ELR left it on restart. False if there was no such broker.
@@ -366,7 +374,7 @@ fn has_left_elr_on_restart(replay: &Replay) -> bool {
 }
 
 fn killed_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
-    let killed = actions(replay).filter_map(|action| match action {
+    let killed = recorded_actions(replay).filter_map(|action| match action {
         Action::Kill(broker) => Some(*broker),
         _ => None,
     });
@@ -374,7 +382,7 @@ fn killed_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
 }
 
 fn power_loss_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
-    let lost = actions(replay).filter_map(|action| match action {
+    let lost = recorded_actions(replay).filter_map(|action| match action {
         Action::PowerLoss { broker, .. } => Some(*broker),
         _ => None,
     });

@@ -12,23 +12,23 @@ use super::spec::Expression;
 use super::{claim, lesson};
 use crate::content;
 
-/// The name of its folder.
+/// The name of the card's folder in `lessons/`.
 pub const SLUG: &str = "settings-card";
 pub const FILE: &str = "lessons/settings-card/card.toml";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Spec {
+struct CardFile {
     runs: BTreeMap<String, Expression>,
     claims: BTreeMap<String, Expression>,
 }
 
-pub struct Card(BTreeMap<Locale, Prose>);
+pub struct SettingsCard(BTreeMap<Locale, Prose>);
 
-impl Card {
-    pub fn load(context: &Context<'_>) -> Result<Card, Diagnostics> {
+impl SettingsCard {
+    pub fn load(context: &Context<'_>) -> Result<SettingsCard, Diagnostics> {
         let source = &mut Source::open(context.root, FILE)?;
-        let spec: Spec = source.toml()?;
+        let spec: CardFile = source.toml()?;
         let runs = lesson::load_runs(context.root, SLUG, &spec.runs, source);
         source.check()?;
         let facts = Facts {
@@ -40,7 +40,7 @@ impl Card {
                 source.error("the card has no questions (`### `)");
             }
         });
-        source.check().map(|()| Card(prose))
+        source.check().map(|()| SettingsCard(prose))
     }
 
     pub fn content(&self, locale: Locale) -> content::Card {

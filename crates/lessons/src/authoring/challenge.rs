@@ -86,7 +86,7 @@ impl Challenge {
     pub(super) fn load(context: &Context<'_>, slug: &str) -> Result<Challenge, Diagnostics> {
         let source = &mut Source::open(context.root, &Challenge::file(slug))?;
         let spec: Spec = source.toml()?;
-        let setup = lesson::script(context.root, slug, "scenario.hw")?;
+        let setup = lesson::load_script(context.root, slug, "scenario.hw")?;
         let plain = |list: &[Expression]| list.iter().map(|item| item.get_ref().clone()).collect();
         let rules = Rules {
             script: setup.to_string(),
@@ -147,7 +147,7 @@ impl Challenge {
                 source.error("expected `## ` sections for the task, one or more hints and the explanation, and no `### `");
             }
         });
-        let parts = step::parts(spec.parts.as_ref(), source);
+        let parts = step::visible_parts(spec.parts.as_ref(), source);
         source.check()?;
         Ok(Challenge {
             slug: slug.to_owned(),

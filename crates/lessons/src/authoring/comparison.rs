@@ -19,7 +19,7 @@ use crate::query::anchor;
 pub type Titles = BTreeMap<String, Translated>;
 
 /// The letters of the first and the second run of a step.
-pub const LETTERS: [char; 2] = ['A', 'B'];
+pub const RUN_LETTERS: [char; 2] = ['A', 'B'];
 
 const VERSION: &str = "kafka.version";
 
@@ -63,8 +63,8 @@ pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// The name of each run: its title if both have one, or else the settings that differ.
-pub fn names(titles: &Titles, show: &[String], runs: [&RunResult; 2], text: &Text) -> [String; 2] {
+/// Labels two compared runs: with their titles if both have one, or else with their values of the settings that differ.
+pub fn run_labels(titles: &Titles, show: &[String], runs: [&RunResult; 2], text: &Text) -> [String; 2] {
     [0, 1].map(|side| match titles.get(&show[side]) {
         Some(title) if show.iter().all(|name| titles.contains_key(name)) => {
             title.get(text.locale()).get_ref().clone()
@@ -141,7 +141,7 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
         .filter_map(|(side, moment)| {
             let event = narration::event(text, runs[side], moment.as_ref()?.event?);
             Some(TraceLine {
-                label: format!("{} · {}", LETTERS[side], event.label),
+                label: format!("{} · {}", RUN_LETTERS[side], event.label),
                 ..event
             })
         });

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::belief;
-use super::card::{self, Card};
+use super::card::{self, SettingsCard};
 use super::challenge::Challenge;
 use super::diagnostic::{Diagnostics, Source};
 use super::lesson::Lesson;
@@ -15,7 +15,7 @@ use crate::query::Mismatch;
 /// A course that passed all checks.
 pub struct Course {
     pub(super) outline: Outline,
-    pub(super) card: Option<Card>,
+    pub(super) card: Option<SettingsCard>,
     /// The lessons, in reading order.
     pub lessons: Vec<Lesson>,
     /// The challenges, in reading order.
@@ -64,7 +64,7 @@ impl Course {
             }
         }
         let card = checks_card
-            .then(|| source.include(Card::load(&context)))
+            .then(|| source.include(SettingsCard::load(&context)))
             .flatten();
         source.check()?;
         belief::check(root, &outline.rows, &lessons, only)?;

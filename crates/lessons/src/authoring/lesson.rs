@@ -25,7 +25,7 @@ pub struct Lesson {
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
-    /// The id and Kafka version of each recording that shows the same.
+    /// The id and Kafka version of each recording of a real cluster that shows the same behaviour as the lesson.
     pub(super) recordings: Vec<(String, String)>,
     pub(super) prose: BTreeMap<Locale, Prose>,
 }
@@ -81,8 +81,8 @@ impl Lesson {
         })
     }
 
-    /// The scripts of a step's runs, titled for the reader who opens them in the lab.
-    pub(super) fn scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
+    /// Returns the scripts of a step's runs, each with the lesson's title, which the lab shows when a reader opens it.
+    pub(super) fn titled_scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
         let printed = print(&Scenario {
             title: self.prose[&locale].title.replace('`', ""),
             ..Scenario::default()
@@ -113,7 +113,7 @@ impl Lesson {
 }
 
 /// Loads a script from the folder of a lesson or challenge.
-pub fn script(root: &Path, slug: &str, file: &str) -> Result<Script, Diagnostics> {
+pub fn load_script(root: &Path, slug: &str, file: &str) -> Result<Script, Diagnostics> {
     let mut source = Source::open(root, &format!("lessons/{slug}/{file}"))?;
     let parsed = Script::parse(&source.text);
     for error in parsed.as_ref().err().into_iter().flatten() {
@@ -122,7 +122,7 @@ pub fn script(root: &Path, slug: &str, file: &str) -> Result<Script, Diagnostics
     source.check().map(|()| parsed.unwrap_or_default())
 }
 
-/// Simulates the entries of `[runs]`.
+/// Simulates each entry of the `[runs]` table. Errors in an entry are reported to `source`.
 pub fn load_runs(
     root: &Path,
     slug: &str,
@@ -132,16 +132,16 @@ pub fn load_runs(
     let results = runs.iter().filter_map(|(name, run)| {
         Some((
             name.clone(),
-            RunResult::of_script(resolve(root, slug, run, source)?),
+            RunResult::of_script(script_for_run(root, slug, run, source)?),
         ))
     });
     results.collect()
 }
 
-/// Resolves a run such as `scenario.hw acks=1`.
-fn resolve(root: &Path, slug: &str, run: &Expression, source: &mut Source) -> Option<Script> {
+/// Loads the script of a `[runs]` entry such as `scenario.hw acks=1`, and applies the settings after the file name.
+fn script_for_run(root: &Path, slug: &str, run: &Expression, source: &mut Source) -> Option<Script> {
     let mut words = run.get_ref().split_whitespace();
-    let mut script = source.include(script(root, slug, words.next().unwrap_or_default()))?;
+    let mut script = source.include(load_script(root, slug, words.next().unwrap_or_default()))?;
     for setting in words {
         let (name, value) = source.take(
             run,

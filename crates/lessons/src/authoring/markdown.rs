@@ -13,8 +13,8 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
-/// The maximum length of a code span without spaces that is kept from wrapping. It fits the narrowest phone.
-const MAX_UNWRAPPED_CODE: usize = 36;
+/// Code spans without spaces never wrap if they are at most this many bytes long. That length fits the narrowest phone.
+const MAX_NOWRAP_CODE_LEN: usize = 36;
 
 /// The wordings of each glossary term, by its id.
 #[derive(Default)]
@@ -108,7 +108,7 @@ pub fn render(
             ]),
             (Event::Text(text), _) if !verbatim => terms.mark(&text, marked, &mut events),
             (Event::Code(code), _) => {
-                let is_name = !code.contains(' ') && code.len() <= MAX_UNWRAPPED_CODE;
+                let is_name = !code.contains(' ') && code.len() <= MAX_NOWRAP_CODE_LEN;
                 let tag = if is_name {
                     r#"<code class="name">"#
                 } else {

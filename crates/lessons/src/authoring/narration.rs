@@ -49,7 +49,7 @@ pub fn question(text: &Text, result: &RunResult, key: &AnswerKey) -> Question {
         };
         let main = choice.reasons.iter().take(count);
         Choice {
-            label: label(text, result, &key.kind, &choice.pick),
+            label: choice_label(text, result, &key.kind, &choice.pick),
             reason: text.sentences(main.map(|main| reason(text, result, main).text)),
         }
     });
@@ -73,7 +73,7 @@ pub fn full_reasons(text: &Text, result: &RunResult, key: &AnswerKey) -> Vec<Tra
             let mut sources = sources.concat();
             sources.dedup();
             TraceLine {
-                label: label(text, result, &key.kind, &choice.pick),
+                label: choice_label(text, result, &key.kind, &choice.pick),
                 text: text.sentences(sentences),
                 sources,
             }
@@ -117,7 +117,7 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
         Reason::Message(message) => Some(message.localized(text)),
         Reason::TooEarly { event, after } => {
             let [event, after] = [event, after].map(|id| {
-                let caption = label(text, result, &QuestionKind::Order, &Pick::Event(*id));
+                let caption = choice_label(text, result, &QuestionKind::Order, &Pick::Event(*id));
                 caption.trim_end_matches(['.', '。']).to_owned()
             });
             Some(say!(text, FeedbackTooEarly, a = event, b = after))
@@ -137,7 +137,7 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
     }
 }
 
-fn label(text: &Text, result: &RunResult, kind: &QuestionKind, pick: &Pick) -> String {
+fn choice_label(text: &Text, result: &RunResult, kind: &QuestionKind, pick: &Pick) -> String {
     match pick {
         Pick::Offset(offset) => match kind {
             QuestionKind::Offset(query) => format!("{} {offset}", offset_name(query)),

@@ -6,7 +6,7 @@ use toml::Spanned;
 
 use super::diagnostic::Source;
 use super::spec::Translated;
-use crate::content::Scope;
+use crate::content::RecapScope;
 use crate::query::Mismatch;
 
 pub const FILE: &str = "lessons/path.toml";
@@ -70,7 +70,7 @@ impl Outline {
             if earlier
                 .iter()
                 .any(|other| other.number == row.number || other.slug == row.slug)
-                || Scope::ALL.iter().any(|scope| scope.slug() == slug)
+                || RecapScope::ALL.iter().any(|scope| scope.slug() == slug)
             {
                 source.error_at(
                     &row.slug,

@@ -14,7 +14,8 @@ use super::lesson::Lesson;
 
 const WIDTH: u32 = 880;
 
-/// Draws the step at `index` up to its question. The file embeds a link to the lab at the URL `lab`, which may be empty.
+/// Draws the step at `index` up to its question, or up to its outcome if it has none. The file embeds a link to the lab
+/// at the URL `lab`, which may be empty.
 ///
 /// # Panics
 /// If the lesson has no such step.
@@ -49,7 +50,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         .map(|row| format!("{}: {}.", millis(row.at), row.sides[0].describe(text)))
         .collect();
     let query = link::write(&link::View {
-        content: Content::Script(lesson.scripts(step, text.locale()).swap_remove(0)),
+        content: Content::Script(lesson.titled_scripts(step, text.locale()).swap_remove(0)),
         playhead: until.map(|until| Playhead::At(until.at.0, until.position)),
         record: step.clip.record.map(Some),
         language: Some(text.locale().folder().to_owned()),

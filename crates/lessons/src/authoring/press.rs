@@ -10,13 +10,13 @@ use highwater_lab::session::RunResult;
 
 use crate::query::{Mismatch, anchor};
 
-pub struct Press {
+pub struct ButtonPress {
     /// The instant just before the script step.
     pub before: Instant,
-    button: Button,
+    button: ButtonAction,
 }
 
-enum Button {
+enum ButtonAction {
     /// Sends the record with this number.
     Send(u64),
     FailZone(String),
@@ -27,9 +27,9 @@ enum Button {
     Other(Action),
 }
 
-impl Press {
-    /// Finds the latest script step at or before the event `name`. Fails if that kind of step has no button.
-    pub fn resolve(result: &RunResult, name: &str) -> Result<Press, Mismatch> {
+impl ButtonPress {
+    /// Finds the latest script step at or before the event `name`. Fails if no button exists for that kind of step.
+    pub fn resolve(result: &RunResult, name: &str) -> Result<ButtonPress, Mismatch> {
         let wrong = || {
             Mismatch::new(
                 name,
@@ -60,38 +60,38 @@ impl Press {
             .unwrap_or(event);
         let button = match run.scenario.steps[index].action {
             Action::Kill(_) if let Some((zone, _)) = failed_zone => {
-                Button::FailZone(zone.to_owned())
+                ButtonAction::FailZone(zone.to_owned())
             }
             Action::Produce(_) => {
                 let mut records = result.verdict.records.iter();
                 let record = records.find(|record| record.sent.event > event.id);
-                Button::Send(record.ok_or_else(wrong)?.record)
+                ButtonAction::Send(record.ok_or_else(wrong)?.record)
             }
-            Action::PowerLoss { .. } if all_lose_power => Button::CutAllPower,
-            Action::PowerLoss { broker, .. } => Button::CutPower(broker),
-            Action::Blackhole(broker) => Button::Unplug(broker),
+            Action::PowerLoss { .. } if all_lose_power => ButtonAction::CutAllPower,
+            Action::PowerLoss { broker, .. } => ButtonAction::CutPower(broker),
+            Action::Blackhole(broker) => ButtonAction::Unplug(broker),
             ref action @ (Action::Kill(_)
             | Action::Stop(_)
             | Action::Start { .. }
             | Action::PauseFetch(_)
-            | Action::ResumeFetch(_)) => Button::Other(action.clone()),
+            | Action::ResumeFetch(_)) => ButtonAction::Other(action.clone()),
             _ => return Err(wrong()),
         };
         let before = Instant {
             at: event.at,
             position: event.sequence,
         };
-        Ok(Press { before, button })
+        Ok(ButtonPress { before, button })
     }
 
     pub fn label(&self, text: &Text) -> String {
         match &self.button {
-            Button::Send(number) => say!(text, LessonPressSend, record = format!("m{number}")),
-            Button::FailZone(zone) => say!(text, LessonPressZone, name = *zone),
-            Button::CutPower(broker) => say!(text, LessonPressPower, broker = *broker),
-            Button::CutAllPower => say!(text, LessonPressPowerAll),
-            Button::Unplug(broker) => say!(text, LessonPressUnplug, broker = *broker),
-            Button::Other(action) => {
+            ButtonAction::Send(number) => say!(text, LessonPressSend, record = format!("m{number}")),
+            ButtonAction::FailZone(zone) => say!(text, LessonPressZone, name = *zone),
+            ButtonAction::CutPower(broker) => say!(text, LessonPressPower, broker = *broker),
+            ButtonAction::CutAllPower => say!(text, LessonPressPowerAll),
+            ButtonAction::Unplug(broker) => say!(text, LessonPressUnplug, broker = *broker),
+            ButtonAction::Other(action) => {
                 say!(text, LessonPress, action = step_words(text, action, None))
             }
         }

@@ -16,7 +16,7 @@ use super::question::{AnswerKey, Pick, QuestionKind};
 use super::step::Step;
 use super::{comparison, narration, recap};
 use crate::clip::LessonClip;
-use crate::content::{self, Chapter, Entry, Link, Page, Prediction, Scope, Solution, TraceLine};
+use crate::content::{self, Chapter, Entry, Link, Page, Prediction, RecapScope, QuestionSolution, TraceLine};
 
 /// Settings that configure the simulator and do not exist in Kafka. A step's caption omits them.
 const SIMULATOR_SETTINGS: [&str; 14] = [
@@ -43,7 +43,7 @@ impl Course {
             .outline
             .rows
             .iter()
-            .filter_map(|row| Some((row, self.entry(row, text)?)))
+            .filter_map(|row| Some((row, self.index_entry(row, text)?)))
             .collect();
         let listed: Vec<Entry> = entries.iter().map(|(_, entry)| entry.clone()).collect();
         let mut chapters: Vec<Chapter> = Vec::new();
@@ -99,9 +99,9 @@ impl Course {
                 }));
             }
         }
-        let recaps = Scope::ALL
+        let recaps = RecapScope::ALL
             .into_iter()
-            .filter_map(|scope| recap::content(self, scope, &listed, text));
+            .filter_map(|scope| recap::build(self, scope, &listed, text));
         pages.extend(recaps.map(Page::Recap));
         pages.insert(0, Page::Index(chapters));
         pages
@@ -119,7 +119,7 @@ impl Course {
             .find(|challenge| challenge.slug == slug)
     }
 
-    fn entry(&self, row: &OutlineRow, text: &Text) -> Option<Entry> {
+    fn index_entry(&self, row: &OutlineRow, text: &Text) -> Option<Entry> {
         let slug = row.slug.get_ref();
         let (prose, steps) = match self.lesson(slug) {
             Some(lesson) => (&lesson.prose, &lesson.steps[..]),
@@ -131,7 +131,7 @@ impl Course {
                 .zip(steps.iter().zip(&prose.sections))
                 .filter_map(|(number, (step, section))| {
                     let key = step.question.as_ref().filter(|_| !step.optional)?;
-                    Some(Solution {
+                    Some(QuestionSolution {
                         step: number,
                         heading: section.heading.clone(),
                         prompt: section.prompt.clone()?,
@@ -175,14 +175,14 @@ pub fn up_next_link(entry: &Entry, text: &Text) -> Link {
     link_to(entry, say!(text, LessonNextUp, name = entry.title))
 }
 
-/// Returns the link to read next. A core lesson links to the next core lesson, or else to the core recap. Any other
-/// page links to the following page, or else to the course recap.
+/// Returns the link to the page to read next. A core lesson links to the next core lesson, and the last one to the core
+/// recap. Any other page links to the following page, and the last one to the course recap.
 fn next_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
     let core = later.iter().find(|entry| current.core && entry.core);
     core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)))
-        .or_else(|| current.core.then(|| recap::link(Scope::Core, text)))
+        .or_else(|| current.core.then(|| recap::link_to(RecapScope::Core, text)))
         .or_else(|| Some(up_next_link(later.first()?, text)))
-        .unwrap_or_else(|| recap::link(Scope::Course, text))
+        .unwrap_or_else(|| recap::link_to(RecapScope::Course, text))
 }
 
 fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
@@ -205,7 +205,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
     let comparison = step.show.get(1).map(|other| {
         let runs = [result, &lesson.runs[other]];
         trace.extend(comparison::differences(runs, step.clip.record, text));
-        comparison::names(&lesson.titles, &step.show, runs, text)
+        comparison::run_labels(&lesson.titles, &step.show, runs, text)
     });
     let prediction = step.question.as_ref().map(|key| Prediction {
         prompt: section.prompt.clone().unwrap_or_default(),
@@ -237,7 +237,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
             .map(|press| press.label(text))
             .or_else(|| plays.then(|| say!(text, LessonWatch))),
         clip: LessonClip {
-            scripts: lesson.scripts(step, text.locale()),
+            scripts: lesson.titled_scripts(step, text.locale()),
             ..step.clip.clone()
         },
         settings: settings_caption(result, text)
@@ -259,7 +259,7 @@ fn events(
         let side = step.show.iter().position(|shown| shown == run);
         match side.filter(|_| step.show.len() == 2) {
             Some(side) => TraceLine {
-                label: format!("{} · {}", comparison::LETTERS[side], line.label),
+                label: format!("{} · {}", comparison::RUN_LETTERS[side], line.label),
                 ..line
             },
             None => line,

@@ -162,7 +162,8 @@ pub fn resolve(
     Some(key)
 }
 
-/// The parts that print the value asked for, if it does not change between the question and its outcome.
+/// Returns the parts of the cluster view that would reveal the answer: those that show the queried value, if it is the
+/// same when the question is asked as at its outcome.
 fn printed_in(
     ask: &Ask,
     result: &RunResult,
@@ -191,7 +192,7 @@ fn printed_in(
 }
 
 /// The kind, the choices, and the instant at which the run shows the answer.
-type Built = (QuestionKind, Vec<Candidate>, Instant);
+type BuiltQuestion = (QuestionKind, Vec<Candidate>, Instant);
 
 struct Builder<'a> {
     result: &'a RunResult,
@@ -208,10 +209,10 @@ fn candidate(pick: Pick, correct: bool, reasons: Vec<Reason>) -> Candidate {
 }
 
 impl Builder<'_> {
-    fn build(&self, table: &Spanned<Ask>, source: &mut Source) -> Option<Built> {
+    fn build(&self, table: &Spanned<Ask>, source: &mut Source) -> Option<BuiltQuestion> {
         let ask = table.get_ref();
         let mut kind = |field: &Option<Expression>,
-                        build: fn(&Self, &str) -> Result<Built, Mismatch>| {
+                        build: fn(&Self, &str) -> Result<BuiltQuestion, Mismatch>| {
             field
                 .as_ref()
                 .map(|field| source.take(field, build(self, field.get_ref())))
@@ -237,7 +238,7 @@ impl Builder<'_> {
         given.pop()?
     }
 
-    fn offset(&self, query: &str) -> Result<Built, Mismatch> {
+    fn offset(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for an offset"));
         };
@@ -258,7 +259,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn record(&self, fact: &str) -> Result<Built, Mismatch> {
+    fn record(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
         let records: Vec<&RecordVerdict> = match self.among {
             [] => self.result.verdict.records.iter().collect(),
             names => names
@@ -292,7 +293,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn fate(&self, name: &str) -> Result<Built, Mismatch> {
+    fn fate(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         let record = anchor::record(self.result, name)?;
         let (reasons, decided) = match record.lost {
             Some(since) => (
@@ -323,7 +324,7 @@ impl Builder<'_> {
         Ok((QuestionKind::Fate, choices, decided))
     }
 
-    fn answer(&self, name: &str) -> Result<Built, Mismatch> {
+    fn answer(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         if name.starts_with("step ") {
             return self.reply(name);
         }
@@ -342,7 +343,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn reply(&self, step: &str) -> Result<Built, Mismatch> {
+    fn reply(&self, step: &str) -> Result<BuiltQuestion, Mismatch> {
         let reply = fetch::answered(self.result, step)
             .and_then(|event| Some((event, fetch::reply(event)?)));
         let (event, actual) = reply.ok_or_else(|| Mismatch::new(step, "a `consume` step"))?;
@@ -357,7 +358,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn number(&self, query: &str) -> Result<Built, Mismatch> {
+    fn number(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for a number"));
         };
@@ -369,7 +370,7 @@ impl Builder<'_> {
     }
 
     /// The choice that is nearest to the duration is correct.
-    fn duration(&self, query: &str) -> Result<Built, Mismatch> {
+    fn duration(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Millis(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for a duration"));
         };
@@ -422,7 +423,7 @@ impl Builder<'_> {
             .collect()
     }
 
-    fn order(&self, events: &[Expression]) -> Result<Built, Mismatch> {
+    fn order(&self, events: &[Expression]) -> Result<BuiltQuestion, Mismatch> {
         let names: Vec<&str> = events
             .iter()
             .map(|event| event.get_ref().as_str())
@@ -457,7 +458,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn broker(&self, query: &str) -> Result<Built, Mismatch> {
+    fn broker(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Broker(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`leader`"));
         };
@@ -487,7 +488,7 @@ impl Builder<'_> {
         Ok((QuestionKind::Broker, choices.collect(), self.at))
     }
 
-    fn brokers(&self, query: &str) -> Result<Built, Mismatch> {
+    fn brokers(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Brokers(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`isr` or `elr`"));
         };

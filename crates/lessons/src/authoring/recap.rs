@@ -4,9 +4,9 @@ use highwater_i18n::{Text, say};
 
 use super::course::Course;
 use super::publish::up_next_link;
-use crate::content::{Entry, Link, Recap, Scope};
+use crate::content::{Entry, Link, Recap, RecapScope};
 
-pub fn link(scope: Scope, text: &Text) -> Link {
+pub fn link_to(scope: RecapScope, text: &Text) -> Link {
     Link {
         label: scope.title(text),
         href: format!("../{}/", scope.slug()),
@@ -14,10 +14,10 @@ pub fn link(scope: Scope, text: &Text) -> Link {
 }
 
 /// Builds the recap of the entries in `scope`. Returns `None` if there are none.
-pub fn content(course: &Course, scope: Scope, entries: &[Entry], text: &Text) -> Option<Recap> {
+pub fn build(course: &Course, scope: RecapScope, entries: &[Entry], text: &Text) -> Option<Recap> {
     let (covered, rest): (Vec<_>, Vec<_>) = entries
         .iter()
-        .partition(|entry| scope == Scope::Course || entry.core);
+        .partition(|entry| scope == RecapScope::Course || entry.core);
     let lessons = covered.iter().filter_map(|entry| {
         let last = course.lesson(&entry.slug)?.prose[&text.locale()]
             .sections

@@ -8,7 +8,7 @@ use highwater_lab::session::library;
 use crate::content::{Entry, Page};
 
 const SYNONYMS: &str = include_str!("../../../../search/synonyms.txt");
-const IGNORED: &str = include_str!("../../../../search/ignored.txt");
+const IGNORED_WORDS: &str = include_str!("../../../../search/ignored.txt");
 const KEYWORDS: &str = include_str!("../../../../search/keywords.txt");
 
 /// The search index of one language. `pages` must be in that language.
@@ -20,7 +20,7 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
         title: text.fill(entry.name, &[]),
         about: text.fill(entry.about, &[]),
         // Include the English name, so that an English query finds the scenario in every language.
-        keywords: keywords("scenario", entry.id, &english.fill(entry.name, &[])),
+        keywords: document_keywords("scenario", entry.id, &english.fill(entry.name, &[])),
         body: entry.text.to_owned(),
     });
     let recordings = recordings.iter().map(|entry| Document {
@@ -34,8 +34,8 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
     let lessons = pages.iter().filter_map(lesson_document);
     Index {
         documents: scenarios.chain(lessons).chain(recordings).collect(),
-        synonyms: content_lines(SYNONYMS).map(str::to_owned).collect(),
-        ignored: content_lines(IGNORED).collect::<Vec<_>>().join(","),
+        synonyms: non_comment_lines(SYNONYMS).map(str::to_owned).collect(),
+        ignored: non_comment_lines(IGNORED_WORDS).collect::<Vec<_>>().join(","),
     }
 }
 
@@ -57,30 +57,30 @@ fn lesson_document(page: &Page) -> Option<Document> {
             (&challenge.entry, parts.collect())
         }
     };
-    let parts: Vec<String> = parts.into_iter().map(|part| without_tags(part)).collect();
+    let parts: Vec<String> = parts.into_iter().map(|part| without_html_tags(part)).collect();
     Some(Document {
         kind: DocumentKind::Lesson,
         id: entry.slug.clone(),
         title: entry.title.replace('`', ""),
         about: entry.description.replace('`', ""),
-        keywords: keywords("lesson", &entry.slug, ""),
+        keywords: document_keywords("lesson", &entry.slug, ""),
         body: parts.join(" "),
     })
 }
 
 /// Joins the id, `more` and the document's keywords from `keywords.txt` into one string.
-fn keywords(kind: &str, id: &str, more: &str) -> String {
+fn document_keywords(kind: &str, id: &str, more: &str) -> String {
     let label = format!("{kind}/{id}:");
-    let listed = content_lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));
+    let listed = non_comment_lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));
     format!("{id} {more}{}", listed.unwrap_or_default())
 }
 
-fn content_lines(file: &str) -> impl Iterator<Item = &str> {
+fn non_comment_lines(file: &str) -> impl Iterator<Item = &str> {
     file.lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
-fn without_tags(html: &str) -> String {
+fn without_html_tags(html: &str) -> String {
     let parts = html.split('<');
     parts
         .map(|part| part.split_once('>').map_or(part, |(_, text)| text))

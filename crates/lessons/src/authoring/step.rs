@@ -5,7 +5,7 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
-use super::press::Press;
+use super::press::ButtonPress;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
 use crate::clip::{LessonClip, View};
@@ -20,7 +20,7 @@ pub struct Step {
     pub question: Option<AnswerKey>,
     /// Whether the question is left out of the score.
     pub optional: bool,
-    pub press: Option<Press>,
+    pub press: Option<ButtonPress>,
 }
 
 impl Step {
@@ -46,7 +46,7 @@ impl Step {
                 source.error_at(event, "`press` replaces `until` in a step with a question");
                 return None;
             }
-            Some(event) => Some(source.take(event, Press::resolve(result, event.get_ref()))?),
+            Some(event) => Some(source.take(event, ButtonPress::resolve(result, event.get_ref()))?),
             None => None,
         };
         let before_press = press.as_ref().map(|press| press.before);
@@ -79,7 +79,7 @@ impl Step {
             let query = format!("metric {}", metric.get_ref());
             source.take(metric, eval::value(result, moment, &query));
         }
-        let mut shown_parts = parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
+        let mut shown_parts = visible_parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
         let panels = parse_part_names(spec.panel.as_ref(), &[PartView::Timelines], source);
         if !panels.is_empty() {
             shown_parts = shown_parts.only(&[PartView::Timelines], &panels);
@@ -91,7 +91,7 @@ impl Step {
         let mut spoilers = parse_part_names(hide, PartView::IN_CLUSTER, source);
         let printed = question.iter().flat_map(|question| question.printed_in);
         spoilers.extend(printed.copied());
-        let views = views(spec, show.len() == 2, source);
+        let views = resolve_views(spec, show.len() == 2, source);
         let (pause, outcome, end) = match &question {
             Some(key) => (
                 moment,
@@ -146,7 +146,7 @@ fn shown_runs(names: &str, runs: &Runs) -> Result<Vec<String>, Mismatch> {
         .collect()
 }
 
-fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
+fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
     let whole_run = spec.from.is_none() && spec.until.is_none() && spec.ask.is_none();
     let mut views = match &spec.views {
         Some(views) => {
@@ -164,7 +164,7 @@ fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
         None if whole_run && spec.panel.is_some() => vec![View::Timelines, View::Cluster],
         None => vec![View::Cluster, View::Timelines],
     };
-    // Comparisons omit the timelines, which interleave the two runs so that a newcomer mistakes them for one.
+    // A comparison omits the timelines view, because it interleaves both runs and a newcomer would read them as one.
     if compares {
         views.retain(|view| !matches!(view, View::Cluster | View::Timelines));
         views.insert(0, View::Cluster);
@@ -193,8 +193,8 @@ fn parse_part_names(
     parts.unwrap_or_default()
 }
 
-/// Returns the cluster view's parts to show: the leader's log and those that a `parts` key lists, or all by default.
-pub fn parts(names: Option<&Expression>, source: &mut Source) -> Parts {
+/// Returns the parts of the cluster view to show: the leader's log plus those in `names`, or all if `names` lists none.
+pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
     let listed = parse_part_names(names, PartView::IN_CLUSTER, source);
     let mut parts = if listed.is_empty() {
         Parts::ALL

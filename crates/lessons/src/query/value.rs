@@ -84,7 +84,7 @@ impl Value {
             Value::Records(records) => {
                 list(text, records.iter().map(|r| format!("m{r}")).collect())
             }
-            Value::Millis(at) => duration(*at),
+            Value::Millis(at) => format_duration(*at),
             Value::Word(word) => response_label(text, word),
         }
     }
@@ -116,7 +116,7 @@ pub fn response_label(text: &Text, word: &str) -> String {
 }
 
 /// Formats a time in ms below one second, and otherwise in seconds to a tenth. A no-break space precedes the unit.
-fn duration(Millis(time): Millis) -> String {
+fn format_duration(Millis(time): Millis) -> String {
     let tenths = time.saturating_add(50) / 100;
     match (tenths / 10, tenths % 10) {
         _ if time < 1000 => format!("{time}\u{a0}ms"),
@@ -140,7 +140,7 @@ mod tests {
             (13_012, "13 s"),
             (9_960, "10 s"),
         ] {
-            assert_eq!(duration(Millis(time)), expected.replace(' ', "\u{a0}"));
+            assert_eq!(format_duration(Millis(time)), expected.replace(' ', "\u{a0}"));
         }
     }
 }

@@ -4,7 +4,7 @@ use highwater_core::scenario::Script;
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
-use highwater_lessons::challenge::{Attempt, Rules, Shortfall, is_pointless, present};
+use highwater_lessons::challenge::{Attempt, Rules, Shortfall, has_no_effect, present};
 
 use super::COURSE;
 
@@ -163,7 +163,7 @@ fn only_actions_that_change_nothing_are_pointless() {
     let result = RunResult::of(&rules.scenario(&attempt).unwrap());
     let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);
     let mut pointless = rules.actions.clone();
-    pointless.retain(|action| is_pointless(&rules.action(action).unwrap(), &cluster));
+    pointless.retain(|action| has_no_effect(&rules.action(action).unwrap(), &cluster));
     assert_eq!(pointless, ["pause-fetch 2", "resume-fetch 3", "start 1"]);
 }
 

@@ -2,13 +2,13 @@
 
 use highwater_i18n::Text;
 use highwater_lab::question::Response;
-use highwater_lessons::address::{Address, ReturnPage, with_step};
-use highwater_lessons::content::{Challenge, Lesson, Page, Recap, Scope};
+use highwater_lessons::address::{Address, ReturnPage, query_for_step};
+use highwater_lessons::content::{Challenge, Lesson, Page, Recap, RecapScope};
 use highwater_lessons::progress::{Grade, Progress};
 
 use super::{PAGES, lesson, lessons};
 
-fn recap(scope: Scope) -> &'static Recap {
+fn recap(scope: RecapScope) -> &'static Recap {
     let found = PAGES.iter().find_map(|page| match page {
         Page::Recap(recap) if recap.scope == scope => Some(recap),
         _ => None,
@@ -52,7 +52,7 @@ fn wrong_revealed_and_skipped_questions_are_offered_again() {
     let (mut progress, slug) = (Progress::default(), &entry.slug);
     let due = |progress: &Progress| -> Vec<usize> {
         progress
-            .to_retry(entry)
+            .questions_to_retry(entry)
             .iter()
             .map(|solution| solution.step)
             .collect()
@@ -75,7 +75,7 @@ fn an_optional_question_is_neither_scored_nor_offered_again() {
     progress.respond(&entry.slug, 5, Some(&Response::Picked(vec![0])));
     assert_eq!(progress.score(entry), 0);
     progress.respond(&entry.slug, 5, Some(&Response::Revealed));
-    assert!(progress.to_retry(entry).is_empty());
+    assert!(progress.questions_to_retry(entry).is_empty());
 }
 
 #[test]
@@ -83,9 +83,9 @@ fn a_retry_link_remembers_where_it_came_from() {
     for retry in [
         None,
         Some(ReturnPage::Lesson),
-        Some(ReturnPage::Recap(Scope::Core)),
+        Some(ReturnPage::Recap(RecapScope::Core)),
     ] {
-        let query = with_step("?retry=course-recap", 2, retry);
+        let query = query_for_step("?retry=course-recap", 2, retry);
         let address = Address::read(&query, "", &lesson("interview").steps, &Text::english());
         assert_eq!((address.step, address.retry), (2, retry));
     }
@@ -93,12 +93,12 @@ fn a_retry_link_remembers_where_it_came_from() {
 
 #[test]
 fn the_core_path_and_the_course_lead_to_their_recaps() {
-    for scope in Scope::ALL {
+    for scope in RecapScope::ALL {
         let Recap { lessons, card, .. } = recap(scope);
         let last = PAGES.iter().rev().find_map(|page| match page {
             Page::Lesson(Lesson { entry, next, .. })
             | Page::Challenge(Challenge { entry, next, .. }) => {
-                (entry.core || scope == Scope::Course).then_some(next)
+                (entry.core || scope == RecapScope::Course).then_some(next)
             }
             _ => None,
         });
@@ -111,9 +111,9 @@ fn the_core_path_and_the_course_lead_to_their_recaps() {
             .unwrap();
         assert!(acks.contains("16\u{a0}ms"), "{acks}");
     }
-    assert_eq!(recap(Scope::Course).lessons.len(), lessons(&PAGES).count());
+    assert_eq!(recap(RecapScope::Course).lessons.len(), lessons(&PAGES).count());
     assert!(
-        recap(Scope::Core)
+        recap(RecapScope::Core)
             .lessons
             .iter()
             .all(|(entry, _)| entry.core)

@@ -9,11 +9,11 @@ use leptos::prelude::*;
 use super::layout::{RecordingLink, Section, Table};
 
 #[component]
-pub fn Claims<'a>(claims: &'a [ConfirmedClaim<'a>]) -> impl IntoView + use<> {
+pub fn ClaimsSection<'a>(claims: &'a [ConfirmedClaim<'a>]) -> impl IntoView + use<> {
     let text = use_text();
     let claims = claims
         .iter()
-        .map(|confirmed| view! { <Claim confirmed /> })
+        .map(|confirmed| view! { <ClaimWithRecordings confirmed /> })
         .collect_view();
     view! {
         <Section id="findings" title=say!(text, EvidenceFindings) about=say!(text, EvidenceFindingsAbout)>
@@ -23,12 +23,12 @@ pub fn Claims<'a>(claims: &'a [ConfirmedClaim<'a>]) -> impl IntoView + use<> {
 }
 
 #[component]
-fn Claim<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView + use<> {
+fn ClaimWithRecordings<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView + use<> {
     let text = use_text();
     let title = text.fill(confirmed.claim.title, &[]);
     let rows = confirmed.recordings.iter().map(|recording| {
         let trace = &recording.replay.trace;
-        let (outcome, harmful) = outcome(text, confirmed.claim.title, &recording.facts);
+        let (outcome, harmful) = describe_outcome(text, confirmed.claim.title, &recording.facts);
         view! {
             <tr>
                 <th scope="row">{trace.kafka.clone()} {trace.settings.elr_enabled().then_some(" + ELR")}</th>
@@ -49,8 +49,9 @@ fn Claim<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView + use<> {
     }
 }
 
-/// Describes the outcome that the claim is about. The flag is true if records were lost or logs diverged.
-fn outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String, bool) {
+/// Describes one recording's outcome for the claim with the title key `claim`. The flag is true if that text reports
+/// lost records or diverged logs.
+fn describe_outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String, bool) {
     match (claim, &facts.divergence, facts.refused_after_append.first()) {
         (Key::FindingDivergenceTitle, Some((offset, records)), _) => {
             let records: Vec<_> = records

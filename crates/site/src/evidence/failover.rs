@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use super::layout::{Section, Table};
 
 #[component]
-pub fn Failovers<'a>(
+pub fn FailoverSection<'a>(
     recording: &'a FailoverRecording,
     cases: &'a [FailoverCase],
 ) -> impl IntoView + use<> {
@@ -27,7 +27,7 @@ pub fn Failovers<'a>(
         text,
         EvidenceFailoverAbout,
         version = recording.kafka,
-        n = times().filter(|times| times.agrees()).count(),
+        n = times().filter(|times| times.is_within_tolerance()).count(),
         all = times().count(),
         percent = TOLERANCE_PERCENT,
         time = duration(TOLERANCE)
@@ -70,7 +70,7 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
             view! {
                 <th scope="row" rowspan=cases.len() class="evidence-fault">
                     {failure_name(text, case)}
-                    {note(text, case).map(|note| view! { <span class="quiet">{note}</span> })}
+                    {measurement_note(text, case).map(|note| view! { <span class="quiet">{note}</span> })}
                 </th>
             }
         });
@@ -117,7 +117,7 @@ fn failure_name(text: &Text, case: &FailoverCase) -> String {
 }
 
 /// Explains a known difference between Kafka and the model, or how the recorder approximates a blackhole.
-fn note(text: &Text, case: &FailoverCase) -> Option<String> {
+fn measurement_note(text: &Text, case: &FailoverCase) -> Option<String> {
     match case.difference {
         Some(KnownDifference::Handover) => Some(say!(text, EvidenceFailoverStopNote)),
         Some(KnownDifference::LagCheck { shortest, longest }) => {

@@ -3,7 +3,7 @@
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::trace::{Ack, LogEntry, Observation};
-use highwater_evidence::claim::version;
+use highwater_evidence::claim::release_sort_key;
 use highwater_evidence::history::{History, Moment, Replay};
 use highwater_i18n::arg::record_range;
 use highwater_i18n::step::step_words;
@@ -13,8 +13,8 @@ use thousands::Separable;
 
 use super::layout::recording_href;
 
-/// The id of the recording that [`Example`] shows.
-pub const EXAMPLE: &str = "acks-1-lost-on-crash.elr";
+/// The id of the recording that [`ExampleComparison`] shows.
+pub const EXAMPLE_RECORDING_ID: &str = "acks-1-lost-on-crash.elr";
 
 #[component]
 pub fn LeadSentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
@@ -22,7 +22,7 @@ pub fn LeadSentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let reports = || replays.iter().map(|replay| &replay.report);
     let values: usize = reports().map(|report| report.compared()).sum();
     let versions = || replays.iter().map(|replay| &replay.trace.kafka);
-    let numbers = |release: &&String| version(release);
+    let numbers = |release: &&String| release_sort_key(release);
     let sentence = say!(
         text,
         EvidenceAnswer,
@@ -35,9 +35,10 @@ pub fn LeadSentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     view! { <p class="evidence-answer">{sentence}</p> }
 }
 
-/// The logs of a real cluster and of the model, after each step that changed them or the leader.
+/// The logs of a real cluster beside the model's, after each step that changed a log, the leader or the running
+/// brokers.
 #[component]
-pub fn Example<'a>(replay: &'a Replay) -> impl IntoView + use<> {
+pub fn ExampleComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();
     let shown = |moment: &Moment| {
         let state = &moment.state;
@@ -49,9 +50,9 @@ pub fn Example<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let rows = changes.map(|at| {
         view! {
             <tr>
-                <th scope="row">{caption(text, &replay.recorded, at)}</th>
-                <td><Logs state=&recorded[at].state /></td>
-                <td><Logs state=&model[at].state /></td>
+                <th scope="row">{describe_moment(text, &replay.recorded, at)}</th>
+                <td><ReplicaLogs state=&recorded[at].state /></td>
+                <td><ReplicaLogs state=&model[at].state /></td>
             </tr>
         }
     });
@@ -75,8 +76,8 @@ pub fn Example<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     }
 }
 
-/// Describes the moment at index `at` by its acknowledged records, or else its new leader, or else its step.
-fn caption(text: &Text, history: &History, at: usize) -> String {
+/// Describes what happened at index `at`: a newly acknowledged batch, or else a new leader, or else the script step.
+fn describe_moment(text: &Text, history: &History, at: usize) -> String {
     let (before, moment) = (&history.moments[at - 1].state, &history.moments[at]);
     let acks = moment.state.acks.iter();
     let mut acked = acks
@@ -104,7 +105,7 @@ fn caption(text: &Text, history: &History, at: usize) -> String {
 }
 
 #[component]
-fn Logs<'a>(state: &'a Observation) -> impl IntoView + use<> {
+fn ReplicaLogs<'a>(state: &'a Observation) -> impl IntoView + use<> {
     let text = use_text();
     let is_down = |broker: BrokerId| {
         state

@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn Omissions<'a>(replays: &'a [Replay], measured: &'a TestResults) -> impl IntoView + use<> {
+pub fn OmissionsSection<'a>(replays: &'a [Replay], measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
     let row = |source: String, reason: String, lang: Option<&'static str>, value: u64| {
         view! { <tr><th scope="row">{source}</th><td lang=lang>{reason}</td><NumberCell value /></tr> }
@@ -35,7 +35,7 @@ pub fn Omissions<'a>(replays: &'a [Replay], measured: &'a TestResults) -> impl I
         (source::USER_CASES, say!(text, EvidenceUsers)),
     ] {
         for (reason, count) in measured
-            .of(name)
+            .suite(name)
             .into_iter()
             .flat_map(|results| &results.not_compared)
         {

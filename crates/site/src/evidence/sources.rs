@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater::i18n::use_text;
-use highwater_evidence::claim::version;
+use highwater_evidence::claim::release_sort_key;
 use highwater_evidence::history::Replay;
 use highwater_evidence::measured::{TestResults, source};
 use highwater_evidence::sources::{SearchCase, UnitCase, UserCase, address, classes};
@@ -18,7 +18,7 @@ fn CountRow(#[prop(into)] name: String, count: u64) -> impl IntoView {
 }
 
 #[component]
-pub fn UnitTests<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
+pub fn UnitTestsSection<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
     let text = use_text();
     let rows = classes(cases)
         .into_iter()
@@ -36,12 +36,12 @@ pub fn UnitTests<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
 }
 
 #[component]
-pub fn Recordings<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
+pub fn RecordingsSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let text = use_text();
     let mut releases: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for Replay { trace, report, .. } in replays {
         releases
-            .entry((version(&trace.kafka), trace.kafka.clone()))
+            .entry((release_sort_key(&trace.kafka), trace.kafka.clone()))
             .or_default()
             .push(view! {
                 <tr>
@@ -81,7 +81,7 @@ pub fn Recordings<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
 }
 
 #[component]
-pub fn Incidents<'a>(cases: &'a [UserCase]) -> impl IntoView + use<> {
+pub fn IncidentsSection<'a>(cases: &'a [UserCase]) -> impl IntoView + use<> {
     let text = use_text();
     let (scripted, prose): (Vec<_>, Vec<_>) = cases.iter().partition(|case| case.sim.is_some());
     let groups = [
@@ -122,7 +122,7 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
 }
 
 #[component]
-pub fn Searches<'a>(
+pub fn SearchesSection<'a>(
     searches: &'a [SearchCase],
     measured: &'a TestResults,
 ) -> impl IntoView + use<> {
@@ -136,7 +136,7 @@ pub fn Searches<'a>(
                 None => say!(text, EvidenceCannotLose),
             };
             let states = measured
-                .of(source::SEARCHES)
+                .suite(source::SEARCHES)
                 .and_then(|results| results.figures.get(&search.id));
             view! {
                 <tr>
@@ -161,10 +161,10 @@ pub fn Searches<'a>(
 }
 
 #[component]
-pub fn RandomRuns<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
+pub fn RandomRunsSection<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
     let rows = measured
-        .of(source::RANDOM)
+        .suite(source::RANDOM)
         .into_iter()
         .flat_map(|results| results.figures.clone())
         .filter(|(name, _)| name != "events")

@@ -8,10 +8,10 @@ use leptos::prelude::*;
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn Totals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
+pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
     let row = |name, label: String, against_kafka: bool| {
-        measured.of(name).map(|results| {
+        measured.suite(name).map(|results| {
             view! {
                 <tr>
                     <th scope="row">{label}</th>

@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::layout::{RecordingLink, Section, Table};
 
 #[component]
-pub fn Zones<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
+pub fn ZoneFailuresSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let text = use_text();
     let time = |time: Option<Millis>| match time {
         Some(time) => duration(time),

@@ -32,7 +32,7 @@ struct FigureEntry {
     languages: BTreeMap<String, FigureText>,
 }
 
-/// A row or column of a table.
+/// The script and settings of one row or column, in a figure that shows a table of outcomes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct TableVariant {
@@ -42,7 +42,7 @@ struct TableVariant {
 }
 
 impl TableVariant {
-    fn entry(&self, label: &str) -> TableEntry {
+    fn to_table_entry(&self, label: &str) -> TableEntry {
         let mut run = String::new();
         if let Some(script) = &self.script {
             run.push_str("script=");
@@ -96,7 +96,7 @@ impl GalleryFigure {
             "found {found} labels, expected {expected}"
         );
         let written: Vec<_> = (variants.zip(&words.labels))
-            .map(|(variant, label)| variant.entry(label))
+            .map(|(variant, label)| variant.to_table_entry(label))
             .collect();
         let (rows, columns) = written.split_at(entry.rows.len());
         // The heading becomes the script's title, which the lab shows when a reader opens the figure.
@@ -137,14 +137,14 @@ impl GalleryFigure {
     }
 
     /// Returns the HTML snippet that embeds the figure. `root` is the site root, relative to the embedding page.
-    pub fn code(&self, text: &Text, root: &str) -> String {
+    pub fn snippet_html(&self, text: &Text, root: &str) -> String {
         let embed = Embed::new(&self.session, text, root, self.form.clone());
         let embed = embed.with_gallery_picture(&self.id);
         embed.described(&self.session, text).code()
     }
 
     /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a blog column's.
-    pub fn picture(&self, text: &Text, root: &str, narrow: bool) -> String {
+    pub fn fallback_svg(&self, text: &Text, root: &str, narrow: bool) -> String {
         let form = EmbedForm {
             svg: true,
             narrow,

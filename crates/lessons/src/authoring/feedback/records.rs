@@ -34,7 +34,8 @@ pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     Message::new(key, [name(record)])
 }
 
-/// Explains why `fact` is not true of a record that was never appended, or why one appended once is not duplicated.
+/// Explains why `fact` is false in two cases: the record was never appended, or `fact` is `duplicated` and the record
+/// was appended once. Returns `None` otherwise, and always for `refused` and `unknown`.
 pub fn lacks(record: &RecordVerdict, fact: &str) -> Option<Message> {
     let key = match (record.appended.len(), fact) {
         (_, "refused" | "unknown") => return None,
