@@ -6,22 +6,22 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-/// The storage key of text that was pasted into the lab.
-const TEXT_KEY: &str = "highwater.import";
-/// The storage key of the page's input, which is kept across a reload.
-const DRAFT_KEY: &str = "highwater.import.draft";
-/// The URL fragment that tells the page that storage was blocked or full.
-const FAILED_FRAGMENT: &str = "#paste-again";
+/// Holds the text that was pasted, dropped or opened in the lab.
+const PASTED_TEXT_STORAGE_KEY: &str = "highwater.import";
+/// Holds the input of the "My cluster" page across a reload.
+const DRAFT_STORAGE_KEY: &str = "highwater.import.draft";
+/// Appended to the URL of "My cluster" when the text could not be stored, because storage was blocked or full.
+const STORAGE_FAILED_FRAGMENT: &str = "#paste-again";
 
 /// If `text` is Kafka tool output or a config file, opens it in "My cluster" and returns true.
 pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
     if !highwater_import::looks_like_kafka_text(text) {
         return false;
     }
-    let fragment = if store(TEXT_KEY, text) {
+    let fragment = if store(PASTED_TEXT_STORAGE_KEY, text) {
         ""
     } else {
-        FAILED_FRAGMENT
+        STORAGE_FAILED_FRAGMENT
     };
     location()
         .assign(&(root::route().href(&Route::Import, locale) + fragment))
@@ -30,22 +30,22 @@ pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
 
 /// Removes and returns the text that the lab stored.
 pub fn take_text() -> Option<String> {
-    remove(TEXT_KEY)
+    remove(PASTED_TEXT_STORAGE_KEY)
 }
 
 /// Stores the import page's input for its next load in this tab. Returns false if storage is blocked or full.
 pub fn store_draft(json: &str) -> bool {
-    store(DRAFT_KEY, json)
+    store(DRAFT_STORAGE_KEY, json)
 }
 
 /// Removes and returns the input that [`store_draft`] stored.
 pub fn take_draft() -> Option<String> {
-    remove(DRAFT_KEY)
+    remove(DRAFT_STORAGE_KEY)
 }
 
-/// Whether the lab opened this page but could not store the text.
-pub fn has_failed() -> bool {
-    location().hash().is_ok_and(|hash| hash == FAILED_FRAGMENT)
+/// Whether the lab redirected to the current page but could not store the text for it.
+pub fn has_storage_failed() -> bool {
+    location().hash().is_ok_and(|hash| hash == STORAGE_FAILED_FRAGMENT)
 }
 
 fn store(key: &str, text: &str) -> bool {

@@ -7,7 +7,7 @@ use highwater_lab::session::Command;
 use crate::browser::fetch::{self, FetchError};
 use crate::store::Lab;
 
-/// Why a file could not be used.
+/// Why a JSON data file, such as a recording or the search index, could not be loaded.
 #[derive(Debug, thiserror::Error)]
 pub enum DataFileError {
     /// The request failed.
@@ -39,7 +39,7 @@ impl RecordingLoadError {
 }
 
 /// Fetches the list of recordings.
-async fn index() -> Result<Vec<IndexEntry>, DataFileError> {
+async fn fetch_index() -> Result<Vec<IndexEntry>, DataFileError> {
     Ok(serde_json::from_str(
         &fetch::text(recording::INDEX_PATH).await?,
     )?)
@@ -61,7 +61,7 @@ pub async fn load_requested(lab: Lab) -> Result<(), RecordingLoadError> {
     let file = fetch_file(&id).await;
     let index = match file {
         Ok(_) => Vec::new(),
-        Err(_) => index().await.unwrap_or_default(),
+        Err(_) => fetch_index().await.unwrap_or_default(),
     };
     // The user may have opened something else in the meantime.
     if lab.is_disposed() || requested().as_ref() != Some(&id) {

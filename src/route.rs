@@ -3,7 +3,7 @@
 use highwater_i18n::Locale;
 use highwater_lab::link::NEW_CLUSTER;
 
-/// Makes the lab play its run once when it opens. It is not kept in the address.
+/// A URL fragment that makes the lab play its run once when it opens. The next URL update removes it.
 pub const PLAY_FRAGMENT: &str = "#autoplay";
 
 /// A page of the site.
@@ -76,7 +76,8 @@ impl Route {
         }
     }
 
-    /// The URL of the lab with a healthy cluster, relative to the site root. The path of [`Route::Lab`] itself is the front page.
+    /// The URL that opens the lab with a healthy cluster, relative to the site root. `Route::Lab.path()` gives the
+    /// front page instead.
     pub fn lab_path(locale: Locale) -> String {
         format!("{NEW_CLUSTER}&lang={}&v=1", locale.folder())
     }

@@ -110,7 +110,7 @@ impl Lab {
         }
         let (old_content, old_mode) = (self.peek(ContentSnapshot::of), self.peek(mode));
         change();
-        if !old_content.is_same(&self.peek(ContentSnapshot::of)) {
+        if !old_content.ptr_eq(&self.peek(ContentSnapshot::of)) {
             self.content_changed.notify();
         }
         if old_mode != self.peek(mode) {
@@ -165,7 +165,7 @@ impl Lab {
     }
 }
 
-/// The script and the runs of a session, compared by address.
+/// The script and the runs of a session before a change. Comparing pointers shows whether the change replaced any.
 struct ContentSnapshot {
     script: Arc<str>,
     a: Arc<RunResult>,
@@ -181,7 +181,7 @@ impl ContentSnapshot {
         }
     }
 
-    fn is_same(&self, other: &Self) -> bool {
+    fn ptr_eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.script, &other.script)
             && Arc::ptr_eq(&self.a, &other.a)
             && self.b.as_ref().map(Arc::as_ptr) == other.b.as_ref().map(Arc::as_ptr)

@@ -7,7 +7,7 @@ fn main() {
     use highwater::components::header::Header;
     use highwater::pages::checker::CheckerPage;
     use highwater::pages::course::{self, CoursePage};
-    use highwater::pages::gallery::{Actions, DestinationForm, FORM_ID, actions_id};
+    use highwater::pages::gallery::{FigureButtons, DestinationForm, DESTINATION_FORM_ID, figure_buttons_id};
     use highwater::pages::import::ImportPage;
     use highwater::route::Route;
     use leptos::prelude::*;
@@ -26,16 +26,16 @@ fn main() {
             Route::Import => mount("app", language, ImportPage),
             // Only the form and the buttons are replaced, so that the widgets load once.
             Route::Gallery => {
-                mount(FORM_ID, language, DestinationForm);
+                mount(DESTINATION_FORM_ID, language, DestinationForm);
                 let figure = |index| {
-                    let element = document().get_element_by_id(&actions_id(index))?;
+                    let element = document().get_element_by_id(&figure_buttons_id(index))?;
                     let [id, query] =
                         ["data-figure", "data-query"].map(|name| element.get_attribute(name));
                     Some((index, id?, query?))
                 };
                 for (index, id, query) in (0..).map_while(figure) {
-                    let actions = move || view! { <Actions id query /> };
-                    mount(&actions_id(index), language, actions);
+                    let actions = move || view! { <FigureButtons id query /> };
+                    mount(&figure_buttons_id(index), language, actions);
                 }
             }
             Route::Lab | Route::Embed | Route::Evidence => return None,

@@ -10,7 +10,7 @@ pub fn path(name: &str) -> String {
         .unwrap_or_default()
 }
 
-/// The URL that opens `query` in the lab. `None` in a self-hosted widget whose files were built without the lab's URL.
+/// The lab's URL followed by `query`. `None` in a self-hosted widget that was built without the lab's URL.
 pub fn lab_link(query: &str) -> Option<String> {
     let lab = path("lab");
     (!lab.is_empty()).then(|| lab + query)

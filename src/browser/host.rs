@@ -30,8 +30,8 @@ pub fn frame_height() -> Option<u32> {
     Some(window().inner_height().ok()?.as_f64()? as u32)
 }
 
-/// Passes each valid message from the parent window to `handle`. Of the messages over the rate limit, the last is
-/// handled after a delay and the others are dropped.
+/// Passes each valid message from the parent window to `handle`. A message over the rate limit is delayed, and is
+/// dropped if another valid message arrives first.
 pub fn listen(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;

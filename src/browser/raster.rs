@@ -77,6 +77,7 @@ extern "C" {
     #[wasm_bindgen(constructor, catch)]
     fn new(format: &str) -> Result<CompressionStream, JsValue>;
 
+    // A `CanvasRenderingContext2d`, bound only for `getImageData`.
     type PixelReader;
 
     #[wasm_bindgen(method, catch, js_name = getImageData)]

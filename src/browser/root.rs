@@ -25,7 +25,7 @@ pub fn route() -> Route {
     Route::from_id(&attribute("data-page").unwrap_or_default())
 }
 
-/// The query of the address, with its question mark. Empty in static rendering.
+/// The query string of the page's URL, including the `?`. Empty in static rendering.
 pub fn query() -> String {
     if !cfg!(target_arch = "wasm32") {
         return String::new();

@@ -40,7 +40,7 @@ pub fn window_height() -> f64 {
 }
 
 /// The lowest bottom edge of the elements that match `selector`, in px from the top of the viewport.
-pub fn lowest_edge(selector: &str) -> f64 {
+pub fn lowest_bottom_edge(selector: &str) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;
     };
@@ -49,7 +49,7 @@ pub fn lowest_edge(selector: &str) -> f64 {
     edges.fold(0.0, f64::max)
 }
 
-/// Scrolls a little further than `distance` px, but less than one screen, so that nothing is skipped.
+/// Scrolls down by `distance` px plus a margin, but at most 80% of the viewport's height, so that nothing is skipped.
 pub fn down_by(distance: f64) {
     const MARGIN: f64 = 16.0;
     window().scroll_by_with_x_and_y(0.0, (distance + MARGIN).min(window_height() * 0.8));

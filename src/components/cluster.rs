@@ -26,16 +26,16 @@ use leptos::prelude::*;
 use self::board::Board;
 use self::card::Card;
 use self::network::Network;
-use self::tree::Tree;
+use self::tree::ClusterTree;
 use self::zone::ZoneBox;
 use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Cells per folded log when two runs, or the followers of a tree, share the width.
-const HALF_COLUMNS: u64 = 5;
+/// The number of cells to which a log is shortened when two runs, or the followers in the tree layout, share the width.
+const HALF_WIDTH_COLUMNS: u64 = 5;
 
-/// The names and buttons that a lesson or a challenge sets on a [`ClusterView`]. Provide it as context.
+/// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.
 #[derive(Clone, Default)]
 pub struct ClusterOverrides {
     /// Replaces the names of runs A and B.
@@ -65,7 +65,7 @@ pub fn ClusterView(
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
             let columns = if compared.get() || parts.get().tree {
-                HALF_COLUMNS
+                HALF_WIDTH_COLUMNS
             } else {
                 COLUMNS
             };
@@ -102,7 +102,7 @@ pub fn ClusterView(
             aria-label=say!(text, ClusterName)
         >
             <div class="cl-boards">
-                <Show when=move || !parts.get().tree fallback=move || view! { <Tree board=a /> }><Nodes board=a is_b=false /></Show>
+                <Show when=move || !parts.get().tree fallback=move || view! { <ClusterTree board=a /> }><Nodes board=a is_b=false /></Show>
                 <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
             </div>
             <Show when=move || parts.get().has(FigurePart::Legend)><Legend entries /></Show>
@@ -148,7 +148,7 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
         <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
             {heading}
             <div class="cl-grid" class:cl-wired=shows_network>
-                <For each=move || board.rows_in(None) key=|row| *row children=row />
+                <For each=move || board.rows_in_zone(None) key=|row| *row children=row />
                 <Show when=shows_network><Network board /></Show>
             </div>
         </div>

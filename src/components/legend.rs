@@ -8,10 +8,11 @@ use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Explains the marks of a view. When several views show one session, a single legend lists the marks of all.
+/// Explains the symbols and colours of a view. When several views show one session, one legend lists the entries of
+/// all.
 #[component]
 pub fn Legend(
-    /// The marks that the view draws.
+    /// An entry for each symbol or colour that the view draws.
     entries: Memo<Vec<LegendEntry>>,
     /// Shows the shared legend here, instead of under the view that was mounted first.
     #[prop(optional)]

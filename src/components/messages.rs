@@ -25,7 +25,7 @@ use state::MessagesState;
 pub fn MessagesView() -> impl IntoView {
     let (lab, text, state) = (use_lab(), use_text(), MessagesState::new());
     let announcement = move || {
-        let result = state.active().result.get();
+        let result = state.active_run_messages().result.get();
         let record = messages::find(&result.run, state.selected.get()?)?;
         Some(messages::summary(text, &result.run, record))
     };
@@ -42,7 +42,7 @@ pub fn MessagesView() -> impl IntoView {
                 <p>{say!(text, MessagesHint)}</p>
                 <label>
                     <input type="checkbox" prop:checked=state.show_idle on:change=move |event| lab.dispatch(Command::ShowIdle(event_target_checked(&event))) />
-                    {move || say!(text, IdleShow, n = state.active().index.get().idle())}
+                    {move || say!(text, IdleShow, n = state.active_run_messages().index.get().idle())}
                 </label>
             </div>
             <Diagrams overlay />

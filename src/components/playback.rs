@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The id of the Play button on a page with one player, which Space also presses.
+/// The element id of the Play button. Only a player with `space_key` set uses it, so a page may have one such player.
 pub const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 pub(crate) const PLAY_ICON: &str = "M3 1l10 6-10 6z";
@@ -58,7 +58,7 @@ pub fn Playback(
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
-            <Transport space_key />
+            <PlaybackControls space_key />
             <p class="player-caption" aria-live=live aria-atomic="true">
                 <Show when=move || note.read().is_some() fallback=CaptionView>{move || note.get()}</Show>
             </p>
@@ -66,9 +66,9 @@ pub fn Playback(
     }
 }
 
-/// The step and Play buttons, the slider and the speed menu, without the caption.
+/// The Previous, Play and Next buttons, the slider and the speed menu, without the caption.
 #[component]
-pub fn Transport(
+pub fn PlaybackControls(
     /// Whether the Play button shows Space as its shortcut.
     space_key: bool,
 ) -> impl IntoView {
@@ -171,8 +171,8 @@ pub fn CaptionView() -> impl IntoView {
         let limit = lab.peek(Session::until).unwrap_or(a.end());
         let in_b = b
             .as_ref()
-            .and_then(|b| describe(text, &b.result, caption, 1, limit));
-        match (describe(text, &a, caption, 0, limit), in_b) {
+            .and_then(|b| caption_for_run(text, &b.result, caption, 1, limit));
+        match (caption_for_run(text, &a, caption, 0, limit), in_b) {
             (None, None) if a.run.steps.is_empty() => say!(text, PlayerEmpty),
             (None, None) => say!(text, PlayerStart),
             (Some(in_a), in_b) if b.is_none() || in_b.as_ref() == Some(&in_a) => in_a,
@@ -194,7 +194,7 @@ pub fn CaptionView() -> impl IntoView {
 }
 
 /// The caption of run A (`side` 0) or run B (`side` 1). It omits the script's steps after `limit`.
-fn describe(
+fn caption_for_run(
     text: &Text,
     result: &RunResult,
     caption: Caption,

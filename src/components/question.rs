@@ -8,14 +8,14 @@ use leptos::{ev, html};
 use crate::browser::scroll;
 use crate::i18n::use_text;
 
-const LIVE: bool = cfg!(target_arch = "wasm32");
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
-/// The playback that shows what really happens after the reader answers. The feedback appears when it ends.
+/// The playback that shows the run's outcome after the reader answers. The feedback appears when it ends.
 #[derive(Clone, Copy)]
 pub struct OutcomePlayback {
-    /// Whether playback is still running towards the result.
+    /// Whether the outcome is being played, which delays the feedback.
     pub playing: Signal<bool>,
-    /// Jumps to the result.
+    /// Moves the playhead to the end of the outcome.
     pub skip: Callback<()>,
 }
 
@@ -35,12 +35,12 @@ impl QuestionForm {
         self.response.read().is_some()
     }
 
-    fn is_playing(self) -> bool {
+    fn is_playing_outcome(self) -> bool {
         self.outcome.is_some_and(|outcome| outcome.playing.get())
     }
 
     fn is_graded(self) -> bool {
-        self.is_answered() && !self.is_playing()
+        self.is_answered() && !self.is_playing_outcome()
     }
 
     fn submit(self) {
@@ -125,25 +125,25 @@ pub fn Question(
         Mode::Order => say!(text, QuestionHintOrder),
     });
     let choices = match mode {
-        Mode::Order if LIVE => view! { <SortableChoices form /> }.into_any(),
+        Mode::Order if IS_IN_BROWSER => view! { <SortableChoices form /> }.into_any(),
         Mode::Order => view! { <NumberedChoices form /> }.into_any(),
-        Mode::One | Mode::Many => view! { <Choices form name=id.clone() /> }.into_any(),
+        Mode::One | Mode::Many => view! { <ChoiceInputs form name=id.clone() /> }.into_any(),
     };
     let choices_id = format!("{id}-choices");
     let fieldset = NodeRef::<html::Fieldset>::new();
     let explanation = move || children.as_ref().map(|children| children());
-    let feedback = if LIVE {
+    let feedback = if IS_IN_BROWSER {
         view! {
-            <Status form />
+            <AnswerStatus form />
             {move || graded.get().then(&explanation)}
-            <Actions form fieldset action />
+            <QuestionButtons form fieldset action />
         }
         .into_any()
     } else {
         view! { <StaticFeedback form>{explanation()}</StaticFeedback> }.into_any()
     };
     view! {
-        <div class="question" class:question-graded=graded class:question-scriptless=!LIVE id=id>
+        <div class="question" class:question-graded=graded class:question-scriptless=!IS_IN_BROWSER id=id>
             <fieldset id=choices_id node_ref=fieldset tabindex="-1" disabled=move || form.is_answered()>
                 <legend>{prompt.run()}</legend>
                 <p class="quiet question-hint">{hint}</p>
@@ -155,7 +155,7 @@ pub fn Question(
 }
 
 #[component]
-fn Choices(form: QuestionForm, name: String) -> impl IntoView {
+fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
     let model::Question {
         mode,
         choices,
@@ -188,7 +188,7 @@ fn Choices(form: QuestionForm, name: String) -> impl IntoView {
                 />
                 {choice.label}
             </label>
-            {(!LIVE).then(|| view! { <p class="question-reason">{choice.reason}</p> })}
+            {(!IS_IN_BROWSER).then(|| view! { <p class="question-reason">{choice.reason}</p> })}
         }
     });
     view! { <div class="question-choices">{choices.collect_view()}</div> }
@@ -261,7 +261,7 @@ fn NumberedChoices(form: QuestionForm) -> impl IntoView {
 }
 
 #[component]
-fn Actions(
+fn QuestionButtons(
     form: QuestionForm,
     fieldset: NodeRef<html::Fieldset>,
     action: Option<String>,
@@ -287,7 +287,7 @@ fn Actions(
                 {say!(text, QuestionReveal)}
             </button>
         </div>
-        <div class="question-actions" hidden=move || !form.is_playing()>
+        <div class="question-actions" hidden=move || !form.is_playing_outcome()>
             <button class="btn" on:click=skip>{say!(text, QuestionSkip)}</button>
         </div>
         <div class="question-actions" hidden=move || !form.is_graded()>
@@ -297,7 +297,7 @@ fn Actions(
 }
 
 #[component]
-fn Status(form: QuestionForm) -> impl IntoView {
+fn AnswerStatus(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let content = move || match form.response.get() {
         None => form
@@ -305,8 +305,8 @@ fn Status(form: QuestionForm) -> impl IntoView {
             .get()
             .then(|| say!(text, QuestionIncomplete))
             .into_any(),
-        Some(_) if form.is_playing() => say!(text, QuestionPlaying).into_any(),
-        Some(Response::Revealed) => view! { <Solution form /> }.into_any(),
+        Some(_) if form.is_playing_outcome() => say!(text, QuestionPlaying).into_any(),
+        Some(Response::Revealed) => view! { <SolutionText form /> }.into_any(),
         Some(Response::Picked(picks)) => {
             let question = form.question.get_value();
             let mistakes = question.mistakes(&picks).into_iter();
@@ -315,7 +315,7 @@ fn Status(form: QuestionForm) -> impl IntoView {
                 .map(|choice| view! { <p class="question-reason">{choice.reason.clone()}</p> });
             view! {
                 <Grade correct=question.is_correct(&picks) />
-                <Solution form />
+                <SolutionText form />
                 {reasons.collect_view()}
             }
             .into_any()
@@ -332,7 +332,7 @@ fn StaticFeedback(form: QuestionForm, children: Children) -> impl IntoView {
             <div class="question-status">
                 <Grade correct=true />
                 <Grade correct=false />
-                <Solution form />
+                <SolutionText form />
             </div>
             {children()}
         </details>
@@ -351,7 +351,7 @@ fn Grade(correct: bool) -> impl IntoView {
 }
 
 #[component]
-fn Solution(form: QuestionForm) -> impl IntoView {
+fn SolutionText(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let labels = form.question.read_value().solution_labels();
     if form.question.read_value().mode == Mode::Order {

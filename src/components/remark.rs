@@ -14,7 +14,8 @@ use crate::store::use_lab;
 /// The element id of the Undo button in the remark, which gets the focus after a suggested change is applied.
 pub const UNDO_ID: &str = "undo-change";
 
-/// Shows what the last setting change prevented or changed for a record, or why it had no effect.
+/// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a record's outcome,
+/// or why it changed nothing.
 #[component]
 pub fn ChangeRemark() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

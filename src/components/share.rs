@@ -23,14 +23,14 @@ use crate::i18n::{self, use_text};
 use crate::route::{Route, use_route};
 use destination::{AddressField, use_destination};
 use figure::{FigureOptions, KindPicker};
-use link::Link;
+use link::LinkField;
 use more::MoreOptions;
-use output::Output;
+use output::SnippetPanel;
 use preview::Preview;
 
 const BUILDER_ID: &str = "share-builder";
 
-/// The state that the parts of the figure builder share, as context.
+/// The state of the figure builder, provided as context to its components.
 #[derive(Clone, Copy)]
 struct ShareState {
     session: StoredValue<Session>,
@@ -39,7 +39,7 @@ struct ShareState {
     text: ReadSignal<&'static Text>,
     /// The figure with the current options. The measured `heights` are not applied yet.
     embed: Memo<Embed>,
-    /// The heights that the preview has measured, in a blog column and on a phone.
+    /// The widget's heights in px as `[blog column, phone]`. Each is `None` until the preview has measured it.
     heights: RwSignal<[Option<u32>; 2]>,
     /// Whether the preview is still measuring those heights. The snippet cannot be copied until it is done.
     measuring: RwSignal<bool>,
@@ -55,7 +55,7 @@ fn use_share() -> ShareState {
 /// figure.
 #[component]
 pub fn ShareDialog(
-    /// The run to make a figure of. It is a copy, so playback behind the dialog does not change the snippet.
+    /// The session that the figure shows. It is a copy, so playback behind the dialog does not change the snippet.
     session: Session,
     /// The figure options that the dialog starts with.
     form: EmbedForm,
@@ -87,7 +87,7 @@ pub fn ShareDialog(
     let gallery = use_route().href(&Route::Gallery, text.locale());
     view! {
         <Dialog title=say!(text, ShareButton) kind="share" on_close>
-            {link.map(|url| view! { <Link url /> })}
+            {link.map(|url| view! { <LinkField url /> })}
             <Show when=move || !is_building.get()>
                 <div class="share-start">
                     <AddressField />
@@ -140,7 +140,7 @@ fn FigureBuilder(
             <div class="share-columns">
                 <div class="share-form">
                     <FigureOptions />
-                    <Output />
+                    <SnippetPanel />
                     <details class="share-more">
                         <summary>{say!(use_text(), EmbedMore)}</summary>
                         <div><MoreOptions />{more.map(|more| more())}</div>

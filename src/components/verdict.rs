@@ -10,7 +10,8 @@ use super::remark::ChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The answer of run A, lined up with that of run B during a comparison. It is hidden while a question is open.
+/// Shows the outcome of run A, beside that of run B during a comparison. It is hidden while a prediction question is
+/// open.
 #[component]
 pub fn Verdict() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -43,8 +44,8 @@ pub fn Verdict() -> impl IntoView {
     }
 }
 
-/// The class that colours a part of the answer.
-pub fn tone_class(severity: Severity) -> &'static str {
+/// The CSS class that colours a result by its severity.
+pub fn severity_class(severity: Severity) -> &'static str {
     match severity {
         Severity::Loss => "bad",
         Severity::Warning => "warning",
@@ -53,7 +54,7 @@ pub fn tone_class(severity: Severity) -> &'static str {
     }
 }
 
-/// One part of the answer. During a comparison it has a value for each run, unless they are equal.
+/// Shows one [`Part`] of the run's outcome. During a comparison it shows a value for each run, unless they are equal.
 #[component]
 pub fn AnswerTile(
     /// Whether the tile shows data, copies, writes or reads.
@@ -69,7 +70,7 @@ pub fn AnswerTile(
     });
     let value = move |words: PartText, letter: Option<&'static str>| {
         view! {
-            <dd class=tone_class(words.severity)>
+            <dd class=severity_class(words.severity)>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
                 <strong>{words.value}</strong>" "<small>{words.note}</small>
             </dd>
@@ -78,7 +79,7 @@ pub fn AnswerTile(
     let differs = move || b.read().is_some();
     let is_shared = move || !differs() && lab.run_b.read().is_some();
     view! {
-        <div class=move || if differs() { "differs" } else { tone_class(a.read().severity) }>
+        <div class=move || if differs() { "differs" } else { severity_class(a.read().severity) }>
             <dt>
                 {move || a.read().name.clone()}
                 {move || differs().then(|| view! { " "<em>{say!(text, AnswerDiffers)}</em> })}

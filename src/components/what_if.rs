@@ -23,7 +23,7 @@ pub fn WhatIfTable(
     /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and `client`.
     #[prop(into)]
     settings: Signal<Query>,
-    /// Receives a change that the user wants to try.
+    /// Receives the settings to change when the user applies a suggestion or adds zones.
     on_apply: Callback<Query>,
 ) -> impl IntoView {
     let text = use_text();

@@ -11,7 +11,7 @@ mod progress;
 mod prose;
 mod recap;
 
-pub use draft::Draft;
+pub use draft::StaticPageAnswers;
 use highwater_lessons::content::Page;
 use leptos::prelude::*;
 
@@ -25,9 +25,9 @@ use recap::RecapPage;
 pub const CONTENT_ID: &str = "course-content";
 
 /// Reads the content of the static page, and what the reader has entered in it.
-pub fn read_static_page() -> Option<(Page, Draft)> {
+pub fn read_static_page() -> Option<(Page, StaticPageAnswers)> {
     let json = document().get_element_by_id(CONTENT_ID)?.text_content()?;
-    Some((serde_json::from_str(&json).ok()?, Draft::from_document()))
+    Some((serde_json::from_str(&json).ok()?, StaticPageAnswers::from_document()))
 }
 
 /// Any page of the course.
@@ -37,7 +37,7 @@ pub fn CoursePage(
     page: Page,
     /// The answers entered before the app started.
     #[prop(optional)]
-    draft: Draft,
+    draft: StaticPageAnswers,
 ) -> impl IntoView {
     provide_context(SavedProgress::load());
     provide_context(StoredValue::new(draft));

@@ -29,7 +29,7 @@ use crate::i18n::{Localized, use_language, use_text};
 use crate::store::use_lab;
 use errors::Errors;
 pub use state::Widget;
-use table::Table;
+use table::OutcomeTableView;
 
 /// With more records than this, "Show all" leaves their table folded.
 const MAX_LISTED_RECORDS: usize = 20;
@@ -57,7 +57,7 @@ pub fn EmbedPage(
     let [wide, narrow] = widget.collapsed_heights();
     let content = move || {
         let body = if is_table {
-            view! { <Table widget /> }.into_any()
+            view! { <OutcomeTableView widget /> }.into_any()
         } else {
             view! { <Content widget /> }.into_any()
         };
@@ -66,7 +66,7 @@ pub fn EmbedPage(
             .into_iter()
             .map(|line| view! { <p>{line}</p> });
         view! {
-            <h1>{title}<Release /></h1>
+            <h1>{title}<OlderReleaseLabel /></h1>
             {body}
             <Footer expanded=widget.expanded can_expand=!is_table />
             {(!caption.is_empty()).then(|| view! { <div class="widget-caption">{lines.collect_view()}</div> })}
@@ -75,7 +75,7 @@ pub fn EmbedPage(
     view! {
         <main
             id="main"
-            class=layout::classes(widget)
+            class=layout::root_classes(widget)
             style=format!("--wide:{wide}px;--narrow:{narrow}px")
             aria-label=title
         >
@@ -124,7 +124,7 @@ fn Content(widget: Widget) -> impl IntoView {
 
 /// Names the Kafka release, unless it is the newest.
 #[component]
-fn Release() -> impl IntoView {
+fn OlderReleaseLabel() -> impl IntoView {
     let lab = use_lab();
     move || {
         naming::older_release(&lab.settings.read()).map(|name| view! { " "<small>{name}</small> })

@@ -8,18 +8,18 @@ use leptos::prelude::*;
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::components::share::destination::{
-    AddressField, FilesField, PlatformField, use_destination,
+    AddressField, SelfHostingField, PlatformField, use_destination,
 };
-use crate::components::share::output::Setup;
+use crate::components::share::output::SetupFileView;
 use crate::components::share::picture::SaveButton;
 use crate::components::share::{ShareDialog, site_url};
 use crate::i18n::use_text;
 
 /// The id of the element that holds [`DestinationForm`].
-pub const FORM_ID: &str = "destination";
+pub const DESTINATION_FORM_ID: &str = "destination";
 
 /// The id of the element that holds the buttons of a figure. Its `data-figure` and `data-query` describe the figure.
-pub fn actions_id(index: usize) -> String {
+pub fn figure_buttons_id(index: usize) -> String {
     format!("actions-{index}")
 }
 
@@ -27,7 +27,8 @@ pub fn actions_id(index: usize) -> String {
 #[component]
 pub fn DestinationForm() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
-    // A picture's instructions name its file, so the Share dialog shows them instead of this form.
+    // Platforms that need a picture get their instructions in the Share dialog instead, because those name the
+    // picture's file.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
@@ -38,16 +39,16 @@ pub fn DestinationForm() -> impl IntoView {
         <div class="share-fields">
             <PlatformField />
             <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().note(), &[])}</p>
-            <div hidden=move || !is_live.get()><FilesField /></div>
+            <div hidden=move || !is_live.get()><SelfHostingField /></div>
             <AddressField is_optional />
-            <Setup setup />
+            <SetupFileView setup />
         </div>
     }
 }
 
 /// The buttons under a gallery figure, which copy its snippet, save its picture or open it in the Share dialog.
 #[component]
-pub fn Actions(
+pub fn FigureButtons(
     /// The figure's id in `gallery/figures.toml`.
     id: String,
     /// The query of the figure's `embed.html`.

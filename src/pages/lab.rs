@@ -35,7 +35,7 @@ use front::FrontPage;
 use notices::Notices;
 use picker::PickerDialog;
 use settings::SettingsDialog;
-use share::Share;
+use share::LabShareDialog;
 use state::{Modal, Page, use_page};
 use toolbar::Toolbar;
 use workspace::Workspace;
@@ -96,7 +96,7 @@ fn Modals() -> impl IntoView {
         Modal::Picker => view! { <PickerDialog /> }.into_any(),
         Modal::Settings => view! { <SettingsDialog /> }.into_any(),
         Modal::Compare => view! { <CompareDialog /> }.into_any(),
-        Modal::Share => view! { <Share /> }.into_any(),
+        Modal::Share => view! { <LabShareDialog /> }.into_any(),
     };
     view! { <For each=move || page.modal.get() key=|modal| *modal children=modal /> }
 }

@@ -18,13 +18,13 @@ const MENU_WIDTH: f64 = 290.0;
 
 /// The buttons and the menu of the node or zone called `name`.
 #[component]
-pub fn Actions(
+pub fn ActionBar(
     offer: Memo<Offer>,
     #[prop(into)] name: Signal<String>,
     #[prop(optional)] node: Option<Node>,
 ) -> impl IntoView {
     let lab = use_lab();
-    // Buttons are keyed from the right, so that Crash keeps the focus when it turns into Restart.
+    // Each button is keyed by its position from the right, so that Crash keeps the focus when it turns into Restart.
     let button = move |slot: usize| {
         let control = move || offer.read().buttons.iter().nth_back(slot).cloned();
         let act = move |_| {
@@ -80,7 +80,7 @@ fn ActionMenu(offer: Memo<Offer>, name: Signal<String>) -> impl IntoView {
         };
         view! { <button type="button" on:click=act>{label}</button> }
     };
-    // The handler is on the parent, because the focus is still on the opening button at first.
+    // This handler is on the wrapper `<div>`, because the focus stays on the "⋯" button when the menu opens.
     let keydown = move |event: ev::KeyboardEvent| {
         if let Some(menu) = menu.get().filter(|_| is_open.get())
             && focus::move_among_buttons(&menu, &event.key())

@@ -46,8 +46,9 @@ impl Board {
         self.snapshot.read().replica(node).map(read)
     }
 
-    /// The rows that a zone contains, or with `None` the zones and the nodes outside them. Reactive.
-    pub fn rows_in(self, zone: Option<usize>) -> Vec<Row> {
+    /// The rows of the nodes in the zone with this index. For `None`, the top-level rows: the zones, and the nodes that
+    /// are in no zone. Reactive.
+    pub fn rows_in_zone(self, zone: Option<usize>) -> Vec<Row> {
         let mut rows = self.rows.get();
         rows.retain(|row| match *row {
             Row::Node(node) => self.snapshot.read().zones.index_of(node) == zone,
@@ -57,7 +58,7 @@ impl Board {
     }
 
     /// The grid row of a node or a zone, counted from 1. Reactive.
-    pub fn row(self, wanted: Row) -> Option<usize> {
+    pub fn grid_row(self, wanted: Row) -> Option<usize> {
         Some(self.rows.read().iter().position(|row| *row == wanted)? + 1)
     }
 }

@@ -7,9 +7,9 @@ use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
 use super::ClusterOverrides;
-use super::actions::Actions;
+use super::actions::ActionBar;
 use super::board::Board;
-use super::log::Log;
+use super::log::ReplicaLog;
 use super::timer::Countdown;
 use crate::i18n::use_text;
 
@@ -32,8 +32,8 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     };
     let is_leader =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
-    // Only the leader's and the non-broker nodes' role badges take the focus. The followers' would repeat the same
-    // glossary terms.
+    // Role badges are focusable only on the leader and on nodes that are not brokers. On the followers they would add
+    // tab stops for the same glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
     view! {
         <div
@@ -49,12 +49,12 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles focusable />
             </div>
-            {is_broker.then(|| view! { <div class="cl-body"><Log board node is_leader /><Countdown board node /></div> })}
+            {is_broker.then(|| view! { <div class="cl-body"><ReplicaLog board node is_leader /><Countdown board node /></div> })}
             <div class="cl-status">
                 <Badges labels=status focusable=is_broker />
                 {(node == Node::Controller).then(|| view! { <Countdown board node /> })}
             </div>
-            <Actions offer name=labels::name(text, node) node />
+            <ActionBar offer name=labels::name(text, node) node />
         </div>
     }
 }

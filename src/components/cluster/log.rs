@@ -30,7 +30,7 @@ fn marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
 }
 
 #[component]
-pub fn Log(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoView {
+pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let cells = board.select(move |snapshot, parts| {
         snapshot.replica(node).map_or_else(Vec::new, |replica| {

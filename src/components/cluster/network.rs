@@ -23,7 +23,7 @@ pub fn Network(board: Board) -> impl IntoView {
     };
     let message = move |flight: Flight| {
         let wire_style = wire_style(board, flight.message.from, flight.message.to)?;
-        Some(view! { <Message board flight wire_style /> })
+        Some(view! { <MessageInFlight board flight wire_style /> })
     };
     (
         move || flights.get().into_iter().filter_map(message).collect_view(),
@@ -31,15 +31,15 @@ pub fn Network(board: Board) -> impl IntoView {
     )
 }
 
-/// The style of a wire between two nodes, if both are shown.
+/// The inline style that stretches a connection from one node's grid row to the other's. `None` if either is hidden.
 fn wire_style(board: Board, from: Node, to: Node) -> Option<String> {
-    let (from, to) = (board.row(Row::Node(from))?, board.row(Row::Node(to))?);
+    let (from, to) = (board.grid_row(Row::Node(from))?, board.grid_row(Row::Node(to))?);
     let (top, span, upwards) = (from.min(to), from.abs_diff(to), u8::from(to < from));
     Some(format!("grid-row:{top}/span {span};--up:{upwards}"))
 }
 
 #[component]
-fn Message(board: Board, flight: Flight, wire_style: String) -> impl IntoView {
+fn MessageInFlight(board: Board, flight: Flight, wire_style: String) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let label = labels::flight(text, &flight, board.parts.get_untracked());
     let (from, to) = (flight.message.from, flight.message.to);

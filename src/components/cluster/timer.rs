@@ -1,4 +1,4 @@
-//! A timeout that runs down during playback.
+//! A countdown of the time left until a timeout expires.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
@@ -9,7 +9,7 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The timer on a node, if one is running.
+/// Shows the time left on the node's timeout, or nothing if no timeout is running.
 #[component]
 pub fn Countdown(board: Board, node: Node) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -9,13 +9,13 @@ use super::card::{Badges, Card};
 use crate::i18n::use_text;
 
 #[component]
-pub fn Tree(board: Board) -> impl IntoView {
+pub fn ClusterTree(board: Board) -> impl IntoView {
     let text = use_text();
     let levels = board.select(move |snapshot, parts| tree(text, snapshot, parts));
     let branch = move |Branch { node, arrow }| {
         let card = match node {
             Some(node) => view! { <Card board node /> }.into_any(),
-            None => view! { <Topic board /> }.into_any(),
+            None => view! { <TopicCard board /> }.into_any(),
         };
         let arrow = arrow
             .map(|(state, label)| view! { <span class=labels::link_class(state)>{label}</span> });
@@ -26,7 +26,7 @@ pub fn Tree(board: Board) -> impl IntoView {
 }
 
 #[component]
-fn Topic(board: Board) -> impl IntoView {
+fn TopicCard(board: Board) -> impl IntoView {
     let text = use_text();
     let labels = board.select(move |snapshot, _| labels::topic(text, snapshot));
     view! {

@@ -5,7 +5,7 @@ use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::actions::Actions;
+use super::actions::ActionBar;
 use super::board::Board;
 use super::card::{Badges, Card};
 use crate::i18n::use_text;
@@ -30,7 +30,7 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
         let offer = |zone| board.controls.get().offer_for_zone(text, snapshot, zone);
         snapshot.zones.all.get(index).map(offer).unwrap_or_default()
     });
-    let rows = Memo::new(move |_| board.rows_in(Some(index)));
+    let rows = Memo::new(move |_| board.rows_in_zone(Some(index)));
     let card = move |row| match row {
         Row::Node(node) => Some(view! { <Card board node /> }),
         Row::Zone(_) => None,
@@ -41,7 +41,7 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
             <div class="cl-zone-head">
                 <b>{name}</b>
                 <span><Badges labels=voters /></span>
-                <Actions offer name />
+                <ActionBar offer name />
             </div>
             <For each=move || rows.get() key=|row| *row children=card />
         </div>

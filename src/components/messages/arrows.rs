@@ -19,18 +19,18 @@ pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
         diagram,
         window,
     } = drawing;
-    let (lab, text, side) = (use_lab(), use_text(), state.side(is_b));
+    let (lab, text, side) = (use_lab(), use_text(), state.run_messages(is_b));
     let targets = move || {
         let (diagram, (top, bottom)) = (diagram.get(), window.get());
         let rows = diagram.visible(top, bottom).iter();
-        rows.filter_map(|row| Some((row.arrow()?.message, outline(&diagram, row))))
+        rows.filter_map(|row| Some((row.arrow()?.message, row_outline_path(&diagram, row))))
             .collect::<Vec<_>>()
     };
     let selected = move || state.selected.get().filter(|_| state.in_b.get() == is_b);
     let paired = move || counterpart(&side.result.get().run, selected()?).map(|other| other.id);
     let highlight = move |id: Option<MessageId>| {
         let diagram = diagram.get();
-        Some(outline(&diagram, diagram.row(id?)?))
+        Some(row_outline_path(&diagram, diagram.row(id?)?))
     };
     let select = move |id| {
         state.in_b.set(is_b);
@@ -69,8 +69,8 @@ pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
     }
 }
 
-/// The rectangle of a row, as path data.
-fn outline(diagram: &Diagram, row: &MessageRow) -> String {
+/// The rectangle around a row, as SVG path data.
+fn row_outline_path(diagram: &Diagram, row: &MessageRow) -> String {
     format!("M0 {}H{}V{}H0z", row.top + 1, diagram.width, row.bottom + 1)
 }
 

@@ -19,7 +19,7 @@ const PANEL_ID: &str = "message-details";
 pub fn MessageDetails(state: MessagesState) -> impl IntoView {
     let text = use_text();
     let panel = move |(is_b, id)| {
-        let result = state.side(is_b).result.get_untracked();
+        let result = state.run_messages(is_b).result.get_untracked();
         let (run, record) = (&result.run, messages::find(&result.run, id)?);
         let body = &record.message.body;
         let parked = match body {

@@ -15,9 +15,8 @@ use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
-/// The distance in px that the user scrolls before more rows are drawn. As much is drawn beyond each edge of the
-/// viewport.
-const SCROLL_STEP: u32 = 600;
+/// The rendered range of rows moves in steps of this many px. It also extends at least this far above the viewport.
+const REDRAW_SCROLL_DISTANCE: u32 = 600;
 /// The greatest height of the scrolling area, in px.
 const MAX_HEIGHT: u32 = 4_000;
 
@@ -26,7 +25,7 @@ const MAX_HEIGHT: u32 = 4_000;
 pub struct DrawnDiagram {
     pub is_b: bool,
     pub diagram: Memo<Arc<Diagram>>,
-    /// The top and the bottom in px of the rows that are currently rendered.
+    /// The vertical range of the diagram whose rows are rendered, as `(top, bottom)` in px.
     pub window: Memo<(u32, u32)>,
 }
 
@@ -63,10 +62,10 @@ fn RunDiagram(
         )
     };
     let window = Memo::new(move |_| {
-        let top = scrolled.get() / SCROLL_STEP * SCROLL_STEP;
+        let top = scrolled.get() / REDRAW_SCROLL_DISTANCE * REDRAW_SCROLL_DISTANCE;
         (
-            top.saturating_sub(SCROLL_STEP),
-            top + MAX_HEIGHT + SCROLL_STEP,
+            top.saturating_sub(REDRAW_SCROLL_DISTANCE),
+            top + MAX_HEIGHT + REDRAW_SCROLL_DISTANCE,
         )
     });
     let playhead = Memo::new(move |_| {

@@ -1,4 +1,4 @@
-//! The messages as a paged list. It includes those that the diagram folds away.
+//! The messages as a paged list, including those in the periods that the diagram collapses.
 
 use highwater_core::kafka::ids::MessageId;
 use highwater_i18n::arg::millis;
@@ -29,7 +29,7 @@ pub fn MessageList(state: MessagesState) -> impl IntoView {
 fn MessagePages(state: MessagesState) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let listed = Memo::new(move |_| {
-        let (side, idle) = (state.active(), state.show_idle.get());
+        let (side, idle) = (state.active_run_messages(), state.show_idle.get());
         let (result, index) = (side.result.get(), side.index.get());
         let shown = result
             .run
@@ -89,7 +89,7 @@ fn MessagePages(state: MessagesState) -> impl IntoView {
 fn MessageItem(id: MessageId, state: MessagesState) -> impl IntoView {
     let text = use_text();
     let content = move || {
-        let result = state.active().result.get();
+        let result = state.active_run_messages().result.get();
         let record = messages::find(&result.run, id)?;
         Some(
             view! { <b>{millis(record.sent_at)}</b><span>{messages::summary(text, &result.run, record)}</span> },

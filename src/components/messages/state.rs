@@ -56,25 +56,25 @@ impl MessagesState {
         }
     }
 
-    pub fn side(self, is_b: bool) -> RunMessages {
+    pub fn run_messages(self, is_b: bool) -> RunMessages {
         self.sides[usize::from(is_b)]
     }
 
-    pub fn active(self) -> RunMessages {
-        self.side(self.in_b.get())
+    pub fn active_run_messages(self) -> RunMessages {
+        self.run_messages(self.in_b.get())
     }
 
     /// Selects a message of the active run and moves the playhead to its arrival.
     pub fn select(self, id: MessageId) {
         self.selected.set(Some(id));
-        if let Some(record) = messages::find(&self.active().result.get().run, id) {
+        if let Some(record) = messages::find(&self.active_run_messages().result.get().run, id) {
             self.seek(record.end_event.unwrap_or(record.sent_event));
         }
     }
 
     /// Moves the playhead to an event of the active run.
     pub fn seek(self, event: EventId) {
-        if let Some(instant) = self.active().result.get().after(event) {
+        if let Some(instant) = self.active_run_messages().result.get().after(event) {
             self.lab.dispatch(Command::Seek(instant));
         }
     }
@@ -82,6 +82,6 @@ impl MessagesState {
     /// Clears the selection and returns the focus to the diagram.
     pub fn close(self) {
         self.selected.set(None);
-        focus::without_scrolling(self.active().id);
+        focus::without_scrolling(self.active_run_messages().id);
     }
 }

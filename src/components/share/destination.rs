@@ -1,4 +1,5 @@
-//! The author's platform and addresses, which Share and the gallery ask for and remember.
+//! The author's publishing platform and hosting URLs. The Share dialog and the gallery edit them, and the browser
+//! stores them.
 
 use highwater_i18n::say;
 use highwater_lab::snippet::Platform;
@@ -13,26 +14,26 @@ use crate::browser::storage;
 use crate::i18n::use_text;
 use crate::route::use_route;
 
-const PLATFORM_KEY: &str = "highwater.share.platform";
-const ADDRESS_KEY: &str = "highwater.share.address";
-const OWN_FILES_KEY: &str = "highwater.share.own-files";
-const FOLDER_KEY: &str = "highwater.share.folder";
+const PLATFORM_STORAGE_KEY: &str = "highwater.share.platform";
+const ADDRESS_STORAGE_KEY: &str = "highwater.share.address";
+const SELF_HOSTING_STORAGE_KEY: &str = "highwater.share.own-files";
+const FOLDER_URL_STORAGE_KEY: &str = "highwater.share.folder";
 
 thread_local! {
-    /// The author's platform and hosting options. They outlive the dialog, so they last for the page even if the
-    /// browser blocks storage.
+    /// The author's platform and hosting options. They are kept outside the dialog, so that closing it does not lose
+    /// them when the browser blocks storage.
     static CHOICES: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
-        let platform = storage::read(PLATFORM_KEY).and_then(|name| Platform::from_name(&name));
+        let platform = storage::read(PLATFORM_STORAGE_KEY).and_then(|name| Platform::from_name(&name));
         let hosting = Hosting {
-            address: storage::read(ADDRESS_KEY).unwrap_or_default(),
-            own_files: storage::read(OWN_FILES_KEY).is_some(),
-            folder: storage::read(FOLDER_KEY).unwrap_or_default(),
+            address: storage::read(ADDRESS_STORAGE_KEY).unwrap_or_default(),
+            own_files: storage::read(SELF_HOSTING_STORAGE_KEY).is_some(),
+            folder: storage::read(FOLDER_URL_STORAGE_KEY).unwrap_or_default(),
         };
         (ArcRwSignal::new(platform.unwrap_or(Platform::Html)), ArcRwSignal::new(hosting))
     };
 }
 
-/// The place where the author publishes figures.
+/// The author's publishing platform and hosting options, as signals.
 #[derive(Clone, Copy)]
 pub struct Destination {
     /// The blog or site generator that the snippet is written for.
@@ -50,12 +51,12 @@ pub fn use_destination() -> Destination {
 }
 
 impl Destination {
-    fn edit(self, change: impl FnOnce(&mut Hosting)) {
+    fn edit_hosting(self, change: impl FnOnce(&mut Hosting)) {
         self.hosting.update(change);
         let hosting = self.hosting.read_untracked();
-        storage::write(ADDRESS_KEY, Some(&hosting.address));
-        storage::write(OWN_FILES_KEY, hosting.own_files.then_some("yes"));
-        storage::write(FOLDER_KEY, Some(&hosting.folder));
+        storage::write(ADDRESS_STORAGE_KEY, Some(&hosting.address));
+        storage::write(SELF_HOSTING_STORAGE_KEY, hosting.own_files.then_some("yes"));
+        storage::write(FOLDER_URL_STORAGE_KEY, Some(&hosting.folder));
     }
 
     /// The URL at which readers can open the lab, if there is one.
@@ -75,7 +76,7 @@ pub fn PlatformField() -> impl IntoView {
     let platform = use_destination().platform;
     let choose = move |index: usize| {
         platform.set(Platform::ALL[index]);
-        storage::write(PLATFORM_KEY, Some(Platform::ALL[index].name()));
+        storage::write(PLATFORM_STORAGE_KEY, Some(Platform::ALL[index].name()));
     };
     view! {
         <Dropdown
@@ -110,10 +111,10 @@ pub fn AddressField(
 
 /// Offers the widget files for self-hosting, and asks for their URL on the author's site.
 #[component]
-pub fn FilesField() -> impl IntoView {
+pub fn SelfHostingField() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
     let checked = Signal::derive(move || destination.hosting.read().own_files);
-    let choose = move |on| destination.edit(|hosting| hosting.own_files = on);
+    let choose = move |on| destination.edit_hosting(|hosting| hosting.own_files = on);
     let error = Signal::derive(move || destination.hosting.read().own_folder().err());
     let archive = format!("{}{ARCHIVE}", use_route().root());
     view! {
@@ -138,7 +139,7 @@ fn UrlField(
     let (destination, text) = (use_destination(), use_text());
     let value = move || field(&mut destination.hosting.get()).clone();
     let input =
-        move |event| destination.edit(|hosting| *field(hosting) = event_target_value(&event));
+        move |event| destination.edit_hosting(|hosting| *field(hosting) = event_target_value(&event));
     let message = move |error: AddressError| view! { <p class="share-error" role="alert">{error.message(text)}</p> };
     view! {
         <label class="share-field">

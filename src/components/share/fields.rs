@@ -19,9 +19,9 @@ pub fn Checkbox(
     view! { <label class="share-check"><input type="checkbox" prop:checked=checked on:change=change />{label}</label> }
 }
 
-/// A checkbox for one field of the form.
+/// A checkbox bound to the `bool` that `field` selects in the [`EmbedForm`].
 #[component]
-pub fn Switch(label: String, field: fn(&mut EmbedForm) -> &mut bool) -> impl IntoView {
+pub fn FormCheckbox(label: String, field: fn(&mut EmbedForm) -> &mut bool) -> impl IntoView {
     let form = use_share().form;
     let checked = Signal::derive(move || *field(&mut form.get()));
     view! { <Checkbox label checked on_change=move |on| *field(&mut form.write()) = on /> }

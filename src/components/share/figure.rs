@@ -1,4 +1,4 @@
-//! The kind of figure, and the few options that every author needs.
+//! The controls for the kind of figure and its main options. The other options are in `more.rs`.
 
 use highwater_diagram::part::Parts;
 use highwater_i18n::say;
@@ -6,14 +6,14 @@ use highwater_lab::session::{naming, query};
 use highwater_lab::snippet::{FigureKind, kind};
 use leptos::prelude::*;
 
-use super::fields::{Dropdown, Switch, TextField};
+use super::fields::{Dropdown, FormCheckbox, TextField};
 use super::table::TableRows;
 use super::use_share;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
 /// The SVG path data of a kind's icon, for a 24×18 view box.
-fn icon(kind: FigureKind) -> &'static str {
+fn icon_path(kind: FigureKind) -> &'static str {
     match kind {
         FigureKind::Step => "M2 4h8M2 9h8M2 14h5M14 3h8v12h-8z",
         FigureKind::Question => "M8 6a4 4 0 1 1 6 3.4c-1.3.8-2 1.3-2 2.6M12 15.5v.5",
@@ -34,7 +34,7 @@ pub fn KindPicker() -> impl IntoView {
         view! {
             <label>
                 <input type="radio" name="share-kind" prop:checked=move || share.form.read().kind == kind on:change=choose />
-                <svg viewBox="0 0 24 18" aria-hidden="true"><path d=icon(kind) /></svg>
+                <svg viewBox="0 0 24 18" aria-hidden="true"><path d=icon_path(kind) /></svg>
                 {kind.name(text)}
             </label>
         }
@@ -63,7 +63,7 @@ pub fn FigureOptions() -> impl IntoView {
                 _ => None,
             }}
             <div hidden=move || kind.get() == FigureKind::Table>
-                <Switch label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
+                <FormCheckbox label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
             </div>
         </div>
     }
@@ -87,6 +87,6 @@ fn MomentPicker() -> impl IntoView {
     let can_be_tree = query::cluster_parts(&share.session.read_value(), parts).tree;
     view! {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
-        {can_be_tree.then(|| view! { <Switch label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
+        {can_be_tree.then(|| view! { <FormCheckbox label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
     }
 }

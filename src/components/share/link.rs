@@ -1,4 +1,4 @@
-//! The link to the current view.
+//! A read-only field with the link to the current view, and buttons that copy or share it.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -12,7 +12,7 @@ use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Link(url: String) -> impl IntoView {
+pub fn LinkField(url: String) -> impl IntoView {
     let text = use_text();
     let (destination, site) = (use_destination(), site_url());
     let url = Signal::derive(

@@ -10,7 +10,7 @@ use highwater_lab::snippet::FigureKind;
 use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
-use super::fields::{Checkbox, Dropdown, Switch, TextField};
+use super::fields::{Checkbox, Dropdown, FormCheckbox, TextField};
 use super::use_share;
 use crate::i18n::use_text;
 
@@ -47,11 +47,11 @@ pub fn MoreOptions() -> impl IntoView {
         </div>
         <TextField label=say!(text, EmbedHeightField) field=|form| &mut form.height placeholder=say!(text, EmbedHeightFits) />
         <div hidden=move || !form.read().platform.accepts_svg()>
-            <Switch label=say!(text, EmbedSvg) field=|form| &mut form.svg />
+            <FormCheckbox label=say!(text, EmbedSvg) field=|form| &mut form.svg />
         </div>
         <div class="share-fields" hidden=move || !form.read().platform.runs_scripts()>
-            <Switch label=say!(text, EmbedPicture) field=|form| &mut form.picture />
-            <Switch label=say!(text, EmbedTouch) field=|form| &mut form.load_on_touch />
+            <FormCheckbox label=say!(text, EmbedPicture) field=|form| &mut form.picture />
+            <FormCheckbox label=say!(text, EmbedTouch) field=|form| &mut form.load_on_touch />
         </div>
     }
 }

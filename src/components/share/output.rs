@@ -4,7 +4,7 @@ use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
 use leptos::prelude::*;
 
-use super::destination::{AddressField, FilesField, PlatformField, use_destination};
+use super::destination::{AddressField, SelfHostingField, PlatformField, use_destination};
 use super::fields::TextField;
 use super::picture::SaveButton;
 use super::use_share;
@@ -13,7 +13,7 @@ use crate::i18n::use_text;
 
 /// Asks for the publishing platform, and offers the snippet to copy and the picture to save.
 #[component]
-pub fn Output() -> impl IntoView {
+pub fn SnippetPanel() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let (form, embed) = (share.form, share.embed);
     let draw = move || {
@@ -46,7 +46,7 @@ pub fn Output() -> impl IntoView {
         move || !share.errors.read().is_empty() || !destination.is_valid(can_self_host.get());
     view! {
         <PlatformField />
-        <div hidden=move || !can_self_host.get()><FilesField /></div>
+        <div hidden=move || !can_self_host.get()><SelfHostingField /></div>
         <AddressField is_optional=uses_files />
         <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().is_live()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
@@ -60,15 +60,15 @@ pub fn Output() -> impl IntoView {
             <div hidden=move || !has_picture.get() || !form.read().platform.uses_picture_url()>
                 <TextField label=say!(text, EmbedPictureUrl) field=|form| &mut form.picture_url />
             </div>
-            <Setup setup=setup.into() />
-            <Code label=say!(text, EmbedSnippet) content=code.into() />
+            <SetupFileView setup=setup.into() />
+            <CodeBox label=say!(text, EmbedSnippet) content=code.into() />
         </div>
     }
 }
 
-/// Shows a file that the author adds to their site once.
+/// Shows the path and content of a file that the author must add to their site once before snippets work.
 #[component]
-pub fn Setup(
+pub fn SetupFileView(
     /// The file's path and content, if the platform needs one.
     setup: Signal<Option<(&'static str, String)>>,
 ) -> impl IntoView {
@@ -77,12 +77,12 @@ pub fn Setup(
         let content = Signal::stored(content);
         Some(view! {
             <div class="share-heading" role="group" aria-label=path><code>{path}</code><CopyButton content /></div>
-            <Code label=path.to_owned() content />
+            <CodeBox label=path.to_owned() content />
         })
     }
 }
 
 #[component]
-fn Code(label: String, content: Signal<String>) -> impl IntoView {
+fn CodeBox(label: String, content: Signal<String>) -> impl IntoView {
     view! { <textarea class="field share-code" readonly spellcheck="false" aria-label=label prop:value=content></textarea> }
 }

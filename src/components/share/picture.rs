@@ -19,7 +19,7 @@ pub(super) enum PictureError {
 }
 
 /// The media type and content of a picture's file. The extension of `name`, `.svg` or `.png`, selects the format.
-pub(super) async fn file(
+pub(super) async fn encode_file(
     name: &str,
     export: &Export,
 ) -> Result<(&'static str, Vec<u8>), PictureError> {
@@ -43,7 +43,7 @@ pub fn SaveButton(
     let save = move |_| {
         let (name, export) = export.run(());
         spawn_local(async move {
-            let saved = file(&name, &export).await;
+            let saved = encode_file(&name, &export).await;
             let saved = saved.map(|(mime, bytes)| download::save(&name, mime, &bytes));
             let failure = saved.err();
             error.try_set(failure.map(|why| say!(text, ExportFailed, reason = why.to_string())));

@@ -143,8 +143,8 @@ fn WidgetPreview(
         };
         height.set(reported);
         let mut heights = share.heights.get_untracked();
-        // Keep a lesson's greatest height, because it changes while playing. Ignore a widget's new height if the
-        // author's own clicks caused it.
+        // For a lesson, keep the greatest height, because its height changes during playback. For other figures, ignore
+        // changes while the frame has the focus, because the author's clicks cause them.
         heights[column] = match heights[column] {
             Some(known) if share.form.read_untracked().kind.is_lesson() => {
                 Some(known.max(reported))
@@ -184,7 +184,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
         let embed = share.embed.try_get_untracked()?;
         let export = embed.picture(&share.session.read_value(), share.text.get_untracked());
         let name = embed.picture_file();
-        let file = picture::file(&name, &export).await;
+        let file = picture::encode_file(&name, &export).await;
         if shown.is_disposed() || share.embed.try_get_untracked()? != embed {
             return None;
         }

@@ -14,38 +14,38 @@ use super::use_share;
 use crate::browser::{focus, storage};
 use crate::i18n::use_text;
 
-const STORAGE_KEY: &str = "highwater.table";
-const TITLE_KEY: &str = "highwater.table.title";
-const ADD_BUTTON: &str = "share-add-row";
+const ROWS_STORAGE_KEY: &str = "highwater.table";
+const TITLE_STORAGE_KEY: &str = "highwater.table.title";
+const ADD_BUTTON_ID: &str = "share-add-row";
 
 #[derive(Clone, Copy)]
 struct TableDraft {
     /// The rows that the figure shows: those of a suggested table, or the author's own.
     shown: RwSignal<Vec<TableEntry>>,
-    /// The author's own rows. They stay while a suggested table is shown.
+    /// The rows that the author has added or edited. They are kept here while a suggested table is shown.
     own: StoredValue<Vec<TableEntry>>,
     /// The run that the dialog was opened with.
     this_run: StoredValue<TableEntry>,
 }
 
 impl TableDraft {
-    /// Shows `rows` as the author's own, and stores them.
+    /// Makes `rows` both the author's own rows and the shown rows, and writes them to storage.
     fn save_as_own(self, rows: Vec<TableEntry>) {
         let saved = TableEntry::save(&rows, &self.this_run.read_value());
-        storage::write(STORAGE_KEY, (!rows.is_empty()).then_some(saved.as_str()));
+        storage::write(ROWS_STORAGE_KEY, (!rows.is_empty()).then_some(saved.as_str()));
         self.own.set_value(rows.clone());
         self.shown.set(rows);
     }
 
-    fn edit(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
+    fn edit_rows(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
         let mut rows = self.shown.get_untracked();
         change(&mut rows);
         self.save_as_own(rows);
     }
 
-    /// Adds a row. A row with its own scenario is appended to the author's rows. A row with only settings is appended
-    /// to the rows on screen, which then become the author's.
-    fn add(self, row: TableEntry) {
+    /// Appends a row to `own` if it has its own scenario, or to `shown` if it only changes settings. The result is
+    /// saved as the author's own rows.
+    fn add_row(self, row: TableEntry) {
         let mut rows = match row.has_content() {
             true => self.own.get_value(),
             false => self.shown.get_untracked(),
@@ -68,14 +68,14 @@ pub fn TableRows() -> impl IntoView {
     // Restore the saved rows only if the figure starts with a suggested table. A gallery figure keeps the rows that it
     // has.
     let own = match suggested.contains(&first) {
-        true => TableEntry::restore(&storage::read(STORAGE_KEY).unwrap_or_default(), &this_run),
+        true => TableEntry::restore(&storage::read(ROWS_STORAGE_KEY).unwrap_or_default(), &this_run),
         false => first.clone(),
     };
     if !own.is_empty() && own != first && share.form.read_untracked().figure.heading.is_empty() {
-        share.form.write().figure.heading = storage::read(TITLE_KEY).unwrap_or_default();
+        share.form.write().figure.heading = storage::read(TITLE_STORAGE_KEY).unwrap_or_default();
     }
     let title = Memo::new(move |_| share.form.read().figure.heading.clone());
-    Effect::new(move || storage::write(TITLE_KEY, Some(&title.get())));
+    Effect::new(move || storage::write(TITLE_STORAGE_KEY, Some(&title.get())));
     let draft = TableDraft {
         shown: RwSignal::new(if own.is_empty() { first } else { own.clone() }),
         own: StoredValue::new(own),
@@ -96,7 +96,7 @@ pub fn TableRows() -> impl IntoView {
     });
     let on_change = move |index: usize| match index.checked_sub(1) {
         Some(place) => {
-            storage::write(STORAGE_KEY, None);
+            storage::write(ROWS_STORAGE_KEY, None);
             draft.shown.set(suggested.read_value()[place].clone());
         }
         None => draft.save_as_own(draft.own.get_value()),
@@ -106,7 +106,7 @@ pub fn TableRows() -> impl IntoView {
         <Dropdown label=say!(text, EmbedCompare) options selected on_change />
         <div class="share-rows" role="group" aria-label=say!(text, EmbedRows)>
             <For each=indexes key=|index| *index let:index><RowFields draft index /></For>
-            <NewRow draft />
+            <AddRowControls draft />
         </div>
     }
 }
@@ -125,11 +125,11 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
         );
         checked.map_or_else(|_| run.get(), |(_, label)| label)
     });
-    let rename = move |event| draft.edit(|rows| rows[index].label = event_target_value(&event));
+    let rename = move |event| draft.edit_rows(|rows| rows[index].label = event_target_value(&event));
     let remove = move |_| {
-        draft.edit(|rows| drop(rows.remove(index)));
+        draft.edit_rows(|rows| drop(rows.remove(index)));
         if index == draft.shown.read_untracked().len() {
-            focus::after_render(ADD_BUTTON);
+            focus::after_render(ADD_BUTTON_ID);
         }
     };
     view! {
@@ -151,7 +151,7 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
 
 /// The controls that add a row: the dialog's own run, a pasted link or typed settings.
 #[component]
-fn NewRow(draft: TableDraft) -> impl IntoView {
+fn AddRowControls(draft: TableDraft) -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let (typed, error) = (RwSignal::new(String::new()), RwSignal::new(None::<String>));
     let add = move |written: &str| {
@@ -160,7 +160,7 @@ fn NewRow(draft: TableDraft) -> impl IntoView {
         let written = written.split('|').filter(|one| !one.trim().is_empty());
         match written.map(check).collect::<Result<Vec<_>, _>>() {
             Ok(rows) => {
-                rows.into_iter().for_each(|(row, _)| draft.add(row));
+                rows.into_iter().for_each(|(row, _)| draft.add_row(row));
                 typed.set(String::new());
                 error.set(None);
             }
@@ -172,7 +172,7 @@ fn NewRow(draft: TableDraft) -> impl IntoView {
         add(&typed.get_untracked());
     };
     view! {
-        <button type="button" class="btn" id=ADD_BUTTON on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
+        <button type="button" class="btn" id=ADD_BUTTON_ID on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
         <form class="share-row" on:submit=submit>
             <input class="field" autocomplete="off" aria-label=say!(text, TablePaste) placeholder=say!(text, TablePaste) bind:value=typed />
             <button class="btn">{say!(text, TableAdd)}</button>

@@ -11,7 +11,7 @@ use super::table::StepsState;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Explanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
+pub fn RowExplanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let (text, at, sides) = (use_text(), row.at, row.sides.len());
     let sentences = move || {
         let timelines = table.timelines.get();

@@ -9,7 +9,7 @@ use highwater_lab::session::Command;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
-use super::explanation::Explanation;
+use super::explanation::RowExplanation;
 use super::table::StepsState;
 
 #[component]
@@ -29,7 +29,7 @@ pub fn RowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let sides = row
         .sides
         .iter()
-        .map(|side| side_view(table, side))
+        .map(|side| run_cells_view(table, side))
         .collect_view();
     view! {
         {gap}
@@ -37,7 +37,7 @@ pub fn RowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
             <div class="tl-time" role="rowheader">{time}</div>
             {sides}
         </div>
-        {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() /> }.into_any())}
+        {move || (table.explained.get() == Some(at)).then(|| view! { <RowExplanation table row=row.clone() /> }.into_any())}
     }
 }
 
@@ -56,7 +56,7 @@ fn GapRow(table: StepsState, gap: IdleGap, to: Millis) -> impl IntoView {
     }
 }
 
-fn side_view(table: StepsState, side: &RunCells) -> impl IntoView + use<> {
+fn run_cells_view(table: StepsState, side: &RunCells) -> impl IntoView + use<> {
     let labels = |labels: &[Label]| {
         labels
             .iter()

@@ -4,7 +4,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::DomRect;
 
-/// The height of the sticky headings that may cover the top, in px.
+/// The height in px of the sticky headings, which may cover the top of the scrolling area.
 const HEADINGS_HEIGHT: f64 = 80.0;
 /// The gap in px to keep between the current row and the playback bar.
 const BAR_MARGIN: f64 = 8.0;

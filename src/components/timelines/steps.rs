@@ -27,7 +27,7 @@ pub fn StepsView(
     table.follow_playhead();
     let announcement = RwSignal::new(String::new());
     let keydown = move |event| {
-        if let Some(row) = table.on_key(&event) {
+        if let Some(row) = table.handle_key(&event) {
             let sides: Vec<_> = row.sides.iter().map(|side| side.describe(text)).collect();
             announcement.set(say!(
                 text,
@@ -57,7 +57,7 @@ pub fn StepsView(
     view! {
         <div
             class="timelines-scroll tl-steps"
-            class:tl-long=move || table.is_long()
+            class:tl-long=move || table.is_virtualized()
             class:tl-many={move || lanes.get() > 5}
             class:tl-single=move || lanes.get() == 1
             style=move || format!("--lanes:{}", lanes.get())
@@ -103,8 +103,8 @@ fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
             .iter()
             .find(is_own)
             .map_or(&[][..], |section| &section.rows);
-        let offset = rows.first().map_or(0, |row| table.index_of(row.at));
-        let (from, to) = if table.is_long() {
+        let offset = rows.first().map_or(0, |row| table.row_index_at(row.at));
+        let (from, to) = if table.is_virtualized() {
             table.window.get()
         } else {
             (0, usize::MAX)
@@ -119,7 +119,7 @@ fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
         <div class="tl-section" class:tl-pair={sides > 1} class:tl-shows-b=shows_b role="table" aria-label=say!(text, TimelineSteps)>
             <div class="tl-head" role="row">
                 <div class="tl-time" role="columnheader"><span class="unseen">{say!(text, TimelineTime)}</span>{run_choice}</div>
-                {move || headings.get().into_iter().map(|heading| view! { <Headings heading /> }).collect_view()}
+                {move || headings.get().into_iter().map(|heading| view! { <ColumnHeadings heading /> }).collect_view()}
             </div>
             <div class="tl-spacer" style:height=move || height(parts.read().0) />
             <For each=move || parts.read().1.clone() key=Arc::clone let:row><RowView table row /></For>
@@ -129,7 +129,7 @@ fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
 }
 
 #[component]
-fn Headings(heading: StepsHeading) -> impl IntoView {
+fn ColumnHeadings(heading: StepsHeading) -> impl IntoView {
     let mut columns = Vec::new();
     for panel in heading.panels {
         let count = panel.lanes.len();

@@ -1,4 +1,4 @@
-//! The Story view: a row for each scene, with the three timelines side by side.
+//! The Story view: a row for each scene, with the producer, the brokers and the consumer side by side.
 
 mod cells;
 mod fit;

@@ -17,7 +17,7 @@ use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 
 pub use window::ROW_HEIGHT;
-use window::{INITIAL_CAPACITY, OVERSCAN};
+use window::{INITIAL_VIEWPORT_ROWS, OVERSCAN_ROWS};
 
 /// The signals that all rows of the Steps view read.
 #[derive(Clone, Copy)]
@@ -62,8 +62,8 @@ impl StepsState {
             highlighted: Memo::new(move |_| lab.hovered.get().or(lab.selected.get())),
             steps,
             times: Memo::new(move |_| steps.get().rows().map(|row| row.at).collect()),
-            window: RwSignal::new((0, INITIAL_CAPACITY + OVERSCAN)),
-            capacity: StoredValue::new(INITIAL_CAPACITY),
+            window: RwSignal::new((0, INITIAL_VIEWPORT_ROWS + OVERSCAN_ROWS)),
+            capacity: StoredValue::new(INITIAL_VIEWPORT_ROWS),
             pending_scrolls: StoredValue::new(0),
         }
     }

@@ -1,4 +1,4 @@
-//! One failure of the What if table.
+//! The rows of the What if table, one for each kind of failure.
 
 use highwater_checker::what_if::text::{self as words, CellText, NoteText, RowText};
 use highwater_checker::what_if::{Incident, WhatIfReport};
@@ -8,7 +8,7 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use crate::components::script_link::ScriptLink;
-use crate::components::verdict::tone_class;
+use crate::components::verdict::severity_class;
 use crate::i18n::use_text;
 
 #[component]
@@ -40,7 +40,7 @@ pub fn FailureRow(
     let link = move |script, label| view! { <ScriptLink script title=words::name(text, incident) label plays=true /> };
     let cell = move |cell: Signal<Option<CellText>>, label: String| {
         let severity =
-            move || (cell.get().and_then(|cell| cell.severity)).map_or("pending", tone_class);
+            move || (cell.get().and_then(|cell| cell.severity)).map_or("pending", severity_class);
         let content = move || {
             let cell = cell.get()?;
             let watch = cell.script.map(|script| link(script, label.clone()));

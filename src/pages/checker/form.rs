@@ -29,8 +29,8 @@ const SETTINGS: [(&str, &str, &[&str]); 5] = [
     ("eligible.leader.replicas", "elr", &["off", "on"]),
 ];
 
-/// The values that a control offers, each with its label.
-pub type Choices = Vec<(String, String)>;
+/// The options of a control, as `(value, label)` pairs.
+pub type LabelledOptions = Vec<(String, String)>;
 
 #[component]
 pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
@@ -49,11 +49,11 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
         view! {
             <div class="checker-setting">
                 <Term id=term>{heading}</Term>
-                <Segmented label options=with_current(value, choices) value on_change />
+                <Segmented label options=with_current_value(value, choices) value on_change />
             </div>
         }
     });
-    let versions = options(Version::ALL.map(Version::name).iter().rev());
+    let versions = options_from_values(Version::ALL.map(Version::name).iter().rev());
     let lacks_elr = move || {
         query
             .read()
@@ -63,7 +63,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
     let others = move || {
         let has_control = |name: &str| {
             [VERSION, IDEMPOTENCE].contains(&name)
-                || placement::NAMES.contains(&name)
+                || placement::SETTING_NAMES.contains(&name)
                 || SETTINGS.iter().any(|setting| setting.0 == name)
         };
         let query = query.get();
@@ -87,8 +87,8 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
 pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
     let text = use_text();
     let (records, epochs) = (
-        options(1..=Bounds::MOST_RECORDS),
-        options(1..=Bounds::MOST_EPOCHS),
+        options_from_values(1..=Bounds::MOST_RECORDS),
+        options_from_values(1..=Bounds::MOST_EPOCHS),
     );
     let meaning =
         move || Property::from_name(&query.read().value("property")).map(Property::meaning);
@@ -102,8 +102,8 @@ pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
                 <legend>{say!(text, CustomBounds)}</legend>
                 <Parameter query name="records" label=say!(text, CustomRecords) options=records />
                 <Parameter query name="epochs" label=say!(text, CustomEpochs) options=epochs />
-                <Parameter query name=IDEMPOTENCE options=options([false, true]) />
-                <Parameter query name="property" label=say!(text, CustomProperty) options=options(Property::ALL) />
+                <Parameter query name=IDEMPOTENCE options=options_from_values([false, true]) />
+                <Parameter query name="property" label=say!(text, CustomProperty) options=options_from_values(Property::ALL) />
                 <p class="quiet" lang="en">{meaning}</p>
             </fieldset>
         </div>
@@ -125,33 +125,33 @@ fn FaultBudget(query: RwSignal<Query>, fault: Fault) -> impl IntoView {
         Fault::LostFetchResponse => say!(text, CustomLostFetch),
         Fault::LostAlterPartitionResponse => say!(text, CustomLostAlterPartition),
     };
-    let mut options = options(1..=3);
+    let mut options = options_from_values(1..=3);
     options.insert(0, ("0".to_owned(), say!(text, CustomNever)));
     options.push(("unbounded".to_owned(), say!(text, CustomUnbounded)));
     let value = Signal::derive(move || query.read().fault(fault));
     let on_change = Callback::new(move |times: String| query.write().set_fault(fault, &times));
-    view! { <Select label options value on_change /> }
+    view! { <SelectField label options value on_change /> }
 }
 
 #[component]
 fn Parameter(
     query: RwSignal<Query>,
     name: &'static str,
-    options: Choices,
+    options: LabelledOptions,
     #[prop(optional)] label: Option<String>,
 ) -> impl IntoView {
     let (value, on_change) = bind(query, name);
-    view! { <Select label=label.unwrap_or_else(|| name.to_owned()) options value on_change /> }
+    view! { <SelectField label=label.unwrap_or_else(|| name.to_owned()) options value on_change /> }
 }
 
 #[component]
-pub fn Select(
+pub fn SelectField(
     label: String,
-    #[prop(into)] options: Signal<Choices>,
+    #[prop(into)] options: Signal<LabelledOptions>,
     value: Signal<String>,
     on_change: Callback<String>,
 ) -> impl IntoView {
-    let options = with_current(value, options);
+    let options = with_current_value(value, options);
     let option = move |(option, label): (String, String)| {
         let attribute = option.clone();
         view! { <option value=attribute prop:selected=move || value.get() == option>{label}</option> }
@@ -176,7 +176,7 @@ fn bind(query: RwSignal<Query>, name: &'static str) -> (Signal<String>, Callback
     )
 }
 
-fn options(values: impl IntoIterator<Item = impl ToString>) -> Choices {
+fn options_from_values(values: impl IntoIterator<Item = impl ToString>) -> LabelledOptions {
     values
         .into_iter()
         .map(|value| (value.to_string(), value.to_string()))
@@ -185,7 +185,7 @@ fn options(values: impl IntoIterator<Item = impl ToString>) -> Choices {
 
 /// Adds the current value to the options if it is missing, because a link may hold a value that the form does not
 /// offer.
-fn with_current(value: Signal<String>, options: Signal<Choices>) -> Signal<Choices> {
+fn with_current_value(value: Signal<String>, options: Signal<LabelledOptions>) -> Signal<LabelledOptions> {
     Signal::derive(move || {
         let (value, options) = (value.get(), options.get());
         let extra = options

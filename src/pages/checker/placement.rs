@@ -7,12 +7,12 @@ use highwater_core::scenario::names::{CLIENT, VOTERS};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::form::{Choices, Select};
+use super::form::{LabelledOptions, SelectField};
 use crate::i18n::use_text;
 
 /// The settings that these controls edit.
-pub const NAMES: [&str; 3] = [RACKS, VOTERS, CLIENT];
-const NONE: &str = "none";
+pub const SETTING_NAMES: [&str; 3] = [RACKS, VOTERS, CLIENT];
+const UNSET_OPTION: &str = "none";
 
 #[component]
 pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
@@ -20,14 +20,14 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
     let cluster = Memo::new(move |_| query.read().cluster().unwrap_or_default());
     let zones = Signal::derive(move || {
         let cluster = cluster.read();
-        let mut options = vec![(NONE.to_owned(), say!(text, WhatIfNoZones))];
+        let mut options = vec![(UNSET_OPTION.to_owned(), say!(text, WhatIfNoZones))];
         options.extend(layout::zone_choices(&cluster));
         options
     });
     let voters = Signal::derive(move || {
         let cluster = cluster.read();
         let mut options = vec![
-            (NONE.to_owned(), say!(text, WhatIfVotersNone)),
+            (UNSET_OPTION.to_owned(), say!(text, WhatIfVotersNone)),
             (
                 layout::voters_on_brokers(&cluster),
                 say!(text, WhatIfVotersBrokers),
@@ -50,20 +50,20 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
         let needs_java_id = is_lab || cluster.read().client() == Some(Client::Java);
         let option = |client: &Client| match client {
-            Client::Java if !needs_java_id => (NONE.to_owned(), client.name().to_owned()),
+            Client::Java if !needs_java_id => (UNSET_OPTION.to_owned(), client.name().to_owned()),
             _ => (client.id().to_owned(), client.name().to_owned()),
         };
-        let lab = is_lab.then(|| (NONE.to_owned(), say!(text, WhatIfLabClient)));
-        Choices::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
+        let lab = is_lab.then(|| (UNSET_OPTION.to_owned(), say!(text, WhatIfLabClient)));
+        LabelledOptions::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
     });
-    let control = move |name: &'static str, label: String, options: Signal<Choices>| {
+    let control = move |name: &'static str, label: String, options: Signal<LabelledOptions>| {
         let value =
-            Signal::derive(move || cluster.read().get(name).unwrap_or_else(|| NONE.to_owned()));
+            Signal::derive(move || cluster.read().get(name).unwrap_or_else(|| UNSET_OPTION.to_owned()));
         let on_change = Callback::new(move |value: String| match value.as_str() {
-            NONE => query.write().remove(name),
+            UNSET_OPTION => query.write().remove(name),
             value => query.write().set(name, value),
         });
-        view! { <Select label options value on_change /> }
+        view! { <SelectField label options value on_change /> }
     };
     view! {
         {control(RACKS, say!(text, WhatIfZones), zones)}

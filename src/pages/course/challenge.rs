@@ -10,15 +10,15 @@ use highwater_lessons::content::Challenge;
 use leptos::context::Provider;
 use leptos::prelude::*;
 
-use super::more::{More, SceneCaption};
+use super::more::{MoreSection, SceneCaption};
 use super::prose::{Fold, NextLink, Prose, Title, inline};
 use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::copy_button::CopyButton;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
 use actions::{ActionButtons, AllowedMove};
-use controls::{History, Settings};
-use goals::{Goals, Report};
+use controls::{MoveHistory, ChallengeSettings};
+use goals::{Goals, AttemptReport};
 use state::Game;
 
 #[component]
@@ -35,7 +35,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     } = challenge;
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
-    let mut moves = AllowedMove::by_node(game, parts);
+    let mut moves = AllowedMove::group_by_node(game, parts);
     let buttons_without_node = moves.remove(&None).map(|moves| {
         view! { <div class="lesson-buttons"><ActionButtons game moves /></div> }
     });
@@ -77,22 +77,22 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                     </div>
                     <div class="question" class:challenge-solved=solved>
                         <Goals game />
-                        <Report game>
+                        <AttemptReport game>
                             <Show when=move || solved.get()><Explanation game section=explanation.clone() /></Show>
-                        </Report>
+                        </AttemptReport>
                     </div>
                     <div class="challenge-hints" hidden=move || solved.get()><Hints game hints=sections /></div>
                     <NextLink link=next recommend=solved />
                 </div>
                 <div class="lesson-column lesson-stage">
-                    <Settings game />
+                    <ChallengeSettings game />
                     <div class="lesson-picture">
                         <Provider value=overrides><ClusterView parts /></Provider>
                         <SceneCaption note=prompt />
                     </div>
                     {buttons_without_node}
-                    <History game />
-                    <More><Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold></More>
+                    <MoveHistory game />
+                    <MoreSection><Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold></MoreSection>
                 </div>
             </div>
         </main>

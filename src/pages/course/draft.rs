@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 
 /// The reader's input to one question of the static page.
-pub struct DraftAnswer {
+pub struct StaticPageAnswer {
     id: String,
     pub picks: Vec<usize>,
     pub submitted: bool,
@@ -13,28 +13,28 @@ pub struct DraftAnswer {
 
 /// The reader's input to every question of the static page, read before the app replaces it.
 #[derive(Default)]
-pub struct Draft(Vec<DraftAnswer>);
+pub struct StaticPageAnswers(Vec<StaticPageAnswer>);
 
-impl Draft {
-    pub(super) fn from_document() -> Draft {
+impl StaticPageAnswers {
+    pub(super) fn from_document() -> StaticPageAnswers {
         let questions = document().body().map(|body| select(&body, ".question"));
-        Draft(questions.iter().flatten().map(answer).collect())
+        StaticPageAnswers(questions.iter().flatten().map(read_answer).collect())
     }
 
-    /// Removes and returns the state of a question.
-    pub(super) fn take(&mut self, id: &str) -> Option<DraftAnswer> {
+    /// Removes and returns the input to the question whose element id is `id`.
+    pub(super) fn take(&mut self, id: &str) -> Option<StaticPageAnswer> {
         let index = self.0.iter().position(|answer| answer.id == id)?;
         Some(self.0.swap_remove(index))
     }
 }
 
-fn answer(question: &Element) -> DraftAnswer {
+fn read_answer(question: &Element) -> StaticPageAnswer {
     let positions: Vec<HtmlSelectElement> = select(question, "select");
     let inputs: Vec<HtmlInputElement> = select(question, "input");
     let mut picks: Vec<usize> = (0..positions.len()).collect();
     picks.sort_by_key(|index| positions[*index].selected_index());
     picks.extend((0..inputs.len()).filter(|index| inputs[*index].checked()));
-    DraftAnswer {
+    StaticPageAnswer {
         id: question.id(),
         picks,
         submitted: !select::<Element>(question, ":scope > [open]").is_empty(),

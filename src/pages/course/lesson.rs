@@ -22,7 +22,7 @@ use leptos::prelude::*;
 use super::prose::{Title, inline};
 use crate::i18n::use_text;
 use navigation::Navigator;
-use reference::Reference;
+use reference::ReferenceSection;
 use step::Step;
 
 #[component]
@@ -50,7 +50,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
             <a class="lesson-whole" href=move || format!("./?step={}", navigator.step()) target="_blank">
                 {inline(&whole)}
             </a>
-            {(!live).then(|| view! { <footer class="lesson-footer lesson-without-app"><Reference navigator /></footer> })}
+            {(!live).then(|| view! { <footer class="lesson-footer lesson-without-app"><ReferenceSection navigator /></footer> })}
         </main>
     }
 }

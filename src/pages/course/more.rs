@@ -3,7 +3,7 @@
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use crate::components::playback::{CaptionView, Transport, use_frame_loop};
+use crate::components::playback::{CaptionView, PlaybackControls, use_frame_loop};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -26,14 +26,14 @@ pub fn SceneCaption(
 
 /// A collapsible section with the playback controls and `children`. It runs the frame loop even while it is closed.
 #[component]
-pub fn More(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
+pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
     let text = use_text();
     use_frame_loop();
     view! {
         <details class="lesson-fold lesson-more" open=open>
             <summary>{say!(text, LessonMore)}</summary>
             {cfg!(target_arch = "wasm32").then(|| view! {
-                <div class="player" role="group" aria-label=say!(text, PlayerName)><Transport space_key=false /></div>
+                <div class="player" role="group" aria-label=say!(text, PlayerName)><PlaybackControls space_key=false /></div>
             })}
             {children()}
         </details>

@@ -31,7 +31,7 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
                 <h1>{scope.title(text)}</h1>
                 <p class="course-intro">{say!(text, RecapIntro)}</p>
             </header>
-            <Results scope entries />
+            <RecapResults scope entries />
             <section>
                 <h2>{say!(text, RecapTakeaways)}</h2>
                 <ol class="recap-takeaways">{takeaways.collect_view()}</ol>
@@ -43,7 +43,7 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
 }
 
 #[component]
-fn Results(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
+fn RecapResults(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
     let (text, progress) = (use_text(), use_progress());
     let content = move || {
         let progress = progress.with(Clone::clone);

@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::state::Widget;
 
 /// The `class` attribute of the widget's root.
-pub fn classes(widget: Widget) -> Memo<String> {
+pub fn root_classes(widget: Widget) -> Memo<String> {
     let (lab, options) = (widget.lab, widget.options.get_value());
     let (parts, height) = (options.figure.parts, options.height);
     let is_table = widget.outcomes.read_value().is_some();

@@ -62,7 +62,7 @@ impl Widget {
         let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
         set_theme(options.figure.theme.name());
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
-        host::listen(move |requests| self.apply(requests, language));
+        host::listen(move |requests| self.apply_host_requests(requests, language));
         if options.autoplay && !root::prefers_reduced_motion() {
             lab.play_from_start();
         }
@@ -78,7 +78,7 @@ impl Widget {
         options.collapsed_heights().map(fill)
     }
 
-    /// Opens a run of the table, or closes it. The open run is the widget's session.
+    /// Expands or collapses the table's run at `index`. Expanding it replaces the widget's session with that run.
     pub(super) fn toggle_run(self, index: usize) {
         let opens = self.open_run.get_untracked() != Some(index);
         if opens && let Some(outcomes) = &*self.outcomes.read_value() {
@@ -117,7 +117,7 @@ impl Widget {
         });
     }
 
-    fn apply(self, requests: Vec<HostRequest>, language: Language) {
+    fn apply_host_requests(self, requests: Vec<HostRequest>, language: Language) {
         if !self.lab.peek(|session| session.accepts(&requests)) {
             return;
         }

@@ -1,4 +1,4 @@
-//! A table of outcomes. Each run opens to its story.
+//! The widget's table of outcomes. Clicking a run expands its timelines.
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading};
 use highwater_i18n::{answer, arg, say};
@@ -7,11 +7,11 @@ use leptos::prelude::*;
 
 use super::state::Widget;
 use crate::components::timelines::Timelines;
-use crate::components::verdict::tone_class;
+use crate::components::verdict::severity_class;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Table(widget: Widget) -> impl IntoView {
+pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
     let (text, outcomes) = (use_text(), widget.outcomes.read_value());
     let outcomes = outcomes.as_ref()?;
     let parts = widget.options.read_value().figure.parts;
@@ -24,8 +24,8 @@ pub fn Table(widget: Widget) -> impl IntoView {
         .map(|(_, share)| format!(" {share}fr"))
         .collect();
     let column =
-        |(heading, _)| view! { <div role="columnheader"><Title widget heading run=None /></div> };
-    let row = |(heading, cells)| view! { <Row widget heading cells is_grid /> };
+        |(heading, _)| view! { <div role="columnheader"><OutcomeHeadingView widget heading run=None /></div> };
+    let row = |(heading, cells)| view! { <OutcomeRowView widget heading cells is_grid /> };
     let hint = if is_grid {
         say!(text, TableHintCell)
     } else {
@@ -45,7 +45,7 @@ pub fn Table(widget: Widget) -> impl IntoView {
 }
 
 #[component]
-fn Row(
+fn OutcomeRowView(
     widget: Widget,
     heading: OutcomeHeading,
     cells: Vec<OutcomeCell>,
@@ -67,18 +67,18 @@ fn Row(
                     notes,
                     severity,
                 }| {
-        let class = tone_class(severity);
+        let class = severity_class(severity);
         let note = |note: String| view! { " "<small>{arg::breakable(&note)}</small> };
         view! {
             <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run.get() == Some(run) on:click=move |_| widget.toggle_run(run)>
-                <Label widget words=value run=is_grid.then_some(run) />
+                <LabelOrRunButton widget words=value run=is_grid.then_some(run) />
                 {notes.into_iter().map(note).collect_view()}
             </div>
         }
     };
     view! {
         <div role="row">
-            <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_run(run) }><Title widget heading run /></div>
+            <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_run(run) }><OutcomeHeadingView widget heading run /></div>
             {cells.into_iter().map(cell).collect_view()}
         </div>
         <Show when=is_open>
@@ -90,9 +90,9 @@ fn Row(
 }
 
 #[component]
-fn Title(widget: Widget, heading: OutcomeHeading, run: Option<usize>) -> impl IntoView {
+fn OutcomeHeadingView(widget: Widget, heading: OutcomeHeading, run: Option<usize>) -> impl IntoView {
     view! {
-        <Label widget words=heading.label run />
+        <LabelOrRunButton widget words=heading.label run />
         " "<span class="outcomes-isr">{heading.isr}</span>
         " "<span class="outcomes-settings">{heading.settings}</span>
     }
@@ -100,7 +100,7 @@ fn Title(widget: Widget, heading: OutcomeHeading, run: Option<usize>) -> impl In
 
 /// Shows the main text of a cell or heading. If it has a `run`, the text is a button whose clicks the parent handles.
 #[component]
-fn Label(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
+fn LabelOrRunButton(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
     let is_open = move || (widget.open_run.get() == run).to_string();
     match run {
         Some(_) => {

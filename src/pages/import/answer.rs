@@ -27,9 +27,10 @@ pub fn AnswerLabel(answer: ImportAnswer, label: String) -> impl IntoView {
     }
 }
 
-/// Shows the answer except for its first reason, which is the headline.
+/// Shows the reasons for the result, its causes, the next steps and any questions. The first reason is omitted, because
+/// it is the page's headline.
 #[component]
-pub fn Reasons(
+pub fn AnswerReasons(
     report: Arc<ImportReport>,
     causes: Vec<CommonCause>,
     on_answer: Callback<Edit>,
@@ -42,14 +43,14 @@ pub fn Reasons(
             .skip(1)
             .map(|reason| words::located_reason(text, &report, reason)),
     );
-    // Questions are asked only while the answer is unknown, because no setting could undo a known risk.
+    // Ask for unknown settings only while the result is "Unknown". No value could change a result of "At risk".
     let is_open = report.assessment.answer() == ImportAnswer::Unknown;
     let questions = reasons.filter_map(|reason| match reason {
         Reason::UnknownSetting(name) if is_open => Some(name.clone()),
         _ => None,
     });
     let questions = questions
-        .map(|name| view! { <Question name on_answer /> })
+        .map(|name| view! { <SettingQuestion name on_answer /> })
         .collect_view();
     let steps = words::next_steps(text, &report, &causes, &report.assessment, |reason| {
         words::next_step(text, &report, reason)
@@ -70,7 +71,7 @@ pub fn Reasons(
             {cause}
             {next}
             {questions}
-            <Zones report />
+            <ZonesAtRisk report />
             <p class="quiet">{scope}</p>
         </div>
     }
@@ -78,7 +79,7 @@ pub fn Reasons(
 
 /// Lists the zones whose loss could make a partition or the controller quorum unavailable.
 #[component]
-fn Zones(report: Arc<ImportReport>) -> impl IntoView {
+fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();
     let coverage = words::zone_coverage(text, &report);
     // Zones are sorted worst first, so the zones to list are the first `total`.
@@ -97,7 +98,7 @@ fn Zones(report: Arc<ImportReport>) -> impl IntoView {
 
 /// Asks for the value of an unknown setting, with a button for each common value. The settings panel accepts others.
 #[component]
-fn Question(name: String, on_answer: Callback<Edit>) -> impl IntoView {
+fn SettingQuestion(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let text = use_text();
     let choices = words::choices(&name).iter().map(|&value| {
         let edit = Edit {

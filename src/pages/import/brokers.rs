@@ -13,7 +13,7 @@ use super::partitions::PartitionLink;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Brokers(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
+pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let total = report.get_value().brokers.len();
     // One column is enough if a clean shutdown and a crash have the same effect for every broker.

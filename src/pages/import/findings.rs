@@ -7,10 +7,10 @@ use highwater_import::{Edit, ImportReport, ImportSummary, Profile, text as words
 use highwater_lab::link::query::encode;
 use leptos::prelude::*;
 
-use super::answer::Reasons;
-use super::brokers::Brokers;
+use super::answer::AnswerReasons;
+use super::brokers::BrokerOutageTable;
 use super::paged::Paged;
-use super::partitions::{Examples, Partitions};
+use super::partitions::{WorstPartitions, PartitionGroups};
 use crate::i18n::use_text;
 use crate::route::Route;
 
@@ -20,22 +20,23 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // Without real partitions, the list is shown only if a checkpoint file gives the example partition a log to open.
+    // If the input lists no partitions, the report has only an example one. List it only if the input has a leader
+    // epoch checkpoint file, which gives it a log.
     let lists_partitions = has_partitions || report.epochs.is_some();
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);
     view! {
-        <Reasons report=report.get_value() causes on_answer />
-        <Examples report indexes=examples />
-        {has_problems.then(|| view! { <Problems report /> })}
-        {has_partitions.then(|| view! { <Brokers report /> })}
-        {lists_partitions.then(|| view! { <Partitions report /> })}
+        <AnswerReasons report=report.get_value() causes on_answer />
+        <WorstPartitions report indexes=examples />
+        {has_problems.then(|| view! { <ProblemList report /> })}
+        {has_partitions.then(|| view! { <BrokerOutageTable report /> })}
+        {lists_partitions.then(|| view! { <PartitionGroups report /> })}
         <WhatIfLinks report />
     }
 }
 
 #[component]
-fn Problems(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
+fn ProblemList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let report = report.get_value();
     let warnings = Vec::from_iter(words::warnings(&report, &report.assessment).cloned());
@@ -52,7 +53,7 @@ fn Problems(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     }
 }
 
-/// A link to What if for each combination of settings.
+/// Lists each distinct combination of topic settings, with a link to the What if page if that page supports it.
 #[component]
 fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();

@@ -13,13 +13,13 @@ use crate::i18n::use_text;
 /// The filter box is shown if there are at least this many partitions.
 const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
-/// The few partitions that the summary shows.
+/// Lists the partitions at `indexes` of the report's findings, coloured by the status of the first, which is the worst.
 #[component]
-pub fn Examples(report: StoredValue<Arc<ImportReport>>, indexes: Vec<usize>) -> impl IntoView {
+pub fn WorstPartitions(report: StoredValue<Arc<ImportReport>>, indexes: Vec<usize>) -> impl IntoView {
     let worst = report.get_value().findings[*indexes.first()?].status;
     let row = |index| view! { <PartitionRow report=report.get_value() index /> };
     Some(view! {
-        <div class="import-group" data-severity=severity(worst)>
+        <div class="import-group" data-severity=status_severity(worst)>
             <ul class="import-list" aria-label=say!(use_text(), ImportWorstPartitions)>
                 {indexes.into_iter().map(row).collect_view()}
             </ul>
@@ -27,7 +27,7 @@ pub fn Examples(report: StoredValue<Arc<ImportReport>>, indexes: Vec<usize>) -> 
     })
 }
 
-fn severity(status: Status) -> &'static str {
+fn status_severity(status: Status) -> &'static str {
     match status {
         Status::Offline | Status::BelowMinIsr => "bad",
         Status::Healthy => "good",
@@ -36,7 +36,7 @@ fn severity(status: Status) -> &'static str {
 }
 
 #[component]
-pub fn Partitions(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
+pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let filter = RwSignal::new(String::new());
     let groups = Memo::new(move |_| {
@@ -58,7 +58,8 @@ pub fn Partitions(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
         view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
     });
     let group = move |(status, indexes): (Status, Vec<usize>)| {
-        // Groups start closed unless the user filters, because the summary already shows the worst partitions.
+        // Groups start closed, because the summary already shows the worst partitions. They start open while the user
+        // filters, or if the input listed no partitions.
         let open = !filter.read_untracked().is_empty() || !report.get_value().has_partitions();
         view! { <StatusGroup report status indexes open /> }
     };
@@ -86,7 +87,7 @@ fn StatusGroup(
         view! { <PartitionRow report=report.get_value() index /> }
     };
     view! {
-        <div class="import-group" data-severity=severity(status)>
+        <div class="import-group" data-severity=status_severity(status)>
             <Disclosure open summary=summary.into_any()><Paged total first=5 item /></Disclosure>
         </div>
     }

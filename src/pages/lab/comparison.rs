@@ -91,7 +91,7 @@ fn CommandButton(command: Command, label: Key) -> impl IntoView {
         match command {
             Command::CloseB => focus::after_render(Modal::Compare.button_id()),
             Command::FirstDifference | Command::NextDifference => {
-                page.show_tab(Tab::Timelines);
+                page.select_tab_and_scroll(Tab::Timelines);
                 focus::after_render(Tab::Timelines.id());
             }
             _ => {}

@@ -1,4 +1,4 @@
-//! The Details tab: the views that only some readers need.
+//! The Details tab, which switches between secondary views such as the records table, the events and the inspector.
 
 use highwater_i18n::{Key, say};
 use leptos::prelude::*;
@@ -23,7 +23,7 @@ const VIEWS: [(DetailView, Key); 6] = [
 ];
 
 #[component]
-pub fn Details() -> impl IntoView {
+pub fn DetailsTab() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let is_recorded = page.lab.select(|session| session.recording().is_some());
     let options = Memo::new(move |_| {

@@ -1,11 +1,11 @@
-//! The lab's modal dialogs.
+//! Wraps the shared dialog component for use on the lab page.
 
 use leptos::prelude::*;
 
 use super::state::use_page;
 use crate::components::dialog;
 
-/// A dialog that clears the page's open modal when it closes.
+/// The shared [`dialog::Dialog`], with an `on_close` that sets `Page::modal` to `None`.
 #[component]
 pub fn Dialog(title: String, kind: &'static str, children: Children) -> impl IntoView {
     let page = use_page();

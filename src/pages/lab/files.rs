@@ -118,7 +118,7 @@ fn apply_open_result(page: Page, name: &str, content: &[u8], opened: Result<Comm
     }
     page.set_error(open_file::warning(page.text(), content));
     if page.lab.peek(|session| !session.errors().is_empty()) {
-        page.show_tab(Tab::Script);
+        page.select_tab_and_scroll(Tab::Script);
     }
 }
 

@@ -82,12 +82,12 @@ fn PuzzleStatus(has_watched: Signal<bool>) -> impl IntoView {
     view! {
         <div class="front-puzzle" class:front-solved=is_solved>
             <p role="status">{move || puzzle.read_value().message(text, &state.read())}</p>
-            <a href=first_lesson(text.locale()) hidden=move || !is_solved() && !has_watched.get()>{say!(text, FrontLearn)}</a>
+            <a href=first_lesson_href(text.locale()) hidden=move || !is_solved() && !has_watched.get()>{say!(text, FrontLearn)}</a>
         </div>
     }
 }
 
-fn first_lesson(locale: Locale) -> String {
+fn first_lesson_href(locale: Locale) -> String {
     Route::Lab.href(&Route::Lesson("first-ten-minutes".to_owned()), locale)
 }
 
@@ -97,7 +97,7 @@ fn NextSteps() -> impl IntoView {
     let locale = text.locale();
     view! {
         <nav class="front-next" aria-label=say!(text, FrontWays)>
-            <a href=first_lesson(locale)>{say!(text, FrontLearn)}</a>
+            <a href=first_lesson_href(locale)>{say!(text, FrontLearn)}</a>
             <a href=Route::lab_path(locale)>{say!(text, FrontLab)}</a>
             <a href=Route::Lab.href(&Route::Checker, locale)>{say!(text, FrontWhatIf)}</a>
         </nav>

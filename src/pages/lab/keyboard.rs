@@ -9,8 +9,8 @@ use web_sys::{Element, Event};
 use super::state::Page;
 use crate::browser::observe::on_window;
 
-/// Selects an open menu and the button that opened it.
-const OPEN_MENU: &str = "[popover], [popovertarget]:has(+ :popover-open)";
+/// Matches a popover menu, or the button before a menu that is open.
+const OPEN_MENU_SELECTOR: &str = "[popover], [popovertarget]:has(+ :popover-open)";
 
 fn is_within(event: &Event, selector: &str) -> bool {
     let target = event
@@ -50,7 +50,7 @@ pub fn handle_shortcuts(page: Page) {
             _ if control || is_within(&event, "input, select, pre, [role=region]") => return,
             "ArrowLeft" => Command::Seek(page.lab.peek(Session::previous_stop)),
             "ArrowRight" => Command::Seek(page.lab.peek(Session::next_stop)),
-            " " if is_within(&event, OPEN_MENU) => return,
+            " " if is_within(&event, OPEN_MENU_SELECTOR) => return,
             " " if clicked.get_value() => Command::PlayPause,
             " " if !is_within(&event, "button, summary, [role=button]") => Command::PlayPause,
             _ => return,

@@ -17,7 +17,7 @@ use crate::i18n::use_text;
 use crate::recordings::DataFileError;
 use crate::route::Route;
 
-/// One entry of a list.
+/// A scenario, lesson or recording that the picker lists.
 #[derive(Clone, PartialEq)]
 struct PickerItem {
     kind: DocumentKind,
@@ -39,7 +39,7 @@ pub fn PickerDialog() -> impl IntoView {
     Effect::new(move |requested: Option<bool>| {
         if requested != Some(true) && expanded() {
             spawn_local(async move {
-                let loaded = load(text.locale()).await;
+                let loaded = load_search_index(text.locale()).await;
                 index.try_set(Some(loaded.map_err(|error| error.to_string())));
             });
         }
@@ -71,9 +71,9 @@ pub fn PickerDialog() -> impl IntoView {
         (_, Some((_, false))) => say!(text, PickerClosest),
     };
     let lists = move || match found.get() {
-        Some((items, _)) if !items.is_empty() => view! { <Results items /> }.into_any(),
+        Some((items, _)) if !items.is_empty() => view! { <SearchResultLists items /> }.into_any(),
         nothing => {
-            view! { {nothing.map(|_| view! { <Suggestions query /> })} <Featured /> }.into_any()
+            view! { {nothing.map(|_| view! { <ExampleQueries query /> })} <FeaturedScenarios /> }.into_any()
         }
     };
     view! {
@@ -99,13 +99,13 @@ pub fn PickerDialog() -> impl IntoView {
     }
 }
 
-async fn load(locale: Locale) -> Result<Arc<Search>, DataFileError> {
+async fn load_search_index(locale: Locale) -> Result<Arc<Search>, DataFileError> {
     let file = fetch::text(&search::path(locale)).await?;
     Ok(Arc::new(Search::new(serde_json::from_str(&file)?)))
 }
 
 #[component]
-fn Featured() -> impl IntoView {
+fn FeaturedScenarios() -> impl IntoView {
     let text = use_text();
     let entries = library::FEATURED.into_iter().filter_map(library::find);
     let items = entries.map(|entry| PickerItem {
@@ -114,12 +114,12 @@ fn Featured() -> impl IntoView {
         title: text.fill(entry.name, &[]),
         about: text.fill(entry.about, &[]),
     });
-    view! { <ul>{items.map(|item| view! { <Choice item /> }).collect_view()}</ul> }
+    view! { <ul>{items.map(|item| view! { <PickerItemView item /> }).collect_view()}</ul> }
 }
 
 /// Example queries, for when a search finds nothing.
 #[component]
-fn Suggestions(query: RwSignal<String>) -> impl IntoView {
+fn ExampleQueries(query: RwSignal<String>) -> impl IntoView {
     let examples = say!(use_text(), PickerExamples);
     let buttons = examples.split(", ").map(|example| {
         let (label, example) = (example.to_owned(), example.to_owned());
@@ -128,9 +128,9 @@ fn Suggestions(query: RwSignal<String>) -> impl IntoView {
     view! { <div class="lab-row">{buttons.collect_view()}</div> }
 }
 
-/// A list for each kind. Recordings come last, because their titles are in English only.
+/// Shows one list for each [`DocumentKind`]. Recordings come last, because their titles are in English only.
 #[component]
-fn Results(items: Vec<PickerItem>) -> impl IntoView {
+fn SearchResultLists(items: Vec<PickerItem>) -> impl IntoView {
     let text = use_text();
     let mut groups = [
         (DocumentKind::Scenario, Key::Scenarios),
@@ -145,7 +145,7 @@ fn Results(items: Vec<PickerItem>) -> impl IntoView {
     }
     let list = |(kind, heading): (DocumentKind, Key)| {
         let items = items.iter().filter(|item| item.kind == kind).cloned();
-        let choices: Vec<_> = items.map(|item| view! { <Choice item /> }).collect();
+        let choices: Vec<_> = items.map(|item| view! { <PickerItemView item /> }).collect();
         let heading = text.fill(heading, &[]);
         (!choices.is_empty()).then(|| {
             view! {
@@ -158,7 +158,7 @@ fn Results(items: Vec<PickerItem>) -> impl IntoView {
 }
 
 #[component]
-fn Choice(item: PickerItem) -> impl IntoView {
+fn PickerItemView(item: PickerItem) -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let content = view! { <b>{item.title}</b>" "<small>{item.about}</small> };
     let open_scenario = page.lab.peek(naming::library_entry);

@@ -44,7 +44,7 @@ pub fn RecordingView() -> impl IntoView {
         let lines = rows
             .chunk_by(|a, b| a.step == b.step)
             .flat_map(|group| group.iter().enumerate())
-            .map(|(index, row)| line(text, row, (index == 0).then(|| label(row))));
+            .map(|(index, row)| recorded_value_row(text, row, (index == 0).then(|| label(row))));
         Some(view! {
             <h2 class="h" id="recording-title">{say!(text, AgainstTitle, version = recording.kafka)}</h2>
             <p><b>{summary}</b>" "{say!(text, AgainstTimes, n = recording.times)}" "{omitted}" "{unobserved}</p>
@@ -59,7 +59,7 @@ pub fn RecordingView() -> impl IntoView {
     }
 }
 
-fn line(text: &Text, row: &RecordedValue, step: Option<String>) -> impl IntoView + use<> {
+fn recorded_value_row(text: &Text, row: &RecordedValue, step: Option<String>) -> impl IntoView + use<> {
     let differs = row.differs();
     let mark = match row.values {
         None if row.name.is_empty() => say!(text, AgainstNotRead),

@@ -75,7 +75,7 @@ fn ErrorItem(error: ScriptError) -> impl IntoView {
         selection,
     } = ErrorSpan::new(&page.lab.script.get_untracked(), &error);
     let select = move |_| {
-        page.show_tab(Tab::Script);
+        page.select_tab_and_scroll(Tab::Script);
         request_animation_frame(move || {
             if let Some(editor) = document().get_element_by_id(EDITOR_ID) {
                 // A text area clamps the range instead of failing.

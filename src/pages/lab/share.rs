@@ -13,7 +13,7 @@ use crate::components::share::ShareDialog;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Share() -> impl IntoView {
+pub fn LabShareDialog() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let session = page.lab.peek(Session::clone);
     let kind = match page.tab.get_untracked() {

@@ -64,7 +64,8 @@ pub struct Page {
     language: Language,
     chosen_tab: RwSignal<Tab>,
     pub tab: Memo<Tab>,
-    /// The user's choice in the Details tab. Without one, or if the run lacks it, the first view is shown.
+    /// The view chosen in the Details tab. If it is `None` or unavailable for this run, the first available view is
+    /// shown.
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
@@ -75,7 +76,7 @@ pub struct Page {
     /// The name of the scenario.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
-    /// The message about a file, paste or recording, and the script at that time. A change of script hides the message.
+    /// An error or warning about a file, paste or recording, with the script at that time. A change of script hides it.
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,
@@ -147,7 +148,7 @@ impl Page {
     }
 
     /// Opens a tab and scrolls to it.
-    pub fn show_tab(self, tab: Tab) {
+    pub fn select_tab_and_scroll(self, tab: Tab) {
         self.select_tab(tab);
         scroll::down_to(".lab-views");
     }

@@ -6,7 +6,7 @@ use highwater_lab::session::{Command, Session};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
-use super::details::Details;
+use super::details::DetailsTab;
 use super::script::ScriptView;
 use super::state::{Tab, use_page};
 use crate::browser::{focus, scroll};
@@ -26,7 +26,7 @@ const TABS: [(Tab, Key); 5] = [
 #[component]
 pub fn Workspace() -> impl IntoView {
     let page = use_page();
-    // On a short screen, playback would otherwise run out of sight.
+    // Scroll to the views when playback starts, because on a short screen they are below the viewport.
     Effect::new(move || {
         if page.lab.playing.get() {
             scroll::down_to(".lab-cluster .cl-boards, .lab-views");
@@ -55,7 +55,7 @@ fn TabPanel(tab: Tab) -> impl IntoView {
         Tab::Cluster => view! { <ClusterView controls=Controls::ALL /> }.into_any(),
         Tab::Timelines => view! { <Timelines has_switch=false /> }.into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
-        Tab::Details => view! { <Details /> }.into_any(),
+        Tab::Details => view! { <DetailsTab /> }.into_any(),
         Tab::Script => view! { <ScriptView /> }.into_any(),
     };
     view! { <div class="lab-panel" role="tabpanel" aria-labelledby=tab.id()>{content}</div> }
@@ -84,7 +84,7 @@ fn Tabs() -> impl IntoView {
         };
         event.prevent_default();
         let (tab, _) = tabs[next % tabs.len()];
-        page.show_tab(tab);
+        page.select_tab_and_scroll(tab);
         focus::after_render(tab.id());
     };
     let button = move |(tab, label)| {
@@ -96,7 +96,7 @@ fn Tabs() -> impl IntoView {
                 id=tab.id()
                 aria-selected=move || selected().to_string()
                 tabindex=move || if selected() { 0 } else { -1 }
-                on:click=move |_| page.show_tab(tab)
+                on:click=move |_| page.select_tab_and_scroll(tab)
             >
                 {text.fill(label, &[])}
             </button>

@@ -26,7 +26,7 @@ fn with_flash<T: Clone + PartialEq + Send + Sync + 'static>(
 }
 
 #[component]
-pub fn ClientView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
+pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
     let cell = with_flash(cell);
     move || {
         let (cell, flash) = cell.get();
@@ -45,7 +45,7 @@ pub fn ClientView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
             } = label;
             view! {
                 <p>
-                    {(index == 0).then(|| cell_name(name.clone()))}
+                    {(index == 0).then(|| cell_name_view(name.clone()))}
                     {(!strong.is_empty()).then(|| view! { <span class=tone_class(tone)>{strong}</span>" " })}
                     <span>{rest}</span>
                 </p>
@@ -62,7 +62,7 @@ pub fn ClientView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
 }
 
 #[component]
-pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl IntoView {
+pub fn ReplicaCellView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl IntoView {
     let (cell, text) = (with_flash(cell), use_text());
     move || {
         let (cell, flash) = cell.get();
@@ -73,7 +73,7 @@ pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl Into
         );
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
-                {cell_name(name.get())}
+                {cell_name_view(name.get())}
                 <p class="st-blocks">{blocks.collect_view()}</p>
                 {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}
@@ -83,7 +83,7 @@ pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl Into
     }
 }
 
-/// The name that a cell shows on a phone. Screen readers have the column's heading instead.
-fn cell_name(name: String) -> impl IntoView {
+/// Renders the column's name inside a cell, for the phone layout. Screen readers use the column's heading instead.
+fn cell_name_view(name: String) -> impl IntoView {
     view! { <span class="st-name" data-name=name /> }
 }

@@ -11,10 +11,10 @@ use web_sys::{Element, HtmlElement};
 
 use crate::browser::observe::use_width;
 
-/// The least height in px of the line that replaces a group of folded rows.
-const FOLD_HEIGHT: i32 = 17;
+/// The minimum height in px of the line that replaces a group of folded rows.
+const FOLD_LINE_HEIGHT: i32 = 17;
 
-/// Which rows are folded.
+/// For each row of the story, whether it is folded: hidden, and counted in a summary line.
 #[derive(Clone, Copy)]
 pub struct Folding(Memo<Vec<bool>>);
 
@@ -31,7 +31,8 @@ impl Folding {
         let attempt = StoredValue::new(0_u32);
         Effect::new(move || {
             let (story, _) = (story.get(), width.get());
-            // The widget grows for an opened row. Unfolding would move that row away from the pointer.
+            // Keep the current folding while a row is open. The widget grows then, and unfolding other rows would move
+            // the open one away from the pointer.
             if opened.get().is_some() && compact.get() {
                 return;
             }
@@ -55,7 +56,7 @@ impl Folding {
                         return;
                     }
                     folded = match folded {
-                        0 => rows_to_fold(&story.folding_order(), &row_heights(&element), excess),
+                        0 => count_rows_to_fold(&story.folding_order(), &row_heights(&element), excess),
                         _ => folded + 1,
                     };
                     count.set(folded);
@@ -81,7 +82,7 @@ impl Folding {
     }
 
     /// The number of folded rows directly before a row.
-    pub fn folded_before(self, index: usize) -> usize {
+    pub fn count_folded_before(self, index: usize) -> usize {
         let folded = self.0.read();
         folded
             .iter()
@@ -102,15 +103,16 @@ fn row_heights(scroller: &Element) -> Vec<i32> {
         .collect()
 }
 
-/// The fewest rows from the start of `order` whose folding saves `excess` px. The last row of `order` always stays.
-fn rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
+/// The number of rows, taken from the start of `order`, that must be folded to save `excess` px. The last row of
+/// `order` is never counted.
+fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];
     let mut saved = 0;
     let saves_enough = |&index: &usize| {
         folded[index] = true;
         saved += heights.get(index).copied().unwrap_or(0);
         let groups = folded.windows(2).filter(|pair| pair[0] && !pair[1]);
-        saved - groups.map(|_| FOLD_HEIGHT).sum::<i32>() >= excess
+        saved - groups.map(|_| FOLD_LINE_HEIGHT).sum::<i32>() >= excess
     };
     let last = order.iter().position(saves_enough).unwrap_or(order.len());
     (last + 1).min(order.len() - 1)

@@ -1,4 +1,4 @@
-//! One scene of the Story view, which opens to its Steps.
+//! The row of one scene in the Story view. Clicking it expands a Steps view of that scene.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 use super::StoryState;
-use super::cells::{ClientView, ReplicaView};
+use super::cells::{ClientCellView, ReplicaCellView};
 use crate::components::timelines::steps::StepsView;
 use crate::i18n::use_text;
 
@@ -31,7 +31,8 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     let heading = Memo::new(move |_| row.read().heading.clone());
     let is_open = Memo::new(move |_| state.opened.get() == Some(index));
-    // During playback, keep the row pending until the playhead reaches the end of its scene, whose state it shows.
+    // The row shows the state at the end of its scene, so during playback it is styled as pending until the playhead
+    // gets there.
     let is_unfolding = Memo::new(move |_| {
         state.lab.playing.get() && !is_open.get() && state.lab.playhead.get() < row.read().end
     });
@@ -74,22 +75,22 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
         }
     });
     view! {
-        <FoldedRows state index row />
+        <FoldedRowsLine state index row />
         <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || state.folding.is_folded(index) on:click=toggle>
             <div class="st-title" role="rowheader">
-                <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=move_focus>{words}</button>
+                <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{words}</button>
             </div>
             <Show when=move || shown(Panel::Acks)>
-                <ClientView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
+                <ClientCellView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
-                <ReplicaView
+                <ReplicaCellView
                     name=Signal::derive(move || state.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
                 />
             </For>
             <Show when=move || shown(Panel::Visibility)>
-                <ClientView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
+                <ClientCellView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
             </Show>
         </div>
         <Show when=move || is_open.get()><SceneSteps state row /></Show>
@@ -98,9 +99,9 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
 
 /// The line that counts the folded or omitted scenes just before a row.
 #[component]
-fn FoldedRows(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl IntoView {
+fn FoldedRowsLine(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     let text = use_text();
-    let count = Memo::new(move |_| state.folding.folded_before(index) + row.read().omitted);
+    let count = Memo::new(move |_| state.folding.count_folded_before(index) + row.read().omitted);
     move || {
         let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.is_folded(index))?;
         Some(
@@ -123,7 +124,7 @@ fn SceneSteps(state: StoryState, row: Memo<Arc<StoryRow>>) -> impl IntoView {
 }
 
 /// Moves the focus to the previous or next scene's button when the user presses Up or Down.
-fn move_focus(event: KeyboardEvent) {
+fn focus_adjacent_scene(event: KeyboardEvent) {
     let neighbour: fn(&Element) -> Option<Element> = match event.key().as_str() {
         "ArrowDown" => Element::next_element_sibling,
         "ArrowUp" => Element::previous_element_sibling,

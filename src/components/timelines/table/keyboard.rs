@@ -10,8 +10,8 @@ use web_sys::Element;
 use super::StepsState;
 
 impl StepsState {
-    /// Handles a key, and returns the row that it moved to.
-    pub fn on_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
+    /// Handles Up, Down, Home, End, Enter and Escape. Returns the row that the playhead moved to, if any.
+    pub fn handle_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
         let (key, is_open) = (event.key(), self.explained.get_untracked().is_some());
         if key == "Escape" && is_open {
             self.close();
@@ -25,7 +25,7 @@ impl StepsState {
             return None;
         }
         let steps = self.steps.get_untracked();
-        let index = self.current.get_untracked().map(|at| self.index_of(at));
+        let index = self.current.get_untracked().map(|at| self.row_index_at(at));
         let row = match key.as_str() {
             "ArrowDown" => steps.rows().nth(index.map_or(0, |index| index + 1)),
             "ArrowUp" => steps.rows().nth(index?.checked_sub(1)?),

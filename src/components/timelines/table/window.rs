@@ -13,16 +13,17 @@ const MAX_FULLY_RENDERED_ROWS: usize = 200;
 /// The minimum height of a row in px. Spacers assume this height for each row that is not rendered.
 pub const ROW_HEIGHT: usize = 18;
 /// How many rows are rendered beyond each edge of the viewport.
-pub const OVERSCAN: usize = 4;
+pub const OVERSCAN_ROWS: usize = 4;
 /// The number of rows that is assumed to fill the viewport until it has been measured.
-pub const INITIAL_CAPACITY: usize = 46;
+pub const INITIAL_VIEWPORT_ROWS: usize = 46;
 
 impl StepsState {
-    pub fn is_long(self) -> bool {
+    /// Whether the run has so many rows that only those near the viewport are rendered.
+    pub fn is_virtualized(self) -> bool {
         self.times.read().len() > MAX_FULLY_RENDERED_ROWS
     }
 
-    pub fn index_of(self, at: Millis) -> usize {
+    pub fn row_index_at(self, at: Millis) -> usize {
         self.times
             .read_untracked()
             .partition_point(|time| *time < at)
@@ -31,20 +32,20 @@ impl StepsState {
     /// Renders the rows for a viewport that begins at row `first`.
     fn render_from(self, first: usize) {
         let window = (
-            first.saturating_sub(OVERSCAN),
-            first + self.capacity.get_value() + OVERSCAN,
+            first.saturating_sub(OVERSCAN_ROWS),
+            first + self.capacity.get_value() + OVERSCAN_ROWS,
         );
         if self.window.get_untracked() != window {
             self.window.set(window);
         }
     }
 
-    /// Measures the rendered rows of a long run, and renders others if a spacer is in view.
+    /// Measures the rendered rows of a virtualized table, and shifts the rendered range if a spacer is in view.
     pub fn fill_viewport(self) -> Option<()> {
         let scroller = self
             .scroller
             .try_get_untracked()?
-            .filter(|_| untrack(|| self.is_long()))?;
+            .filter(|_| untrack(|| self.is_virtualized()))?;
         let (view, rows) = (
             scroller.get_bounding_client_rect(),
             scroller.query_selector_all(".tl-row").ok()?,
@@ -91,7 +92,7 @@ impl StepsState {
     pub fn follow_playhead(self) {
         Effect::new(move |previous: Option<()>| {
             let current = self.current.get();
-            let index = self.index_of(current.unwrap_or_default());
+            let index = self.row_index_at(current.unwrap_or_default());
             let steps = self.steps.get_untracked();
             let fork = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
@@ -100,14 +101,14 @@ impl StepsState {
             let is_scrubbing =
                 previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
-            if self.is_long() && (is_scrubbing || !(from..to).contains(&index)) {
+            if self.is_virtualized() && (is_scrubbing || !(from..to).contains(&index)) {
                 self.render_from(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
             if was_clicked {
                 // Do not scroll, so that the clicked row stays under the pointer.
             } else if fork.is_some() && fork == current {
                 scroll::to_top(self.scroller, ".tl-pair");
-            } else if self.is_long() && is_scrubbing {
+            } else if self.is_virtualized() && is_scrubbing {
                 scroll::align(self.scroller, ".tl-current");
             } else {
                 scroll::reveal(self.scroller, ".tl-current");

@@ -1,4 +1,4 @@
-//! The buttons for the moves of a challenge. They are on the nodes that they act on, as in the lab.
+//! The buttons for the moves of a challenge. Each is shown on the card of the node that it acts on, as in the lab.
 
 use std::collections::BTreeMap;
 
@@ -24,14 +24,14 @@ pub struct AllowedMove {
 
 impl AllowedMove {
     /// Groups the moves by the node whose card shows their button. Moves that belong to no visible node are under `None`.
-    pub fn by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
+    pub fn group_by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
         let (text, challenge) = (use_text(), game.challenge.read_value());
         let mut moves: BTreeMap<_, Vec<AllowedMove>> = BTreeMap::new();
         for script in &challenge.rules.actions {
             let Some(action) = challenge.rules.action(script) else {
                 continue;
             };
-            let button = lab_button(&action).filter(|(node, _)| match node {
+            let button = lab_button_node_and_label(&action).filter(|(node, _)| match node {
                 Node::Producer => parts.has(FigurePart::Producer),
                 _ => parts.has(FigurePart::Followers),
             });
@@ -53,7 +53,7 @@ impl AllowedMove {
 }
 
 /// The node on which the lab shows the button for `action`, and that button's label.
-fn lab_button(action: &Action) -> Option<(Node, Key)> {
+fn lab_button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     let is_send = |lose_request, lose_response| {
         *action
             == Action::Produce(Produce {
@@ -80,7 +80,7 @@ fn lab_button(action: &Action) -> Option<(Node, Key)> {
     })
 }
 
-/// A button for each of the moves that would change something.
+/// Shows a button for each of `moves`, except those that would have no effect on the cluster in its current state.
 #[component]
 pub fn ActionButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
     let offered = Memo::new(move |_| {
@@ -91,7 +91,7 @@ pub fn ActionButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
             .filter(|each| !is_pointless(&each.action, &cluster));
         useful.cloned().collect::<Vec<_>>()
     });
-    // Buttons are keyed from the right, so that Crash keeps the focus when it turns into Restart.
+    // Each button is keyed by its position from the right, so that Crash keeps the focus when it turns into Restart.
     let button = move |slot: usize| {
         let current = move || offered.read().iter().nth_back(slot).cloned();
         let act = move |_| {

@@ -9,16 +9,16 @@ use super::state::Game;
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
-const LIVE: bool = cfg!(target_arch = "wasm32");
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[component]
-pub fn Settings(game: Game) -> impl IntoView {
+pub fn ChallengeSettings(game: Game) -> impl IntoView {
     let settings = game.challenge.read_value().rules.settings.clone();
     let is_empty = settings.is_empty();
     let settings = settings
         .into_iter()
         .map(|(name, values)| view! { <Setting game name values /> });
-    view! { <fieldset class="challenge-settings" hidden=is_empty disabled=!LIVE>{settings.collect_view()}</fieldset> }
+    view! { <fieldset class="challenge-settings" hidden=is_empty disabled=!IS_IN_BROWSER>{settings.collect_view()}</fieldset> }
 }
 
 #[component]
@@ -48,29 +48,29 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
 
 /// The moves so far, with Undo and Reset.
 #[component]
-pub fn History(game: Game) -> impl IntoView {
+pub fn MoveHistory(game: Game) -> impl IntoView {
     let (text, rules) = (use_text(), &game.challenge.read_value().rules);
     let (max, has_actions) = (rules.max_moves, !rules.actions.is_empty());
     let used = move || game.attempt.read().moves.len();
     let reset = move |_| game.edit_attempt(|attempt| *attempt = Attempt::default());
     let undo = move |_| game.edit_attempt(|attempt| drop(attempt.moves.pop()));
     view! {
-        <fieldset class="lesson-buttons" disabled=!LIVE>
+        <fieldset class="lesson-buttons" disabled=!IS_IN_BROWSER>
             <span class="quiet" hidden=!has_actions>{move || say!(text, ChallengeActions, n = used(), max)}</span>
             <button class="btn plain" hidden=!has_actions aria-disabled=move || (used() == 0).to_string() on:click=undo>
                 {say!(text, ChallengeUndo)}
             </button>
             <button class="btn plain" on:click=reset>{say!(text, LessonReset)}</button>
-            <button class="btn plain" hidden=move || !game.is_playing_move.get() on:click=move |_| game.skip()>
+            <button class="btn plain" hidden=move || !game.is_playing_move.get() on:click=move |_| game.skip_playback()>
                 {say!(text, QuestionSkip)}
             </button>
         </fieldset>
-        <Moves game />
+        <MoveList game />
     }
 }
 
 #[component]
-fn Moves(game: Game) -> impl IntoView {
+fn MoveList(game: Game) -> impl IntoView {
     let text = use_text();
     let moves = move || {
         let steps = highwater_i18n::step::steps(text, &game.lab.run.read().run.scenario);

@@ -33,9 +33,10 @@ pub fn Goals(game: Game) -> impl IntoView {
     }
 }
 
-/// Lists the goals that are not met, with the reason for each. `children` are shown below the list.
+/// Shows the attempt's status and why goals are not met. If any goal has failed, only the failed ones are listed.
+/// `children` are shown below the list.
 #[component]
-pub fn Report(game: Game, children: Children) -> impl IntoView {
+pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
     let (text, element) = (use_text(), NodeRef::new());
     let status = move || {
         let goals = game.goals.get();

@@ -20,8 +20,8 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// For each goal, why it is missed, or `None` if it is met. During playback, an entry changes only when the
-    /// playhead reaches the change.
+    /// For each goal, why it is not met, or `None` if it is. While a move plays, an entry takes its final value only
+    /// once the goal's state at the playhead matches it.
     pub goals: Memo<Vec<Option<Shortfall>>>,
     /// Whether playback is still running towards the result of the latest move.
     pub is_playing_move: RwSignal<bool>,
@@ -71,7 +71,7 @@ impl Game {
             errors: RwSignal::new(errors),
             progress: use_progress(),
         };
-        game.simulate(attempt);
+        game.simulate_attempt(attempt);
         Effect::new(move || {
             let won = || game.is_solved() && at_end.read().iter().all(Option::is_none);
             if is_playing_move.get() && (game.is_at_end_of_move() || won()) {
@@ -114,7 +114,7 @@ impl Game {
     pub fn play_move(self, action: String) {
         let from = present(&self.lab.run.get_untracked());
         self.edit_attempt(|attempt| attempt.moves.push(action));
-        self.play(from, 1);
+        self.play_from(from, 1);
     }
 
     /// Plays the reference solution, which does not count as solving the challenge.
@@ -123,20 +123,20 @@ impl Game {
             self.challenge
                 .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution).0),
         );
-        self.play(
+        self.play_from(
             Instant::default(),
             self.attempt.read_untracked().moves.len(),
         );
     }
 
     /// Jumps to the result of the move that is playing.
-    pub fn skip(self) {
+    pub fn skip_playback(self) {
         if self.is_playing_move.get_untracked() {
             self.lab.dispatch(Command::Last);
         }
     }
 
-    fn play(self, from: Instant, moves: usize) {
+    fn play_from(self, from: Instant, moves: usize) {
         if !prefers_reduced_motion() {
             self.lab.update(|session| {
                 session.apply(Command::Play {
@@ -161,7 +161,7 @@ impl Game {
 
     fn open_attempt(self, attempt: Attempt) {
         self.errors.set(Vec::new());
-        self.simulate(attempt);
+        self.simulate_attempt(attempt);
         if root::attribute("data-embed").is_none() {
             // If the browser refuses, only the address bar is out of date.
             let _ = window().history().and_then(|history| {
@@ -170,7 +170,7 @@ impl Game {
         }
     }
 
-    fn simulate(self, attempt: Attempt) {
+    fn simulate_attempt(self, attempt: Attempt) {
         let script = match self.challenge.read_value().rules.script_of(&attempt) {
             Ok(script) => script,
             Err(error) => return self.errors.write().push(error),

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Offset;
 use highwater_lab::question::{Question, Response};
 use leptos::prelude::*;
 
-use crate::pages::course::draft::Draft;
+use crate::pages::course::draft::StaticPageAnswers;
 use crate::pages::course::progress::use_progress;
 
 #[derive(Clone, Copy)]
@@ -14,10 +14,11 @@ pub struct StepAnswer {
 }
 
 impl StepAnswer {
-    /// Restores the answer from the static page, or else from the saved progress, and saves each later response.
+    /// Restores the answer submitted on the static page, or else the one in the saved progress. Later responses are
+    /// saved to the progress.
     pub fn restore(slug: String, step: usize, question: &Question) -> StepAnswer {
         let progress = use_progress();
-        let draft = expect_context::<StoredValue<Draft>>()
+        let draft = expect_context::<StoredValue<StaticPageAnswers>>()
             .write_value()
             .take(&format!("question-{step}"));
         let response = RwSignal::new(match draft.as_ref().filter(|draft| draft.submitted) {
@@ -38,7 +39,7 @@ impl StepAnswer {
     }
 
     /// Returns a callback that selects the choice whose offset is nearest to the dragged HW marker. `None` without `offsets`.
-    pub fn hw_guess(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
+    pub fn hw_guess_callback(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
         (!offsets.is_empty()).then(|| {
             Callback::new(move |Offset(guess)| {
                 let nearest =

@@ -1,17 +1,17 @@
-//! The part of the answer in which two runs differ.
+//! Compares the outcomes of runs A and B under a lesson's figure.
 
 use highwater_core::sim::Instant;
 use highwater_i18n::{answer, say};
 use highwater_lessons::difference::parts_to_compare;
 use leptos::prelude::*;
 
-use crate::components::verdict::tone_class;
+use crate::components::verdict::severity_class;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn Difference(
-    /// The instant that the picture shows.
+pub fn AnswerComparison(
+    /// The instant at which the step's playback stops, which may be before the runs end.
     shown: Instant,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -24,7 +24,7 @@ pub fn Difference(
             let line = say!(text, AnswerLine, name = words.name, value = words.value);
             // A note describes the end of the run, so omit it while the figure shows an earlier instant.
             let note = has_ended.then(|| view! { " "<small>{words.note}</small> });
-            view! { <dd class=tone_class(words.severity)><strong>{line}</strong>{note}</dd> }
+            view! { <dd class=severity_class(words.severity)><strong>{line}</strong>{note}</dd> }
         });
         view! { <dl><dt>{letter}</dt>{lines.collect_view()}</dl> }
     };

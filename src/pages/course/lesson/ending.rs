@@ -12,7 +12,7 @@ use crate::pages::course::progress::use_progress;
 use crate::pages::course::prose::inline;
 
 #[component]
-pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
+pub fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
     let score = move || {
         let entry = &lesson.read_value().entry;
@@ -43,7 +43,7 @@ fn ResultRow(navigator: Navigator, solution: Solution) -> impl IntoView {
     });
     let retry = move |event| {
         progress.update(|progress| progress.respond(&lesson.read_value().entry.slug, step, None));
-        navigator.follow(step, Some(ReturnPage::Lesson), &event);
+        navigator.follow_step_link(step, Some(ReturnPage::Lesson), &event);
     };
     move || {
         let (class, mark, state, action) = match grade.get() {

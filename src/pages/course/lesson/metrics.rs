@@ -13,7 +13,7 @@ use crate::store::use_lab;
 
 /// Shows metrics such as `IsrShrinksPerSec of 1`.
 #[component]
-pub fn Metrics(metrics: Vec<String>) -> impl IntoView {
+pub fn MetricTiles(metrics: Vec<String>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let tile = |metric: &String| {
         let (name, owner) = metric.split_once(" of ").unwrap_or_default();

@@ -60,7 +60,7 @@ impl Navigator {
     }
 
     /// Handles a click on a link to a step.
-    pub fn follow(self, step: usize, retry: Option<ReturnPage>, event: &ev::MouseEvent) {
+    pub fn follow_step_link(self, step: usize, retry: Option<ReturnPage>, event: &ev::MouseEvent) {
         if event.ctrl_key() || event.meta_key() || event.shift_key() {
             return;
         }
@@ -107,7 +107,7 @@ pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
                     aria-label=label.clone()
                     aria-current=(number == current).then_some("step")
                     class:lesson-seen=seen.contains(&number)
-                    on:click=move |event| navigator.follow(number, None, &event)
+                    on:click=move |event| navigator.follow_step_link(number, None, &event)
                 >
                     {number}
                 </a>

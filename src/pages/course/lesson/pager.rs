@@ -11,7 +11,7 @@ use super::scroll_cue::{CueTarget, ScrollCue};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target};
 
-/// Shows Back, the step's own button and Next. Next is hidden until the step is finished, unless `can_skip` is set.
+/// Shows Back, `children` and Next. Next is hidden until the step is finished, unless `can_skip` is set.
 #[component]
 pub fn Pager(
     navigator: Navigator,
@@ -22,7 +22,7 @@ pub fn Pager(
     can_skip: bool,
     /// The part of the step that the reader should see before Next. A button scrolls to it if it is below the screen.
     cue: Signal<Option<CueTarget>>,
-    /// The step's own button.
+    /// The button that starts the step's playback, if it has one.
     children: Children,
 ) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());
@@ -42,11 +42,11 @@ pub fn Pager(
     };
     let advance = move |event: ev::MouseEvent| {
         if let Some(step) = next_step {
-            navigator.follow(step, None, &event);
+            navigator.follow_step_link(step, None, &event);
         }
     };
     let back = (current > 1).then(|| {
-        let follow = move |event| navigator.follow(current - 1, None, &event);
+        let follow = move |event| navigator.follow_step_link(current - 1, None, &event);
         view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(text, LessonBack)}</a> }
     });
     let target = link_target().filter(|_| next_step.is_none());

@@ -1,4 +1,4 @@
-//! Plays the authored run of a step, once the reader has answered or asked for it.
+//! Plays the run that the lesson defines for a step, once the reader has answered or pressed the start button.
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::Command;
@@ -11,9 +11,9 @@ use crate::store::Lab;
 #[derive(Clone, Copy)]
 pub struct StepPlayer {
     pub lab: Lab,
-    /// Whether playback is held until the reader answers or presses the step's button.
+    /// Whether playback is waiting for the reader to answer or to press the button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether playback has been released and has not reached the step's outcome yet.
+    /// Whether the wait is over and the playhead has not reached the step's outcome yet.
     pub playing_outcome: Signal<bool>,
     /// Whether playback has reached the step's outcome.
     pub finished: Signal<bool>,
@@ -53,7 +53,7 @@ impl StepPlayer {
     }
 
     /// Jumps to the outcome, if playback is running towards it.
-    pub fn skip(self) {
+    pub fn skip_to_outcome(self) {
         if self.playing_outcome.get_untracked() {
             self.lab.dispatch(Command::Seek(self.outcome));
         }

@@ -9,7 +9,7 @@ use crate::pages::course::prose::inline;
 
 /// Lists the lesson's terms, prerequisites and recordings. Terms include their definitions, for readers without tooltips.
 #[component]
-pub fn Reference(navigator: Navigator) -> impl IntoView {
+pub fn ReferenceSection(navigator: Navigator) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());
     let terms = lesson.terms.iter().map(
         |(id, name)| view! { <li><b>{name.clone()}</b>" · "{glossary::definition(text, id)}</li> },

@@ -13,23 +13,24 @@ use crate::i18n::use_text;
 pub enum CueTarget {
     /// The question, down to its buttons.
     Question,
-    /// The text, the picture and the score of a step in which nothing plays.
+    /// The text, the figure and the score of a step that has neither a question nor a start button.
     Content,
 }
 
 impl CueTarget {
-    /// The distance in px that the page must scroll to show all of it.
-    fn distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
+    /// The distance in px that the page must scroll down to show the whole target.
+    fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
         Some(match self {
-            // Measure to the bottom of the screen, because the pager stops covering it once the question's buttons fit.
+            // Measure to the bottom of the screen, not to the pager, which no longer overlaps the question once its
+            // buttons are in view.
             CueTarget::Question => {
-                scroll::lowest_edge(".question-actions") - scroll::window_height()
+                scroll::lowest_bottom_edge(".question-actions") - scroll::window_height()
             }
             CueTarget::Content => {
                 let parts = ".lesson-text .lesson-prose > *, .lesson-ending, \
                     .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view)";
                 let pager = pager.try_get_untracked()??.get_bounding_client_rect();
-                scroll::lowest_edge(parts) - pager.top()
+                scroll::lowest_bottom_edge(parts) - pager.top()
             }
         })
     }
@@ -38,14 +39,14 @@ impl CueTarget {
 /// A button that scrolls to `target`, then focuses the choices or Next. CSS shows it only in the one-column layout.
 #[component]
 pub fn ScrollCue(
-    /// `None` while the step has a button of its own in the pager, or is playing.
+    /// `None` if the step has a start button, or if its question has been answered.
     target: Signal<Option<CueTarget>>,
     pager: NodeRef<html::Div>,
     /// The number of the step.
     number: usize,
 ) -> impl IntoView {
     let (text, is_below, was_read) = (use_text(), RwSignal::new(false), StoredValue::new(false));
-    let distance = move || target.try_get_untracked()??.distance(pager);
+    let distance = move || target.try_get_untracked()??.scroll_distance(pager);
     let measure = move || {
         let below = distance().is_some_and(|distance| distance > 1.0);
         is_below.try_set(below && was_read.try_get_value() == Some(false));

@@ -12,12 +12,12 @@ use crate::route::Route;
 
 /// Opens the Share dialog for the current step.
 #[component]
-pub fn Share(navigator: Navigator) -> impl IntoView {
-    const BUTTON: &str = "open-share";
+pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
+    const BUTTON_ID: &str = "open-share";
     let (text, is_open) = (use_text(), RwSignal::new(false));
     let on_close = Callback::new(move |()| {
         is_open.set(false);
-        focus::after_render(BUTTON);
+        focus::after_render(BUTTON_ID);
     });
     let dialog = move || {
         let number = is_open.get().then(|| untrack(|| navigator.step()))?;
@@ -39,7 +39,7 @@ pub fn Share(navigator: Navigator) -> impl IntoView {
         Some(view! { <ShareDialog session form link on_close /> })
     };
     view! {
-        <button type="button" class="btn lesson-share" id=BUTTON aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
+        <button type="button" class="btn lesson-share" id=BUTTON_ID aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, LessonShare)}
         </button>
         {dialog}

@@ -1,4 +1,4 @@
-//! The simulation beside a step's text: the authored run, or a sandbox copy that the reader can change.
+//! The simulation beside a step's text: the lesson's own run, or a sandbox copy that the reader can change.
 
 use highwater_i18n::say;
 use highwater_lab::controls::Controls;
@@ -8,8 +8,8 @@ use leptos::context::Provider;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::difference::Difference;
-use super::metrics::Metrics;
+use super::difference::AnswerComparison;
+use super::metrics::MetricTiles;
 use super::player::StepPlayer;
 use super::views::{ClipView, FoldedView, StepFigure};
 use crate::browser::{focus, scroll};
@@ -18,15 +18,15 @@ use crate::components::playback::Playback;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::use_text;
-use crate::pages::course::more::{More, SceneCaption};
+use crate::pages::course::more::{MoreSection, SceneCaption};
 use crate::route::use_route;
 use crate::store::Lab;
 
-const LIVE: bool = cfg!(target_arch = "wasm32");
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// Shows a step's figure, or its sandbox. `children` are placed in the "More" section.
 #[component]
-pub fn Stage(
+pub fn SimulationColumn(
     figure: StepFigure,
     player: StepPlayer,
     overrides: ClusterOverrides,
@@ -49,12 +49,12 @@ pub fn Stage(
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=overrides><Picture figure player /></Provider>
-                <More open=was_in_sandbox.get_value()>
-                    {LIVE.then(|| view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> })}
+                <Provider value=overrides><AuthoredRunView figure player /></Provider>
+                <MoreSection open=was_in_sandbox.get_value()>
+                    {IS_IN_BROWSER.then(|| view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> })}
                     {children()}
                     {folded.into_iter().map(|kind| view! { <FoldedView figure kind /> }).collect_view()}
-                </More>
+                </MoreSection>
             </Provider>
         }
     };
@@ -70,7 +70,7 @@ pub fn Stage(
 }
 
 #[component]
-fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
+fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
     Effect::new(move || {
@@ -79,7 +79,7 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
         }
     });
     let outcome =
-        (!LIVE && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
+        (!IS_IN_BROWSER && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
     let stop_instant = match clip.pause == clip.outcome {
         true => player.lab.playhead.get_untracked(),
@@ -91,17 +91,18 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let captioned =
         move || narrate && !player.waiting.get() && player.lab.playhead.get() != stop_instant;
     view! {
-        <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
+        <div class="lesson-picture" node_ref=element on:click=move |_| player.skip_to_outcome()>
             <ClipView figure kind />
-            <Metrics metrics=clip.metrics />
-            <Show when=move || compares && player.finished.get()><Difference shown /></Show>
+            <MetricTiles metrics=clip.metrics />
+            <Show when=move || compares && player.finished.get()><AnswerComparison shown /></Show>
             <Show when=captioned><SceneCaption /></Show>
         </div>
         {outcome}
     }
 }
 
-/// The cluster after playback. Without the app, the style sheet shows it in place of the picture.
+/// Renders the cluster at the step's outcome into the static page. Without the app, CSS shows it in place of the
+/// figure.
 #[component]
 fn StaticOutcome(figure: StepFigure) -> impl IntoView {
     let lab = Lab::new(figure.clip.read_value().session(true));
@@ -112,7 +113,7 @@ fn StaticOutcome(figure: StepFigure) -> impl IntoView {
     view! { <div class="lesson-outcome"><Provider value=lab><ClipView figure kind=View::Cluster /></Provider></div> }
 }
 
-/// "Try it yourself". It has its own store, so nothing here affects the question.
+/// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the question.
 #[component]
 fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
     let (text, root) = (use_text(), use_route().root());
@@ -146,10 +147,10 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
 /// Switches between the authored run and the sandbox, then focuses the button that switches back.
 #[component]
 fn SandboxToggle(in_sandbox: RwSignal<bool>, label: String) -> impl IntoView {
-    const ID: &str = "switch-run";
+    const BUTTON_ID: &str = "switch-run";
     let switch = move |_| {
         in_sandbox.update(|on| *on = !*on);
-        focus::after_render(ID);
+        focus::after_render(BUTTON_ID);
     };
-    view! { <button class="btn" id=ID on:click=switch>{label}</button> }
+    view! { <button class="btn" id=BUTTON_ID on:click=switch>{label}</button> }
 }

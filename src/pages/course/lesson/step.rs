@@ -5,22 +5,22 @@ use highwater_lessons::content::{self, Prediction};
 use leptos::prelude::*;
 
 use super::answer::StepAnswer;
-use super::ending::Ending;
+use super::ending::ScoreSummary;
 use super::navigation::{Navigator, StepList};
 use super::pager::Pager;
 use super::player::StepPlayer;
-use super::reference::Reference;
+use super::reference::ReferenceSection;
 use super::scroll_cue::CueTarget;
-use super::share::Share;
-use super::stage::Stage;
+use super::share::ShareStepButton;
+use super::stage::SimulationColumn;
 use super::views::StepFigure;
-use super::watch::{Afterword, WatchButton};
+use super::watch::{OutcomeExplanation, WatchButton};
 use crate::components::cluster::ClusterOverrides;
 use crate::components::question::{OutcomePlayback, Question};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Prose, Trace, inline};
 
-const LIVE: bool = cfg!(target_arch = "wasm32");
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[component]
 pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
@@ -59,14 +59,14 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         waiting: unanswered.into(),
         hw_guess: asked
             .as_ref()
-            .and_then(|(prediction, answer)| answer.hw_guess(prediction.hw_choices.clone())),
+            .and_then(|(prediction, answer)| answer.hw_guess_callback(prediction.hw_choices.clone())),
     };
     let player = StepPlayer::new(
         clip,
         Memo::new(move |_| unanswered.get() || !started.get()).into(),
     );
     let finished = player.finished;
-    let can_skip = !LIVE
+    let can_skip = !IS_IN_BROWSER
         || asked
             .as_ref()
             .is_some_and(|(prediction, _)| prediction.optional);
@@ -74,7 +74,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         Some(_) => unanswered.get().then_some(CueTarget::Question),
         None => (!has_watch_button).then_some(CueTarget::Content),
     });
-    let ending = (number == lesson.steps.len()).then(|| view! { <Ending navigator finished /> });
+    let ending = (number == lesson.steps.len()).then(|| view! { <ScoreSummary navigator finished /> });
     view! {
         <section
             class="lesson-step"
@@ -91,18 +91,18 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                     <Prose html=body_html />
                 </div>
                 {asked.map(|(prediction, answer)| view! { <StepQuestion prediction answer action player number /> })}
-                {has_watch_button.then(|| view! { <Afterword html=after_html player /> })}
+                {has_watch_button.then(|| view! { <OutcomeExplanation html=after_html player /> })}
                 {ending}
                 <Pager navigator current=number finished can_skip cue>
                     {watch_label.map(|label| view! { <WatchButton label started player /> })}
                 </Pager>
             </div>
-            <Stage figure player overrides>
-                {LIVE.then(|| view! { " "<Share navigator /> })}
+            <SimulationColumn figure player overrides>
+                {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
                 {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
-                {LIVE.then(|| view! { <Reference navigator /> })}
+                {IS_IN_BROWSER.then(|| view! { <ReferenceSection navigator /> })}
                 <Trace lines=trace.clone() />
-            </Stage>
+            </SimulationColumn>
         </section>
     }
 }
@@ -124,10 +124,10 @@ fn StepQuestion(
         feedback_html,
         trace,
     } = prediction;
-    let hint = (LIVE && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
+    let hint = (IS_IN_BROWSER && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
     let outcome = OutcomePlayback {
         playing: player.playing_outcome,
-        skip: Callback::new(move |()| player.skip()),
+        skip: Callback::new(move |()| player.skip_to_outcome()),
     };
     let prompt = move || {
         let tag = optional.then(

@@ -13,7 +13,7 @@ use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
 use crate::pages::course::prose::Fold;
 
-const LIVE: bool = cfg!(target_arch = "wasm32");
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// The clip of a step and the state of its question.
 #[derive(Clone, Copy)]
@@ -31,11 +31,11 @@ pub struct StepFigure {
 pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
     let clip = figure.clip.read_value();
     match kind {
-        View::Cluster => view! { <Cluster figure /> }.into_any(),
+        View::Cluster => view! { <StepClusterView figure /> }.into_any(),
         View::Timelines if clip.views.first() == Some(&kind) => {
             view! { <Timelines panels=Signal::stored(clip.parts) has_switch=false /> }.into_any()
         }
-        View::Timelines if LIVE => view! { <Timelines /> }.into_any(),
+        View::Timelines if IS_IN_BROWSER => view! { <Timelines /> }.into_any(),
         // The static page holds every step, so use a lazy image, which is not loaded until its section is opened.
         View::Timelines => {
             let (src, alt) = (
@@ -50,7 +50,7 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
 }
 
 #[component]
-fn Cluster(figure: StepFigure) -> impl IntoView {
+fn StepClusterView(figure: StepFigure) -> impl IntoView {
     move || {
         let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
         let mut parts = clip
@@ -59,14 +59,15 @@ fn Cluster(figure: StepFigure) -> impl IntoView {
         if clip.scripts.len() > 1 {
             parts.set(FigurePart::Messages, false);
         }
-        match figure.hw_guess.filter(|_| LIVE && waiting) {
+        match figure.hw_guess.filter(|_| IS_IN_BROWSER && waiting) {
             Some(hw_guess) => view! { <ClusterView parts hw_guess /> }.into_any(),
             None => view! { <ClusterView parts /> }.into_any(),
         }
     }
 }
 
-/// A secondary view, folded away.
+/// Shows the view `kind` in a collapsed section. A view that would reveal the answer is withheld while the question is
+/// open.
 #[component]
 pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
     let text = use_text();
@@ -80,7 +81,7 @@ pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
     let locked = figure.clip.read_value().gives_answer_away(kind);
     let locked = move || locked && figure.waiting.get();
     // Static HTML has the view too, and the style sheet hides it until the answer is checked.
-    let rendered = move || if LIVE { !locked() } else { !needs_app };
+    let rendered = move || if IS_IN_BROWSER { !locked() } else { !needs_app };
     view! {
         <Fold label needs_app>
             <Show when=locked><p class="quiet lesson-locked">{say!(text, LessonAfterAnswer)}</p></Show>

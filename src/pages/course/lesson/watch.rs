@@ -8,14 +8,14 @@ use crate::browser::{focus, scroll};
 use crate::i18n::use_text;
 use crate::pages::course::prose::Prose;
 
-const LIVE: bool = cfg!(target_arch = "wasm32");
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// A button that starts playback. During playback, it skips to the outcome.
 #[component]
 pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -> impl IntoView {
     let text = use_text();
     let press = move |_| match started.get_untracked() {
-        true => player.skip(),
+        true => player.skip_to_outcome(),
         false => started.set(true),
     };
     let label = move || match started.get() {
@@ -27,7 +27,7 @@ pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -
             class="btn lesson-live"
             class:main=move || !started.get()
             hidden=move || player.finished.get()
-            disabled=!LIVE
+            disabled=!IS_IN_BROWSER
             on:click=press
         >
             {label}
@@ -37,20 +37,20 @@ pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -
 
 /// The explanation that appears when playback ends. It takes the focus, because [`WatchButton`] is hidden then.
 #[component]
-pub fn Afterword(html: String, player: StepPlayer) -> impl IntoView {
-    const ID: &str = "afterword";
-    if !LIVE {
+pub fn OutcomeExplanation(html: String, player: StepPlayer) -> impl IntoView {
+    const ELEMENT_ID: &str = "afterword";
+    if !IS_IN_BROWSER {
         return view! { <div class="lesson-afterword lesson-without-app"><Prose html /></div> }
             .into_any();
     }
     let element = NodeRef::new();
     let reveal = move |_: &bool, _: Option<&bool>, _| {
-        focus::without_scrolling(ID);
+        focus::without_scrolling(ELEMENT_ID);
         scroll::reveal(element);
     };
     Effect::watch(move || player.finished.get(), reveal, false);
     view! {
-        <div class="lesson-afterword" id=ID role="status" tabindex="-1" node_ref=element>
+        <div class="lesson-afterword" id=ELEMENT_ID role="status" tabindex="-1" node_ref=element>
             {move || player.finished.get().then(|| view! { <Prose html=html.clone() /> })}
         </div>
     }
