@@ -34,13 +34,13 @@ fn generate() -> Result<(), Box<dyn Error>> {
     names.retain(|name| name.ends_with(".txt"));
     names.sort();
 
-    let english = read("en", &names)?;
-    let mut errors = duplicate_keys(&english);
+    let english = read_language_files("en", &names)?;
+    let mut errors = duplicate_key_errors(&english);
     for language in ["en", "ko", "zh"] {
         let mut bundle = String::new();
-        for (original, translation) in english.iter().zip(read(language, &names)?) {
-            errors.extend(source::compare(original, &translation));
-            bundle += &source::messages(&translation);
+        for (original, translation) in english.iter().zip(read_language_files(language, &names)?) {
+            errors.extend(source::check_translation(original, &translation));
+            bundle += &source::format_catalogue(&translation);
         }
         fs::write(out.join(format!("{language}.txt")), bundle)?;
     }
@@ -52,11 +52,11 @@ fn generate() -> Result<(), Box<dyn Error>> {
         file: "locales/en".to_owned(),
         entries: english.into_iter().flat_map(|file| file.entries).collect(),
     };
-    fs::write(out.join("keys.rs"), source::keys(&all))?;
+    fs::write(out.join("keys.rs"), source::generate_key_module(&all))?;
     Ok(())
 }
 
-fn read(language: &str, names: &[String]) -> Result<Vec<LanguageFile>, String> {
+fn read_language_files(language: &str, names: &[String]) -> Result<Vec<LanguageFile>, String> {
     let read_one = |name| {
         let file = format!("locales/{language}/{name}");
         let text = fs::read_to_string(Path::new(ROOT).join(&file))
@@ -66,7 +66,7 @@ fn read(language: &str, names: &[String]) -> Result<Vec<LanguageFile>, String> {
     names.iter().map(read_one).collect()
 }
 
-fn duplicate_keys(sources: &[LanguageFile]) -> Vec<String> {
+fn duplicate_key_errors(sources: &[LanguageFile]) -> Vec<String> {
     let mut seen = BTreeMap::new();
     let mut errors = Vec::new();
     for LanguageFile { file, entries } in sources {

@@ -6,7 +6,7 @@ pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
 use highwater_summary::{HypotheticalSend, ServiceStop};
 
 use crate::arg::{Arg, broker_list, record_range};
-use crate::headline::{clause, sentence};
+use crate::headline::{cause_clause, sentence};
 use crate::impact::{blocker, duration};
 use crate::{Key, Text, say};
 
@@ -40,15 +40,15 @@ impl PartText {
 }
 
 /// Formats one part of an answer.
-pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
+pub fn format_part(text: &Text, answer: &Answer, part: Part) -> PartText {
     let (name, (value, notes)) = match part {
-        Part::Data => (say!(text, AnswerData), data(text, answer)),
-        Part::Copies => (say!(text, AnswerCopies), copies(text, answer)),
+        Part::Data => (say!(text, AnswerData), describe_data(text, answer)),
+        Part::Copies => (say!(text, AnswerCopies), describe_copies(text, answer)),
         Part::Writes if answer.only_acks_all => {
-            (say!(text, AnswerWritesAcksAll), writes(text, answer))
+            (say!(text, AnswerWritesAcksAll), describe_writes(text, answer))
         }
-        Part::Writes => (say!(text, AnswerWrites), writes(text, answer)),
-        Part::Reads => (say!(text, AnswerReads), reads(text, answer)),
+        Part::Writes => (say!(text, AnswerWrites), describe_writes(text, answer)),
+        Part::Reads => (say!(text, AnswerReads), describe_reads(text, answer)),
     };
     PartText {
         name,
@@ -62,7 +62,7 @@ fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
     text.join(Key::AnswerNotes, &mut notes.into_iter())
 }
 
-fn failures(text: &Text, answer: &Answer) -> Option<String> {
+fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     (answer.failed > 0).then(|| match answer.all_rejected {
         true => say!(text, AnswerSendsRejected, n = answer.failed),
         false => say!(text, AnswerFailed, n = answer.failed),
@@ -71,8 +71,8 @@ fn failures(text: &Text, answer: &Answer) -> Option<String> {
 
 /// Formats a part for a table of runs, which shows neither a timeline nor the cause. The Writes cell therefore has the
 /// producer's result and its reason. The notes on lost records and on an endless stop of reads are omitted.
-pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
-    let mut words = part(text, answer, of);
+pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
+    let mut words = format_part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
     if (of == Part::Reads && answer.reads.endless) || (of == Part::Data && is_lost) {
         words.note.clear();
@@ -89,7 +89,7 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
             (words.value, words.note) = (say!(text, TableUnavailable), why.unwrap_or_default())
         }
         _ if why.is_some() => {
-            words.note = join_notes(text, why.into_iter().chain(failures(text, answer)));
+            words.note = join_notes(text, why.into_iter().chain(describe_failed_sends(text, answer)));
         }
         _ if words.severity == Severity::Good && answer.copies.is_some() => {
             words.value = say!(text, TableAcked);
@@ -108,8 +108,8 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
 
 /// Formats a part briefly, for a cell of the grid that compares combinations of settings. Returns an empty string for
 /// Writes if no send failed or was delayed.
-pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
-    let words = part(text, answer, of);
+pub fn format_short_line(text: &Text, answer: &Answer, of: Part) -> String {
+    let words = format_part(text, answer, of);
     match of {
         Part::Copies => say!(text, AnswerShortCopies, value = words.value),
         Part::Writes if has_failures_without_delay(answer) => words.value,
@@ -119,28 +119,28 @@ pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
 }
 
 /// Explains the cause of the answer's worst part. Returns an empty string if there is nothing to explain.
-pub fn cause(text: &Text, answer: &Answer) -> String {
+pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
 
 /// Describes the main cause of an outage as a clause, with the timeout that determined its length, if any.
 pub fn outage_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
-    stop.causes.first().map(|cause| clause(text, cause))
+    stop.causes.first().map(|cause| cause_clause(text, cause))
 }
 
 /// Formats the four parts, one per line, followed by a line with the cause if there is one.
-pub fn lines(text: &Text, answer: &Answer) -> Vec<String> {
+pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     let mut lines: Vec<_> = Part::ALL
-        .map(|each| part(text, answer, each).line(text))
+        .map(|each| format_part(text, answer, each).line(text))
         .into();
-    lines.extend(Some(cause(text, answer)).filter(|cause| !cause.is_empty()));
+    lines.extend(Some(explain_cause(text, answer)).filter(|cause| !cause.is_empty()));
     lines
 }
 
 /// The text of a part, and the notes that follow it in brackets.
 type ValueAndNotes = (String, Vec<String>);
 
-fn data(text: &Text, answer: &Answer) -> ValueAndNotes {
+fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
     let names = Arg::RecordList;
     let (value, note) = match &answer.data {
         Data::Lost {
@@ -208,7 +208,7 @@ fn data(text: &Text, answer: &Answer) -> ValueAndNotes {
     (value, Vec::from_iter(note))
 }
 
-fn copies(text: &Text, answer: &Answer) -> ValueAndNotes {
+fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
     let Some(copies) = answer.copies else {
         return (say!(text, AnswerNoAck), Vec::new());
     };
@@ -230,13 +230,13 @@ fn has_failures_without_delay(answer: &Answer) -> bool {
     answer.failed > 0 && answer.writes.delay().0 == 0
 }
 
-fn writes(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let delay = answer.writes.late().map(|wait| match wait.duration() {
+fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
+    let delay = answer.writes.wait_longer_than_stop().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
         None => say!(text, AnswerAcksPending),
     });
-    let (value, mut notes) = availability(text, answer, answer.writes, delay);
-    match failures(text, answer) {
+    let (value, mut notes) = describe_availability(text, answer, answer.writes, delay);
+    match describe_failed_sends(text, answer) {
         Some(failed) if has_failures_without_delay(answer) => (failed, vec![value]),
         failed => {
             notes.extend(failed);
@@ -245,16 +245,16 @@ fn writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     }
 }
 
-fn reads(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let delay = answer.reads.late().map(|wait| match wait.duration() {
+fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
+    let delay = answer.reads.wait_longer_than_stop().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
         None => say!(text, AnswerStillHidden),
     });
-    availability(text, answer, answer.reads, delay)
+    describe_availability(text, answer, answer.reads, delay)
 }
 
 /// Formats the outages of writes or of reads. `delay` describes a long wait that no outage accounts for.
-fn availability(
+fn describe_availability(
     text: &Text,
     answer: &Answer,
     of: Availability,
@@ -283,7 +283,7 @@ fn availability(
     };
     let (value, others) = match (of.hypothetical, of.count) {
         (Some(send), n) => (
-            hypothetical_send(text, send, time),
+            describe_hypothetical_send(text, send, time),
             other_stops(n.saturating_sub(1)),
         ),
         (None, ..2) => (say!(text, AnswerStopped, time = duration(time)), None),
@@ -295,14 +295,14 @@ fn availability(
     };
     let mut words: Vec<String> = [Some(value), others, delay].into_iter().flatten().collect();
     // A delay that outlasts the run matters more than an outage that has ended, so it goes first.
-    if of.late().is_some_and(|wait| wait.end.is_none()) {
+    if of.wait_longer_than_stop().is_some_and(|wait| wait.end.is_none()) {
         words.rotate_right(1);
     }
     (words.remove(0), words)
 }
 
 /// Describes what would have happened to a send during a write outage in which the script sent nothing.
-pub(crate) fn hypothetical_send(text: &Text, send: HypotheticalSend, time: Millis) -> String {
+pub(crate) fn describe_hypothetical_send(text: &Text, send: HypotheticalSend, time: Millis) -> String {
     let time = duration(time);
     match send {
         HypotheticalSend::Waits => say!(text, AnswerWouldWait, time),

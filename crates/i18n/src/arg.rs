@@ -197,15 +197,15 @@ impl Arg<'_> {
 
 /// Joins items as `a, b and c`.
 pub fn list(text: &Text, items: Vec<String>) -> String {
-    with_conjunction(text, items, Key::ListLast)
+    join_with_conjunction(text, items, Key::ListLast)
 }
 
 /// Joins alternatives as `a, b or c`.
 pub fn either(text: &Text, items: Vec<String>) -> String {
-    with_conjunction(text, items, Key::ListEither)
+    join_with_conjunction(text, items, Key::ListEither)
 }
 
-fn with_conjunction(text: &Text, mut items: Vec<String>, conjunction: Key) -> String {
+fn join_with_conjunction(text: &Text, mut items: Vec<String>, conjunction: Key) -> String {
     let last = items.pop();
     let front = (!items.is_empty()).then(|| text.join(Key::ListMore, &mut items.into_iter()));
     text.join(conjunction, &mut front.into_iter().chain(last))
@@ -218,14 +218,14 @@ pub fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
 }
 
 /// Successive ISRs without repeats, such as `ISR {1, 2, 3} → {1, 2}`.
-pub fn isr_path<'a>(isrs: impl IntoIterator<Item = &'a BrokerSet>) -> String {
+pub fn format_isr_history<'a>(isrs: impl IntoIterator<Item = &'a BrokerSet>) -> String {
     let mut sets = Vec::from_iter(isrs.into_iter().map(|set| broker_set(set.iter())));
     sets.dedup();
     format!("ISR {}", sets.join(" → "))
 }
 
 /// Lets a browser wrap Kafka's long error names after their underscores.
-pub fn breakable(words: &str) -> String {
+pub fn with_break_opportunities(words: &str) -> String {
     words.replace('_', "_\u{200b}")
 }
 

@@ -49,13 +49,13 @@ pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
 /// The records that a produce call sends, as an argument for a translated message.
 pub(crate) fn sent_records(run: &Run, send: SendId) -> Arg<'static> {
     match run.last().cluster().producer.calls.get(send.0 as usize) {
-        Some(call) => payload(&call.batch),
+        Some(call) => payload_arg(&call.batch),
         None => Arg::Unnamed(u64::from(send.0)),
     }
 }
 
 /// Converts a batch's content (records or a transaction marker) to an argument for a translated message.
-fn payload(batch: &Batch) -> Arg<'static> {
+fn payload_arg(batch: &Batch) -> Arg<'static> {
     match batch.payload {
         Payload::Records { first } => Arg::Records {
             first,
@@ -94,7 +94,7 @@ impl<'a> Narrator<'a> {
         };
         Sentence {
             text,
-            links: links::of(event),
+            links: links::for_event(event),
         }
     }
 

@@ -5,7 +5,7 @@ mod finding;
 
 use highwater_summary::Answer;
 
-pub use cause::{clause, limit};
+pub use cause::{cause_clause, describe_limit};
 pub use finding::cut_off;
 pub(crate) use finding::sentence;
 

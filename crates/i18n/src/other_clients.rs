@@ -14,7 +14,7 @@ pub fn java_logic_note(text: &Text, client: Client) -> Option<String> {
 }
 
 /// Describes each known difference between `client` and the Java client that would change this run.
-pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
+pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     if client == Client::Java {
         return Vec::new();
     }
@@ -65,7 +65,7 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
 }
 
 /// Whether `client` would use up retries in this run where the Java client only waits for a leader.
-pub fn spends_retries(client: Client, run: &Run) -> bool {
+pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
     retries_failed_connections(client, run) && writes().iter().any(waited_for_leader)
 }

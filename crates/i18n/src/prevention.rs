@@ -11,7 +11,7 @@ use crate::impact::duration;
 use crate::{Key, Text, kafka_names, say};
 
 /// Formats a setting as the lab's controls label it, such as `acks=1` or "ELR on". `name` must not be an alias.
-pub fn setting(text: &Text, name: &str, value: &str) -> String {
+pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
     let switch = match name {
         "eligible.leader.replicas" => "ELR".to_owned(),
         "unclean.leader.election.enable" => say!(text, SettingUnclean),
@@ -24,18 +24,18 @@ pub fn setting(text: &Text, name: &str, value: &str) -> String {
 }
 
 /// Lists the settings that a remedy changes.
-pub fn change(text: &Text, remedy: &Remedy) -> String {
+pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
         // Idempotence only needs at least one retry, and "retries=1" would read as advice to lower the setting.
         "retries" => format!("retries≥{value}"),
-        _ => setting(text, name, value),
+        _ => setting_label(text, name, value),
     };
     Vec::from_iter(remedy.change.pairs().map(each)).join(" + ")
 }
 
 /// Formats a remedy's side effects in brackets, to follow the text of [`describe_remedy_settings`].
 pub fn costs_note(text: &Text, remedy: &Remedy) -> String {
-    let costs = remedy.costs.iter().map(|each| cost(text, each));
+    let costs = remedy.costs.iter().map(|each| describe_cost(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
     let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
     say!(text, AnswerWithNote, value = "", note)
@@ -53,16 +53,16 @@ pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
 }
 
 /// Formats the "Prevented by" line: each remedy with its side effects, then any note about the search.
-pub fn line(text: &Text, prevention: &Prevention) -> String {
+pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
     let remedies = prevention.remedies.iter();
-    let remedies = remedies.map(|remedy| change(text, remedy) + &costs_note(text, remedy));
+    let remedies = remedies.map(|remedy| describe_remedy_settings(text, remedy) + &costs_note(text, remedy));
     let items = Vec::from_iter(remedies.chain(search_note(text, prevention)));
     say!(text, PreventedBy, list = items.join(" · "))
 }
 
 /// Reports that a change of settings prevented `harm`, and lists its side effects. A lost record that is now rejected
 /// or never acknowledged is reported as such, not as saved.
-pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
+pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
     for each in costs {
         let (numbers, records) = match (harm, each) {
@@ -70,7 +70,7 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
                 (numbers, Arg::RecordList(numbers))
             }
             _ => {
-                others.push(cost(text, each));
+                others.push(describe_cost(text, each));
                 continue;
             }
         };
@@ -100,13 +100,13 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
 }
 
 /// Describes how a change of settings altered one record's outcome or wait without altering the run's answer.
-pub fn record_change(text: &Text, change: RecordChange) -> String {
+pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {
             say!(text, RemarkOutcome, record = record_range(record, 1))
         }
         RecordChange::Ack(record, times) | RecordChange::Hidden(record, times) => {
-            let (record, time) = (record_range(record, 1), instead_of(text, times));
+            let (record, time) = (record_range(record, 1), describe_duration_change(text, times));
             match change {
                 RecordChange::Ack(..) => say!(text, RemarkAck, record, time),
                 _ => say!(text, RemarkHidden, record, time),
@@ -115,7 +115,7 @@ pub fn record_change(text: &Text, change: RecordChange) -> String {
     }
 }
 
-fn cost(text: &Text, cost: &ChangeCost) -> String {
+fn describe_cost(text: &Text, cost: &ChangeCost) -> String {
     let names = Arg::RecordList;
     match cost {
         ChangeCost::Refused(records) => say!(text, CostRefused, records = names(records)),
@@ -138,7 +138,7 @@ fn cost(text: &Text, cost: &ChangeCost) -> String {
         }) => say!(text, CostLost, records = names(records)),
         ChangeCost::Data(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Data(_) => say!(text, CostLostCommitted),
-        ChangeCost::Slower(traffic, how) => slowdown(text, *traffic, *how),
+        ChangeCost::Slower(traffic, how) => describe_slowdown(text, *traffic, *how),
         ChangeCost::Risk => say!(text, CostRisk),
         ChangeCost::Hidden => say!(text, CostHidden),
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),
@@ -146,7 +146,7 @@ fn cost(text: &Text, cost: &ChangeCost) -> String {
     }
 }
 
-fn slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
+fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
     let traffic = Arg::Said(match traffic {
         Traffic::Writes => Key::CostWrites,
         Traffic::Reads => Key::CostReads,
@@ -159,14 +159,14 @@ fn slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Slowdown::Stop { before, after } => {
             let time = match before.0 {
                 0 => duration(after),
-                _ => instead_of(text, [before, after]),
+                _ => describe_duration_change(text, [before, after]),
             };
             say!(text, CostStop, traffic, time)
         }
     }
 }
 
-fn instead_of(text: &Text, times: [Millis; 2]) -> String {
+fn describe_duration_change(text: &Text, times: [Millis; 2]) -> String {
     let [before, time] = times.map(duration);
     say!(text, CostInsteadOf, time, before)
 }

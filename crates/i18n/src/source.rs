@@ -149,7 +149,7 @@ fn slots(message: &str, values_only: bool) -> BTreeSet<String> {
 }
 
 /// Checks that a translation has the same keys as the English file, in the same order and with the same placeholders.
-pub fn compare(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
+pub fn check_translation(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
     let mut errors = Vec::new();
     for entry in &english.entries {
         match other.entries.iter().find(|o| o.key == entry.key) {
@@ -199,14 +199,14 @@ pub fn compare(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
 }
 
 /// Formats a language file as a catalogue: one message per line, in key order, without the keys.
-pub fn messages(file: &LanguageFile) -> String {
+pub fn format_catalogue(file: &LanguageFile) -> String {
     let entries = file.entries.iter();
     entries.flat_map(|entry| [&entry.message, "\n"]).collect()
 }
 
 /// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs let the compiler
 /// check `say!` calls.
-pub fn keys(english: &LanguageFile) -> String {
+pub fn generate_key_module(english: &LanguageFile) -> String {
     let [mut variants, mut all, mut structs, mut numbers] = [const { String::new() }; 4];
     let mut names = BTreeSet::new();
     for Entry { key, message, .. } in &english.entries {
@@ -262,7 +262,7 @@ mod tests {
 
     fn against_english(korean: &str) -> Vec<String> {
         match read("ko", "ko.txt", korean) {
-            Ok(source) => compare(&english(), &source),
+            Ok(source) => check_translation(&english(), &source),
             Err(errors) => errors,
         }
     }
@@ -273,7 +273,7 @@ mod tests {
         assert_eq!(against_english(korean), Vec::<String>::new());
         // A slot that only chooses an English plural may be left out.
         assert!(read("en", "a", "A = {n|it|them}").is_ok_and(|en| {
-            read("ko", "b", "A = 그것").is_ok_and(|ko| compare(&en, &ko).is_empty())
+            read("ko", "b", "A = 그것").is_ok_and(|ko| check_translation(&en, &ko).is_empty())
         }));
     }
 
@@ -340,7 +340,7 @@ mod tests {
 
     #[test]
     fn the_table_has_the_keys_and_their_slots() {
-        let table = keys(&english());
+        let table = generate_key_module(&english());
         for part in [
             "\nMoved,\n",
             "Key::Gone,",
@@ -351,7 +351,7 @@ mod tests {
             assert!(table.contains(part), "{part} in {table}");
         }
         assert_eq!(
-            messages(&english()),
+            format_catalogue(&english()),
             "HW moves to {hw}.\n{n} {n|record|records}: {names}\n"
         );
     }

@@ -16,7 +16,7 @@ pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
         .steps
         .iter()
         .map(|step| {
-            let words = step_words(text, &step.action, Some(next_record));
+            let words = describe_action(text, &step.action, Some(next_record));
             next_record = next_record.saturating_add(new_records(step));
             words
         })
@@ -31,7 +31,7 @@ pub fn step_of_run(text: &Text, run: &Run, index: u32) -> String {
     };
     let before = steps.iter().take(index as usize);
     let first_record = before.fold(1_u64, |next, step| next.saturating_add(new_records(step)));
-    step_words(text, &step.action, Some(first_record))
+    describe_action(text, &step.action, Some(first_record))
 }
 
 /// The number of new records that a step sends. A resent batch adds none.
@@ -43,9 +43,9 @@ fn new_records(step: &Step) -> u64 {
 }
 
 /// Describes a script action. For a send, `first_record` is the number of its first record, if that is known.
-pub fn step_words(text: &Text, action: &Action, first_record: Option<u64>) -> String {
+pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) -> String {
     match action {
-        Action::Produce(call) => produce(text, call, first_record),
+        Action::Produce(call) => describe_produce(text, call, first_record),
         Action::Freeze(broker) => say!(text, StepFreeze, broker),
         Action::Thaw(broker) => say!(text, StepThaw, broker),
         Action::Wipe(broker) => say!(text, StepWipe, broker),
@@ -166,7 +166,7 @@ pub fn step_words(text: &Text, action: &Action, first_record: Option<u64>) -> St
     }
 }
 
-fn produce(text: &Text, call: &Produce, first_record: Option<u64>) -> String {
+fn describe_produce(text: &Text, call: &Produce, first_record: Option<u64>) -> String {
     let records = match first_record {
         Some(first) => Arg::Records {
             first,
@@ -203,13 +203,13 @@ pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
         StepOutcome::Impossible(reason) => Some(say!(
             text,
             OutcomeImpossible,
-            reason = skip_reason(text, reason)
+            reason = translate_skip_reason(text, reason)
         )),
     }
 }
 
 /// Translates the simulator's reason for skipping a step. An unknown reason stays in English.
-fn skip_reason(text: &Text, reason: &str) -> String {
+fn translate_skip_reason(text: &Text, reason: &str) -> String {
     match reason {
         "no broker is running" => say!(text, ImpossibleNoBroker),
         "no transaction is open" => say!(text, ImpossibleNoTransaction),

@@ -99,7 +99,7 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     let with = |severity| move |text| Warning { severity, text };
     let mut all = warnings(text, run);
     if let Some(client) = script.client() {
-        let differences = other_clients::differences(text, client, run);
+        let differences = other_clients::describe_differences(text, client, run);
         all.extend(differences.into_iter().map(with(WarningSeverity::Warning)));
         all.extend(other_clients::java_logic_note(text, client).map(with(WarningSeverity::Note)));
     }

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run};
-use highwater_i18n::answer::{Answer, lines};
+use highwater_i18n::answer::{Answer, format_lines};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
 use highwater_summary::{Part, Severity};
@@ -26,7 +26,7 @@ fn run(script: &str, settings: &str) -> Run {
 }
 
 fn words(script: &str, settings: &str) -> String {
-    lines(&Text::english(), &Answer::of(&run(script, settings))).join(" | ")
+    format_lines(&Text::english(), &Answer::of(&run(script, settings))).join(" | ")
 }
 
 /// Checks that the answer has these phrases, separated by " … ", in order.
@@ -348,7 +348,7 @@ fn random_answers_agree_with_their_runs() {
         );
         for text in &languages {
             assert!(
-                !lines(text, &answer).concat().contains(['{', '}']),
+                !format_lines(text, &answer).concat().contains(['{', '}']),
                 "seed {seed}"
             );
         }

@@ -24,9 +24,9 @@ fn assert_lines(cases: &[(&str, &str)]) {
     let found = cases.iter().map(|(script, _)| {
         let found = search(script).unwrap();
         for text in every_language() {
-            assert!(!prevention::line(&text, &found).contains('{'), "{script}");
+            assert!(!prevention::prevented_by_line(&text, &found).contains('{'), "{script}");
         }
-        prevention::line(&Text::english(), &found)
+        prevention::prevented_by_line(&Text::english(), &found)
     });
     let expected = cases
         .iter()
@@ -105,7 +105,7 @@ fn an_endless_stop_is_traded_for_a_risk() {
 fn a_lost_marker_is_a_harm() {
     let script = "set defaults=kafka rf=2 unclean=true isolation.level=read_committed / then begin-transaction / \
                   then produce transactional / then stop 2 / then commit-transaction / then stop 1 / then start 2";
-    let line = prevention::line(&Text::english(), &search(script).unwrap());
+    let line = prevention::prevented_by_line(&Text::english(), &search(script).unwrap());
     assert!(line.contains("Unclean election off (writes"), "{line}");
 }
 
@@ -113,7 +113,7 @@ fn a_lost_marker_is_a_harm() {
 fn a_weaker_setting_is_never_free() {
     let script = "set client=java / at 0ms produce / at 1s stop 3 / at 5s kill 2 / then await-fenced 2 / \
                   then power-loss 1 keep=0 / then await-fenced 1 / then start 2 / then start 1 / then start 3";
-    let line = prevention::line(&Text::english(), &search(script).unwrap());
+    let line = prevention::prevented_by_line(&Text::english(), &search(script).unwrap());
     assert!(
         line.contains("Unclean election on (more risk of loss in other failures)"),
         "{line}"

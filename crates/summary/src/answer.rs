@@ -4,7 +4,7 @@ mod copies;
 mod data;
 mod details;
 mod failures;
-mod harm;
+mod record_problem;
 mod json;
 mod leader_changes;
 mod loss;
@@ -136,12 +136,12 @@ impl Answer {
     }
 
     pub(crate) fn new(facts: Facts<'_>) -> Answer {
-        let harms = harm::harms(facts);
-        let data = (harms.first()).map_or_else(|| Data::unharmed(facts), |harm| harm.data.clone());
+        let record_problems = record_problem::find_all(facts);
+        let data = (record_problems.first()).map_or_else(|| Data::without_record_problems(facts), |problem| problem.data.clone());
         let services = [ServiceDelays::writes(facts), ServiceDelays::reads(facts)];
         let write_stop = services[0].longest_stop();
         let is_during_stop = |at: Millis| {
-            write_stop.is_some_and(|stop| stop.period.start < at && at < stop.period.until())
+            write_stop.is_some_and(|stop| stop.period.start < at && at < stop.period.end_or_forever())
         };
         let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
         let failed = (facts.impact.writes.iter())
@@ -164,8 +164,8 @@ impl Answer {
             cut_off: facts.run.cut_off,
             awaits_transaction_timeout: (facts.impact.open_transaction)
                 .is_some_and(|open| open.expires.is_some()),
-            reasons: reason::reasons(facts, harms.first(), &services, weakest),
-            full: FullVerdict::new(facts, &data, &harms, &services),
+            reasons: reason::choose_reasons(facts, record_problems.first(), &services, weakest),
+            full: FullVerdict::new(facts, &data, &record_problems, &services),
             data,
         }
     }

@@ -224,7 +224,7 @@ pub(crate) fn causes_of(
     let Some(total) = wait.duration() else {
         return Vec::from_iter(intervals.last().and_then(|last| explain(facts, last)));
     };
-    let mut intervals = reassign_blockers(facts, intervals);
+    let mut intervals = attribute_to_deciding_blockers(facts, intervals);
     let mut causes = Vec::new();
     while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
         let (by, mut time) = (span.by.clone(), Millis(0));
@@ -232,7 +232,7 @@ pub(crate) fn causes_of(
             time = time.plus(part.length());
             // Retries split one wait into many intervals. They are joined, because the event that explains the wait is
             // at the end of the last.
-            if (span.until()..span.until().plus(LONG_WAIT)).contains(&part.start) {
+            if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start) {
                 span.end = part.end;
             }
         }
@@ -276,7 +276,7 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
 /// The wait for a dead leader's session counts as a wait for a candidate if no other replica could replace it, because
 /// a shorter session timeout would not have helped. A new controller restarts a follower's session, so the time before
 /// its election counts as a wait for the controller.
-fn reassign_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
+fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
         if let Blocker::Followers(_) = interval.by
@@ -288,7 +288,7 @@ fn reassign_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> 
                 by: Blocker::ControllerDown,
                 ..part
             }));
-            deciding.extend(interval.clipped(elected, interval.until()));
+            deciding.extend(interval.clipped(elected, interval.end_or_forever()));
             continue;
         }
         let irreplaceable = deciding.pop_if(|previous| {

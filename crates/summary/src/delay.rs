@@ -66,7 +66,7 @@ pub fn longest<'a>(
 
 /// The longest wait of at least `SHORTEST_STALL`. Ignores a wait if more than half of it lies within the service stops
 /// of any one list in `stops`.
-pub fn longest_outside<'a>(
+pub fn longest_outside_stops<'a>(
     waits: &[RecordWait<'a>],
     stops: &[&[ServiceStop]],
 ) -> Option<RecordWait<'a>> {
@@ -126,7 +126,7 @@ impl RecordWait<'_> {
 fn explain_delivery_delay(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut stops = facts.index.stops.reads.iter();
     let stop =
-        stops.find(|stop| (stop.period.start..stop.period.until()).contains(&interval.middle()));
+        stops.find(|stop| (stop.period.start..stop.period.end_or_forever()).contains(&interval.middle()));
     match stop {
         Some(stop) => stop.causes.first().cloned(),
         None => explain_consumer_fetch_wait(facts, interval),

@@ -66,7 +66,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The periods in which `blocker` returns `Some` for the cluster's status, each with the returned reason.
-    pub fn intervals(self, blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
+    pub fn blocked_intervals(self, blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
         let spans = self.index.spans(blocker).into_iter();
         let intervals = spans.map(|span| Interval {
             start: span.start,
@@ -94,7 +94,7 @@ impl<'a> Facts<'a> {
 
     /// Takes the one of `records` that was appended most often, and returns the most copies of it in any replica's
     /// final log, but at least 2.
-    pub fn most_copies(self, records: &[u64]) -> usize {
+    pub fn most_copies_in_a_log(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
         let duplicates = all.filter(|r| records.binary_search(&r.record).is_ok());

@@ -26,13 +26,13 @@ impl Period {
         self.duration().unwrap_or(FOREVER)
     }
 
-    pub(crate) fn until(self) -> Millis {
+    pub(crate) fn end_or_forever(self) -> Millis {
         self.end.unwrap_or(FOREVER)
     }
 
     /// How much time the two periods share.
     pub(crate) fn overlap(self, other: Period) -> Millis {
-        (self.until().min(other.until())).since(self.start.max(other.start))
+        (self.end_or_forever().min(other.end_or_forever())).since(self.start.max(other.start))
     }
 }
 
@@ -72,8 +72,8 @@ impl Interval {
         }
     }
 
-    pub fn until(&self) -> Millis {
-        self.period().until()
+    pub fn end_or_forever(&self) -> Millis {
+        self.period().end_or_forever()
     }
 
     pub fn length(&self) -> Millis {
@@ -87,7 +87,7 @@ impl Interval {
 
     /// Whether `at` lies in the second half of the interval, including its end.
     pub fn second_half_contains(&self, at: Millis) -> bool {
-        (self.middle()..=self.until()).contains(&at)
+        (self.middle()..=self.end_or_forever()).contains(&at)
     }
 
     /// The same interval, but starting earlier by `time`.
@@ -100,7 +100,7 @@ impl Interval {
 
     /// The part between `from` and `to`, unless it is empty.
     pub fn clipped(&self, from: Millis, to: Millis) -> Option<Interval> {
-        let (start, end) = (self.start.max(from), self.until().min(to));
+        let (start, end) = (self.start.max(from), self.end_or_forever().min(to));
         (start < end).then(|| Interval {
             start,
             end: (end != FOREVER).then_some(end),
@@ -110,11 +110,11 @@ impl Interval {
 }
 
 /// Sorts intervals, gives overlapping time to the one that began first, and joins adjacent ones with the same blocker.
-pub fn flatten(mut intervals: Vec<Interval>) -> Vec<Interval> {
+pub fn remove_overlaps(mut intervals: Vec<Interval>) -> Vec<Interval> {
     intervals.sort_by_key(|interval| interval.start);
     let mut flat: Vec<Interval> = Vec::new();
     for interval in intervals {
-        let reached = flat.last().map_or(Millis(0), Interval::until);
+        let reached = flat.last().map_or(Millis(0), Interval::end_or_forever);
         let Some(rest) = interval.clipped(reached, FOREVER) else {
             continue;
         };
@@ -126,22 +126,22 @@ pub fn flatten(mut intervals: Vec<Interval>) -> Vec<Interval> {
     flat
 }
 
-/// The intervals of all `waits`, sorted and without overlaps. See [`flatten`].
+/// The intervals of all `waits`, sorted and without overlaps. See [`remove_overlaps`].
 pub fn intervals_of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
     let holds = waits.flat_map(|wait| &wait.holds);
-    flatten(holds.map(Interval::from).collect())
+    remove_overlaps(holds.map(Interval::from).collect())
 }
 
 /// The parts of `intervals` outside `covered`. Both must be sorted and free of overlaps.
-pub fn outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
+pub fn parts_outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
     let mut parts = Vec::new();
     for interval in intervals {
-        let first = covered.partition_point(|cover| cover.until() <= interval.start);
+        let first = covered.partition_point(|cover| cover.end_or_forever() <= interval.start);
         let covers = covered[first..].iter();
         let mut from = interval.start;
-        for cover in covers.take_while(|cover| cover.start < interval.until()) {
+        for cover in covers.take_while(|cover| cover.start < interval.end_or_forever()) {
             parts.extend(interval.clipped(from, cover.start));
-            from = cover.until();
+            from = cover.end_or_forever();
         }
         parts.extend(interval.clipped(from, FOREVER));
     }
@@ -150,8 +150,8 @@ pub fn outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
 
 /// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of `first` is kept.
 pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
-    let rest = outside(second, &first);
-    flatten([first, rest].concat())
+    let rest = parts_outside(second, &first);
+    remove_overlaps([first, rest].concat())
 }
 
 /// One or more adjacent intervals in which a client got no ack or record. A long gap becomes a service stop.
@@ -160,11 +160,11 @@ pub struct Gap(Vec<Interval>);
 
 impl Gap {
     /// Joins adjacent intervals into gaps. A gap also ends at each time in `served`, the sorted times of acks or reads.
-    pub fn all(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
+    pub fn from_intervals(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {
             let later = &served[served.partition_point(|at| *at <= interval.start)..];
-            let breaks = later.iter().take_while(|at| **at < interval.until());
+            let breaks = later.iter().take_while(|at| **at < interval.end_or_forever());
             let mut from = interval.start;
             for &to in breaks.chain([&FOREVER]) {
                 let Some(part) = interval.clipped(std::mem::replace(&mut from, to), to) else {
@@ -218,7 +218,7 @@ mod tests {
     }
 
     fn covering(intervals: &[Interval], at: u64) -> Vec<&Interval> {
-        let covers = |interval: &&Interval| (interval.start.0..interval.until().0).contains(&at);
+        let covers = |interval: &&Interval| (interval.start.0..interval.end_or_forever().0).contains(&at);
         intervals.iter().filter(covers).collect()
     }
 
@@ -230,7 +230,7 @@ mod tests {
     fn flattening_gives_each_millisecond_to_the_interval_that_began_first() {
         for seed in 0..200 {
             let intervals = random_intervals(&mut Random::new(seed));
-            let flat = flatten(intervals.clone());
+            let flat = remove_overlaps(intervals.clone());
             for at in 0..HORIZON {
                 let first = covering(&intervals, at).into_iter().min_by_key(|i| i.start);
                 let expected = Vec::from_iter(first.map(|interval| &interval.by));
@@ -248,7 +248,7 @@ mod tests {
             let shared = Vec::from_iter(shared);
             let (overlap, clipped) = (
                 a.period().overlap(b.period()),
-                a.clipped(b.start, b.until()),
+                a.clipped(b.start, b.end_or_forever()),
             );
             assert_eq!(
                 clipped.as_ref().map(|part| part.start.0),
@@ -287,7 +287,7 @@ mod tests {
     fn an_overlay_prefers_the_first_list() {
         for seed in 0..200 {
             let random = &mut Random::new(seed);
-            let [upper, lower] = [(); 2].map(|()| flatten(random_intervals(random)));
+            let [upper, lower] = [(); 2].map(|()| remove_overlaps(random_intervals(random)));
             let both = overlay(upper.clone(), &lower);
             for at in 0..HORIZON {
                 let mut expected = [reasons(&upper, at), reasons(&lower, at)].concat();
@@ -301,12 +301,12 @@ mod tests {
     fn gaps_cover_the_blocked_time_and_break_only_where_the_client_was_served() {
         for seed in 0..200 {
             let random = &mut Random::new(seed);
-            let blocked = flatten(random_intervals(random));
+            let blocked = remove_overlaps(random_intervals(random));
             let served: Vec<Millis> = (0..HORIZON)
                 .filter(|_| random.once_in(6))
                 .map(Millis)
                 .collect();
-            let gaps = Gap::all(&blocked, &served);
+            let gaps = Gap::from_intervals(&blocked, &served);
             let parts: Vec<Interval> = gaps.iter().flat_map(|gap| gap.0.clone()).collect();
             for at in 0..HORIZON {
                 assert_eq!(reasons(&parts, at), reasons(&blocked, at), "seed {seed}");

@@ -21,7 +21,7 @@ use crate::{Prominence, Service, Summary};
 const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
 /// Whether a run has so many sends that they are treated as steady traffic, and get no scenes of their own.
-pub fn has_traffic(run: &Run) -> bool {
+pub fn has_steady_traffic(run: &Run) -> bool {
     let steps = run.scenario.steps.iter();
     let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
     sends.count() > MAX_SENDS_WITH_OWN_SCENES
@@ -106,9 +106,9 @@ impl Scenes {
         impact: &Impact,
         summary: &Summary,
     ) -> Scenes {
-        let mut scenes = Scenes(builder::scenes(script, run, &summary.index.stops));
+        let mut scenes = Scenes(builder::build_scenes(script, run, &summary.index.stops));
         scenes.set_ends(run);
-        causes::mark(&mut scenes, run, verdict, impact, summary);
+        causes::assign_roles(&mut scenes, run, verdict, impact, summary);
         scenes
     }
 
@@ -138,7 +138,7 @@ impl Scenes {
 
     /// Returns each scene's position in the script: the last step that opened a scene, and the number of timer and
     /// recovery scenes since. Scenes of two runs of one script correspond if their positions are equal.
-    pub fn places(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
+    pub fn script_positions(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
         self.0.iter().scan((None, 0), |place, scene| {
             *place = match scene.opening {
                 Opening::Start => (None, 0),

@@ -64,13 +64,13 @@ pub enum HypotheticalSend {
 impl Stops {
     pub(crate) fn new(facts: Facts<'_>) -> Stops {
         Stops {
-            writes: writes::stops(facts),
-            reads: reads::stops(facts),
+            writes: writes::find_stops(facts),
+            reads: reads::find_stops(facts),
         }
     }
 
     /// The stops of `service` that last at least [`LONG_WAIT`].
-    pub fn long(&self, service: Service) -> impl Iterator<Item = &ServiceStop> {
+    pub fn long_stops(&self, service: Service) -> impl Iterator<Item = &ServiceStop> {
         let stops = match service {
             Service::Writes => &self.writes,
             Service::Reads => &self.reads,

@@ -42,18 +42,18 @@ impl SettingsChange {
         Some(Answer::of(&sim::run(self.apply(script)?.scenario())))
     }
 
-    fn sets(&self, name: &str) -> bool {
+    fn has_setting(&self, name: &str) -> bool {
         self.pairs().any(|(own, _)| own == name)
     }
 
     /// Whether this change sets every setting that `other` does.
-    pub(crate) fn covers(&self, other: &SettingsChange) -> bool {
-        other.pairs().all(|(name, _)| self.sets(name))
+    pub(crate) fn has_all_settings_of(&self, other: &SettingsChange) -> bool {
+        other.pairs().all(|(name, _)| self.has_setting(name))
     }
 
     /// Both changes together. Returns `None` if they have a setting in common.
     pub(crate) fn merged(&self, other: &SettingsChange) -> Option<SettingsChange> {
-        let overlaps = other.pairs().any(|(name, _)| self.sets(name));
+        let overlaps = other.pairs().any(|(name, _)| self.has_setting(name));
         (!overlaps).then(|| self.pairs().chain(other.pairs()).collect())
     }
 }
@@ -112,7 +112,7 @@ pub struct AnswerDiff([PartChange; 4]);
 
 impl AnswerDiff {
     /// The parts of an answer, in order of how serious a difference in them is, the most serious first.
-    pub const BY_WEIGHT: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
+    pub const PARTS_BY_SERIOUSNESS: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
     /// Compares the answers part by part. [`PartChange::Better`] means that `after` is the better one.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
@@ -141,7 +141,7 @@ impl AnswerDiff {
 
     /// The most serious part that differs.
     pub fn most_serious_change(self) -> Option<Part> {
-        (AnswerDiff::BY_WEIGHT.into_iter()).find(|part| self.differs(*part))
+        (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter()).find(|part| self.differs(*part))
     }
 }
 

@@ -77,8 +77,8 @@ impl Narrator<'_> {
                 reason,
                 election,
             } => {
-                let change = self.partition_change(before, after, *election);
-                let reason = self.change_reason(event, *reason);
+                let change = self.describe_partition_change(before, after, *election);
+                let reason = self.describe_change_reason(event, *reason);
                 say!(text, ReasonAndText, text = change, reason)
             }
             EventKind::AlterPartitionRefused { broker, error } => {
@@ -107,7 +107,7 @@ impl Narrator<'_> {
     }
 
     /// Describes a change to the partition's state. Omits the final period, because the caller appends the reason.
-    fn partition_change(
+    fn describe_partition_change(
         &self,
         before: &PartitionState,
         after: &PartitionState,
@@ -157,7 +157,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn change_reason(&self, event: &Event, reason: ChangeReason) -> String {
+    fn describe_change_reason(&self, event: &Event, reason: ChangeReason) -> String {
         let text = self.text;
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),
@@ -227,7 +227,7 @@ impl Narrator<'_> {
             EventKind::ConsumerSentTo { broker, by, .. } => {
                 say!(text, ConsumerSentTo, broker, leader = by)
             }
-            EventKind::QueryAnswered { answer, .. } => self.query_answer(answer),
+            EventKind::QueryAnswered { answer, .. } => self.describe_query_answer(answer),
             EventKind::TransactionChanged { transaction, state } => match state {
                 TransactionState::Began => say!(text, TransactionBegan, transaction),
                 TransactionState::Committed => say!(text, TransactionCommitted, transaction),
@@ -237,7 +237,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn query_answer(&self, answer: &QueryAnswer) -> String {
+    fn describe_query_answer(&self, answer: &QueryAnswer) -> String {
         let text = self.text;
         match answer {
             QueryAnswer::Fetch {

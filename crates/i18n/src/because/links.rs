@@ -94,24 +94,24 @@ const FOLDERS: [(&str, &[&str]); 12] = [
 
 /// Links to the Kafka source behind an event. For a send, a lost message or a scripted broker stop, the links point to
 /// the code that handles it.
-pub fn of(event: &Event) -> Vec<SourceLink> {
+pub fn for_event(event: &Event) -> Vec<SourceLink> {
     match (&event.kind, event.cause.rule) {
-        (EventKind::ProduceCalled { .. }, _) => of_source("KafkaProducer.send", None),
-        (EventKind::MessageLost { .. }, _) => of_source("NetworkClient.processDisconnection", None),
-        (EventKind::BrokerStopped { how, .. }, Rule::Script) => of_rule(match how {
+        (EventKind::ProduceCalled { .. }, _) => for_source("KafkaProducer.send", None),
+        (EventKind::MessageLost { .. }, _) => for_source("NetworkClient.processDisconnection", None),
+        (EventKind::BrokerStopped { how, .. }, Rule::Script) => for_rule(match how {
             Stop::Clean => Rule::HwCheckpoint,
             _ => Rule::SessionExpired,
         }),
-        (_, rule) => of_rule(rule),
+        (_, rule) => for_rule(rule),
     }
 }
 
-fn of_rule(rule: Rule) -> Vec<SourceLink> {
-    of_source(rule.source(), rule.kip())
+fn for_rule(rule: Rule) -> Vec<SourceLink> {
+    for_source(rule.source(), rule.kip())
 }
 
 /// Links to a Kafka method or config, if `source` names one, and to the KIP, if any.
-fn of_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
+fn for_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
     let mut links = Vec::new();
     if let Some(path) = source
         .split_once('.')
@@ -158,7 +158,7 @@ mod tests {
     #[test]
     fn every_rule_of_kafka_has_a_link_to_its_class() {
         for rule in Rule::ALL {
-            let links = of_rule(*rule);
+            let links = for_rule(*rule);
             let outside = ["script", "start", "link"].contains(&rule.source());
             assert_eq!(links.is_empty(), outside, "{rule:?}");
             if !outside {
@@ -179,7 +179,7 @@ mod tests {
 
     #[test]
     fn a_rule_of_a_kip_names_it() {
-        let labels: Vec<String> = of_rule(Rule::ElectFromElr)
+        let labels: Vec<String> = for_rule(Rule::ElectFromElr)
             .into_iter()
             .map(|l| l.label)
             .collect();

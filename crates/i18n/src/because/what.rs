@@ -5,7 +5,7 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};
 
 use super::numbers::find_input;
-use super::{Narrator, payload};
+use super::{Narrator, payload_arg};
 use crate::describe::config_value;
 use crate::say;
 use crate::step::step_of_run;
@@ -176,7 +176,7 @@ impl Narrator<'_> {
                 send,
                 leo,
             } => {
-                let records = payload(batch);
+                let records = payload_arg(batch);
                 let offsets = batch.base..batch.end();
                 let is_own = matches!(event.cause.rule, Rule::LeaderAppend | Rule::Transaction);
                 if send.is_some() || is_own {

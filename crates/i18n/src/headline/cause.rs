@@ -7,17 +7,17 @@ use crate::impact::duration;
 use crate::{Text, kafka_names, say};
 
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
-pub fn clause(text: &Text, found: &WaitCause) -> String {
-    let cause = condition(text, &found.cause);
+pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
+    let cause = describe_condition(text, &found.cause);
     match &found.limit {
-        Some(found) => say!(text, CauseWithLimit, cause, limit = limit(text, found)),
+        Some(found) => say!(text, CauseWithLimit, cause, limit = describe_limit(text, found)),
         None => cause,
     }
 }
 
 /// Formats a timeout's name and value. Adds why the actual wait can differ: the timeout counts from the last heartbeat,
 /// or is checked only periodically.
-pub fn limit(text: &Text, limit: &Limit) -> String {
+pub fn describe_limit(text: &Text, limit: &Limit) -> String {
     let (setting, value) = (
         kafka_names::name(text, limit.setting),
         duration(limit.value),
@@ -35,7 +35,7 @@ pub fn limit(text: &Text, limit: &Limit) -> String {
     words
 }
 
-fn condition(text: &Text, cause: &Cause) -> String {
+fn describe_condition(text: &Text, cause: &Cause) -> String {
     match cause {
         &Cause::LeaderSession { broker, dead: true } => say!(text, CauseDeadLeader, broker),
         &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),

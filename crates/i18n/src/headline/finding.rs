@@ -5,8 +5,8 @@ use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{Finding, HypotheticalSend, Part};
 
-use super::cause::{self, clause};
-use crate::answer::hypothetical_send;
+use super::cause::{self, cause_clause};
+use crate::answer::describe_hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::duration;
 use crate::{Text, say};
@@ -14,7 +14,7 @@ use crate::{Text, say};
 pub fn sentence(text: &Text, finding: &Finding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::Data(found) => data(text, found),
+        Finding::Data(found) => data_sentence(text, found),
         Finding::Survived(1) => say!(text, SafeOne),
         Finding::Survived(2) => say!(text, SafeBoth),
         Finding::Survived(n) => say!(text, Safe, n),
@@ -131,7 +131,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             LeaderLostContact,
             broker,
             at = duration(*at),
-            setting = cause::limit(text, limit)
+            setting = cause::describe_limit(text, limit)
         ),
         Finding::CutOffFromFollowers(brokers) => {
             say!(text, LeaderCutOff, brokers = broker_list(brokers))
@@ -151,17 +151,17 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             }
         }
         Finding::Because(found) => {
-            let cause = clause(text, found);
+            let cause = cause_clause(text, found);
             match found.share {
                 Some(share) => say!(text, CausePart, time = duration(share), cause),
                 None => say!(text, CauseWhole, cause),
             }
         }
         Finding::StillStoppedBecause(Part::Writes, found) => {
-            say!(text, CauseOfWrites, cause = clause(text, found))
+            say!(text, CauseOfWrites, cause = cause_clause(text, found))
         }
         Finding::StillStoppedBecause(_, found) => {
-            say!(text, CauseOfReads, cause = clause(text, found))
+            say!(text, CauseOfReads, cause = cause_clause(text, found))
         }
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
@@ -229,7 +229,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
     }
 }
 
-fn data(text: &Text, data: &Data) -> String {
+fn data_sentence(text: &Text, data: &Data) -> String {
     let names = Arg::RecordList;
     match data {
         Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records = names(records)),
@@ -278,7 +278,7 @@ fn outage_sentence(
             say!(
                 text,
                 CauseWhole,
-                cause = hypothetical_send(text, send, time)
+                cause = describe_hypothetical_send(text, send, time)
             )
         }
         (Part::Writes, Some(time), _) => say!(text, OutageWrites, time = duration(time)),

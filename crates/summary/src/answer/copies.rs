@@ -37,7 +37,7 @@ pub(super) struct WeakestAck {
 
 impl WeakestAck {
     pub fn of(facts: Facts<'_>) -> Option<WeakestAck> {
-        let (fewest, record, sent) = fewest_holders(facts)?;
+        let (fewest, record, sent) = find_ack_with_fewest_copies(facts)?;
         let at = facts.run.events.get(sent.0 as usize)?.at;
         let replicas = facts.partition_at(at).replicas.len().max(fewest);
         let copies = Copies { fewest, replicas };
@@ -53,7 +53,7 @@ impl WeakestAck {
 }
 
 /// The smallest number of logs that held a record at its ack, that record, and the event that sent the ack.
-fn fewest_holders(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
+fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
     let run = facts.run;
     let records = facts.verdict.records.iter();
     let mut acks: Vec<(EventId, u64)> = records

@@ -52,7 +52,7 @@ pub enum Data {
 
 impl Data {
     /// Classifies a run in which no record was lost, duplicated, reordered, skipped or left with an unknown outcome.
-    pub(super) fn unharmed(facts: Facts<'_>) -> Data {
+    pub(super) fn without_record_problems(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
         if facts.has_no_records() {
             Data::NothingSent
@@ -66,7 +66,7 @@ impl Data {
     }
 
     /// Describes the loss of `records`, together with any lost records that were committed before the first step.
-    pub(super) fn loss(facts: Facts<'_>, records: Records, acknowledged: bool) -> Data {
+    pub(super) fn from_lost_records(facts: Facts<'_>, records: Records, acknowledged: bool) -> Data {
         let initial = facts.verdict.lost_initial_count();
         let first_initial = facts.verdict.lost_initial.first().map(|range| range.start);
         let has_initial = |log: &Log| {
@@ -92,7 +92,7 @@ impl Data {
     }
 
     /// The lost records that the script sent.
-    pub fn lost(&self) -> &[u64] {
+    pub fn lost_records(&self) -> &[u64] {
         match self {
             Data::Lost { records, .. } => records,
             _ => &[],

@@ -1,20 +1,20 @@
 //! Lists the findings of the full verdict: each problem with its causes, the most serious first.
 
-use super::failures::failures;
-use super::harm::DataHarm;
-use super::leader_changes::{is_handover, leader_lost_contact};
-use super::loss::lossless_election;
+use super::failures::failed_send_findings;
+use super::record_problem::RecordProblem;
+use super::leader_changes::{is_handover, leader_lost_contact_findings};
+use super::loss::lossless_election_finding;
 use super::reason::cause_findings;
 use super::service::ServiceDelays;
 use super::{Data, Part, notes};
 use crate::cause::Cause;
-use crate::delay::longest_outside;
+use crate::delay::longest_outside_stops;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT};
 use crate::stops::ServiceStop;
 
 /// The full verdict lists at most this many stops of writes, and as many of reads. It keeps the longest.
-const MAX_STOPS: usize = 8;
+const MAX_LISTED_STOPS: usize = 8;
 
 /// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,35 +29,35 @@ impl FullVerdict {
     pub(super) fn new(
         facts: Facts<'_>,
         data: &Data,
-        harms: &[DataHarm],
+        record_problems: &[RecordProblem],
         [writes, reads]: &[ServiceDelays<'_>; 2],
     ) -> FullVerdict {
-        let of_harm = |harm: &DataHarm| {
-            let (first, others) = harm.statements.split_at(1);
-            [first, &harm.causes, others].concat()
+        let of_problem = |problem: &RecordProblem| {
+            let (first, others) = problem.statements.split_at(1);
+            [first, &problem.causes, others].concat()
         };
-        let mut problems: Vec<Vec<Finding>> = harms.iter().map(of_harm).collect();
-        problems.extend(notes::falling_latest_offset(facts));
+        let mut problems: Vec<Vec<Finding>> = record_problems.iter().map(of_problem).collect();
+        problems.extend(notes::falling_latest_offset_findings(facts));
         problems.extend(stop_findings(writes, &[]));
         problems.extend(stop_findings(reads, writes.stops));
-        problems.extend(failures(facts));
-        problems.extend(controller_down(facts, writes).map(|finding| vec![finding]));
-        problems.extend(notes::stuck_reassignment(facts).map(|finding| vec![finding]));
+        problems.extend(failed_send_findings(facts));
+        problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
+        problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));
         problems.extend(wait_findings(facts, writes, reads));
-        problems.extend(leader_lost_contact(facts));
-        problems.extend(notes::unenforced_min_isr(facts));
+        problems.extend(leader_lost_contact_findings(facts));
+        problems.extend(notes::unenforced_min_isr_findings(facts));
 
         let uneventful = problems.is_empty();
-        let mut title = Vec::from_iter(absence_of_loss(facts, data, uneventful));
+        let mut title = Vec::from_iter(no_loss_finding(facts, data, uneventful));
         let outages = &facts.impact.outages;
         if uneventful && !outages.is_empty() && outages.iter().all(|o| is_handover(facts, o)) {
             title.push(Finding::NoOutage);
         }
         let mut problems = problems.into_iter().flatten();
         title.extend(problems.next());
-        let notes = lossless_election(facts).into_iter();
+        let notes = lossless_election_finding(facts).into_iter();
         let mut details = Vec::new();
-        for finding in problems.chain(notes).chain(notes::notes(facts, uneventful)) {
+        for finding in problems.chain(notes).chain(notes::informational_findings(facts, uneventful)) {
             if !title.contains(&finding) && !details.contains(&finding) {
                 details.push(finding);
             }
@@ -68,7 +68,7 @@ impl FullVerdict {
 
 /// The finding that says that nothing was lost, worded as strongly as the run justifies. `None` after a loss or in an
 /// incomplete run. `uneventful` means that the run has no other problem.
-fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
+fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
     let records = &facts.verdict.records;
     let dropped_some =
         (records.iter()).any(|r| !r.in_final_log && (r.unknown || !r.appended.is_empty()));
@@ -95,7 +95,7 @@ fn stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<V
         let causes = overlapping.flat_map(|other| &other.causes);
         (stop.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
     };
-    let listed = stops.into_iter().take(MAX_STOPS).enumerate();
+    let listed = stops.into_iter().take(MAX_LISTED_STOPS).enumerate();
     listed
         .filter(|(rank, stop)| (*rank == 0 || stop.length() >= LONG_WAIT) && !is_reported(stop))
         .map(|(rank, stop)| {
@@ -117,9 +117,9 @@ fn wait_findings(
     writes: &ServiceDelays<'_>,
     reads: &ServiceDelays<'_>,
 ) -> Vec<Vec<Finding>> {
-    let ack = longest_outside(&writes.waits, &[writes.stops]);
+    let ack = longest_outside_stops(&writes.waits, &[writes.stops]);
     // With acks=all one stall delays both the producer and the consumer, and is reported once.
-    let read = longest_outside(&reads.waits, &[writes.stops, reads.stops]).filter(|read| {
+    let read = longest_outside_stops(&reads.waits, &[writes.stops, reads.stops]).filter(|read| {
         ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
     });
     let waits = [
@@ -138,7 +138,7 @@ fn wait_findings(
 }
 
 /// Reports a controller that is down at the end, unless that is already a cause of the last stop of writes.
-fn controller_down(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
+fn controller_down_finding(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
     let mut causes = writes
         .stops
         .last()

@@ -17,7 +17,7 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
 }
 
 /// Groups unacknowledged records by error, and returns the findings for each group.
-pub fn failures(facts: Facts<'_>) -> Vec<Vec<Finding>> {
+pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
         if record.acknowledged.is_none()

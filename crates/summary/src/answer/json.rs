@@ -21,7 +21,7 @@ impl From<&Answer> for AnswerJson {
             None => Some(0),
         };
         AnswerJson {
-            lost: answer.data.lost().to_vec(),
+            lost: answer.data.lost_records().to_vec(),
             fewest_copies: answer.copies.map(|copies| copies.fewest),
             writes_stopped_ms: ms(answer.writes.stop),
             reads_stopped_ms: ms(answer.reads.stop),

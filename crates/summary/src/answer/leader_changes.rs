@@ -22,7 +22,7 @@ fn events_at_outage_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] 
 }
 
 /// The leader whose session expired in the millisecond in which this outage began, if there is one.
-fn expired_leader(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
+fn leader_with_expired_session(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
     let leader = facts
         .partition_at(outage.wait.start.since(Millis(1)))
         .leader?;
@@ -48,20 +48,20 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
         )
     };
     is_brief_leader_change(outage)
-        && expired_leader(facts, outage).is_none()
+        && leader_with_expired_session(facts, outage).is_none()
         && !events_at_outage_start(facts, outage).iter().any(is_unclean)
 }
 
 /// Reports a leader whose session expired while clients could still reach it. The leader kept responding, so clients
 /// saw only the brief gap of a leader change.
-pub fn leader_lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
+pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut brief = facts
         .impact
         .outages
         .iter()
         .filter(|outage| is_brief_leader_change(outage));
     let (broker, at) =
-        brief.find_map(|outage| Some((expired_leader(facts, outage)?, outage.wait.start)))?;
+        brief.find_map(|outage| Some((leader_with_expired_session(facts, outage)?, outage.wait.start)))?;
     let (status, node) = (facts.index.at(at), Node::Broker(broker));
     let followers = facts
         .partition_at(at.since(Millis(1)))
@@ -81,7 +81,7 @@ pub fn leader_lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
 }
 
 /// Reports the planned leader changes in one finding. `None` if there were none.
-pub fn handover(facts: Facts<'_>) -> Option<Finding> {
+pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
     let outages = facts.impact.outages.iter();
     let waits: Vec<_> = outages
         .filter(|outage| is_handover(facts, outage))

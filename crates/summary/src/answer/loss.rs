@@ -11,9 +11,9 @@ use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
 /// The causes of all losses. `vanished` are the `acks=0` records that are missing and never became readable.
-pub fn causes(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
-    let mut causes = Vec::from_iter(premature_acks(facts));
-    causes.extend(committed_loss(facts).into_iter().flatten());
+pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
+    let mut causes = Vec::from_iter(explain_uncommitted_loss(facts));
+    causes.extend(explain_committed_loss(facts).into_iter().flatten());
     let unstored = facts.records(&|r| r.lost.is_some() && r.appended.is_empty());
     causes.extend(unstored.map(Finding::MistakenForRetry));
     let has_vanished = |r: &RecordVerdict| vanished.binary_search(&r.record).is_ok();
@@ -29,7 +29,7 @@ pub fn causes(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
 }
 
 /// Explains the loss of `acks=1` records that were acknowledged but never committed.
-fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
+fn explain_uncommitted_loss(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
     let premature = |r: &RecordVerdict| {
         r.lost.is_some()
             && r.acknowledged.is_some()
@@ -58,7 +58,7 @@ fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
         .records
         .iter()
         .find(|r| premature(r) && deposed_leader(r).is_none());
-    let crashed = first.is_some_and(|record| leader_crashed(facts, record));
+    let crashed = first.is_some_and(|record| has_leader_crashed(facts, record));
     early
         .map(move |records| Finding::EarlyAck { records, crashed })
         .into_iter()
@@ -66,7 +66,7 @@ fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
 }
 
 /// Whether the broker that appended a record crashed between the append and the loss.
-fn leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
+fn has_leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
     let (Some(append), Some(lost)) = (record.appended.last(), record.lost) else {
         return false;
     };
@@ -77,7 +77,7 @@ fn leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
 }
 
 /// Explains the first loss of a committed record.
-fn committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
+fn explain_committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let events = &facts.run.events;
     if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
         let (append, lost) = (record.appended.last()?, record.lost?.event);
@@ -87,18 +87,18 @@ fn committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
             && !matches!(since_append.last()?.kind, EventKind::BecameLeader { .. });
         return match awaits_election {
             true => Some(vec![Finding::NoElectableCopy]),
-            false => loss_cause(since_append, append.offset, records),
+            false => explain_loss_at_offset(since_append, append.offset, records),
         };
     }
     let offset = facts.verdict.lost_initial.first()?.start;
     let lacks_it = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset);
     let EventId(lost) = events.iter().find(lacks_it).or(events.last())?.id;
-    loss_cause(&events[..=lost as usize], offset, Vec::new())
+    explain_loss_at_offset(&events[..=lost as usize], offset, Vec::new())
 }
 
 /// Finds why the record at `offset` was lost, searching backwards from the loss, which is the last of `events`. If the
 /// loss is a leader change, only the new leader's history is considered.
-fn loss_cause(events: &[Event], offset: Offset, records: Records) -> Option<Vec<Finding>> {
+fn explain_loss_at_offset(events: &[Event], offset: Offset, records: Records) -> Option<Vec<Finding>> {
     let new_leader = match events.last()?.kind {
         EventKind::BecameLeader { broker, .. } => Some(broker),
         _ => None,
@@ -162,7 +162,7 @@ pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
 }
 
 /// Reports a leader elected from outside the ISR, if no committed record was lost.
-pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
+pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;
     }

@@ -7,28 +7,28 @@ use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
 use highwater_core::scenario::Action;
 
 use super::Data;
-use super::leader_changes::handover;
+use super::leader_changes::handover_finding;
 use super::loss::has_lost_committed_records;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 
 /// Returns informational findings. A run without problems (`uneventful`) also gets details such as its latency.
-pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding> {
+pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding> {
     let mut notes = vec![
-        aborted(facts),
-        open_transaction(facts),
+        aborted_records_finding(facts),
+        open_transaction_finding(facts),
         facts
             .records(&|r| r.deleted.is_some())
             .map(Finding::Deleted),
-        finished_reassignment(facts),
-        handover(facts),
-        unconfirmed(facts),
+        finished_reassignment_finding(facts),
+        handover_finding(facts),
+        acks_zero_finding(facts),
         forces_event_order(facts).then_some(Finding::ForcedOrder),
     ];
     if uneventful {
         notes.extend([
-            latency(facts),
-            acked_without(facts),
+            latency_finding(facts),
+            smallest_isr_commit_finding(facts),
             facts.has_no_records().then_some(Finding::SendHint),
         ]);
     }
@@ -36,12 +36,12 @@ pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding
 }
 
 /// Reports the records of aborted transactions that are still in the log.
-pub fn aborted(facts: Facts<'_>) -> Option<Finding> {
+pub fn aborted_records_finding(facts: Facts<'_>) -> Option<Finding> {
     let records = facts.records(&|r| facts.is_aborted(r) && r.in_final_log)?;
     Some(Finding::Aborted(records))
 }
 
-fn open_transaction(facts: Facts<'_>) -> Option<Finding> {
+fn open_transaction_finding(facts: Facts<'_>) -> Option<Finding> {
     let open = facts.impact.open_transaction?;
     Some(Finding::TransactionOpen {
         number: open.number,
@@ -50,7 +50,7 @@ fn open_transaction(facts: Facts<'_>) -> Option<Finding> {
     })
 }
 
-fn finished_reassignment(facts: Facts<'_>) -> Option<Finding> {
+fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     if facts.final_cluster().controller.partition.is_reassigning() {
         return None;
     }
@@ -75,7 +75,7 @@ fn finished_reassignment(facts: Facts<'_>) -> Option<Finding> {
 }
 
 /// Reports whether the records sent with `acks=0` are all in the log. `None` if there are no such records.
-pub fn unconfirmed(facts: Facts<'_>) -> Option<Finding> {
+pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     facts.records(&|r| facts.is_unconfirmed(r))?;
     Some(
         match facts.records(&|r| facts.is_unconfirmed(r) && !r.in_final_log) {
@@ -86,7 +86,7 @@ pub fn unconfirmed(facts: Facts<'_>) -> Option<Finding> {
 }
 
 /// Reports the replicas that were missing from the smallest ISR with which an `acks=all` write was committed.
-pub fn acked_without(facts: Facts<'_>) -> Option<Finding> {
+pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
     let writes = facts
         .verdict
         .records
@@ -116,7 +116,7 @@ pub fn acked_without(facts: Facts<'_>) -> Option<Finding> {
     })
 }
 
-fn latency(facts: Facts<'_>) -> Option<Finding> {
+fn latency_finding(facts: Facts<'_>) -> Option<Finding> {
     Some(Finding::Latency {
         ack: facts.impact.longest_ack()?.1.duration()?,
         hidden: facts.impact.longest_hidden()?.1.duration()?,
@@ -133,7 +133,7 @@ fn forces_event_order(facts: Facts<'_>) -> bool {
             .any(|step| matches!(step.action, Action::HoldMetadata(_)))
 }
 
-pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
+pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut answers = Vec::new();
     for event in &facts.run.events {
         let EventKind::QueryAnswered {
@@ -160,7 +160,7 @@ pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
 }
 
 /// Reports an ISR below `min.insync.replicas` that did not stop writes, because no write used `acks=all`.
-pub fn unenforced_min_isr(facts: Facts<'_>) -> Option<Vec<Finding>> {
+pub fn unenforced_min_isr_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut outages = facts.impact.outages.iter();
     outages
         .any(|outage| !outage.stops_writes && outage.wait.length() >= NOTICEABLE)
@@ -168,7 +168,7 @@ pub fn unenforced_min_isr(facts: Facts<'_>) -> Option<Vec<Finding>> {
 }
 
 /// Reports a reassignment that has not completed, with the brokers that it waits for.
-pub fn stuck_reassignment(facts: Facts<'_>) -> Option<Finding> {
+pub fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     let partition = &facts.index.last().partition;
     let is_awaited = |id: &_| !partition.removing.contains(id) && !partition.isr.contains(*id);
     let awaited = partition.replicas.iter().copied().filter(is_awaited);

@@ -4,10 +4,10 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
-use super::failures::failures;
-use super::harm::DataHarm;
-use super::leader_changes::handover;
-use super::loss::lossless_election;
+use super::failures::failed_send_findings;
+use super::record_problem::RecordProblem;
+use super::leader_changes::handover_finding;
+use super::loss::lossless_election_finding;
 use super::notes;
 use super::service::ServiceDelays;
 use crate::cause::{Cause, WaitCause};
@@ -20,14 +20,14 @@ const MAX_CAUSES: usize = 2;
 
 /// Chooses the causes of `problem`, the worst problem with records, and of a service stop that outlasts the run. If
 /// there is no such problem or it has no causes, chooses those of the longest stop or wait.
-pub(super) fn reasons(
+pub(super) fn choose_reasons(
     facts: Facts<'_>,
-    harm: Option<&DataHarm>,
+    problem: Option<&RecordProblem>,
     services: &[ServiceDelays<'_>; 2],
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
-    let of_harm = harm.iter().flat_map(|harm| &harm.causes);
-    let mut reasons: Vec<Finding> = of_harm.take(MAX_CAUSES).cloned().collect();
+    let of_problem = problem.iter().flat_map(|problem| &problem.causes);
+    let mut reasons: Vec<Finding> = of_problem.take(MAX_CAUSES).cloned().collect();
     if !reasons.is_empty() {
         let is_new =
             |found: &Finding| !reasons.iter().any(|r| r.wait_cause() == found.wait_cause());
@@ -39,13 +39,13 @@ pub(super) fn reasons(
         return reasons;
     }
     // An election from outside the ISR is worth naming: without it, writes would have stopped for longer.
-    reasons.extend(lossless_election(facts));
+    reasons.extend(lossless_election_finding(facts));
     match services.iter().find_map(explain_lasting_stop) {
         Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
         _ => reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len())),
     }
     if reasons.is_empty() {
-        reasons.extend(describe_quiet_run(facts, weakest));
+        reasons.extend(fallback_reason(facts, weakest));
     }
     reasons
 }
@@ -107,7 +107,7 @@ fn explain_delay(
                 share: None,
                 ..other.clone()
             })),
-            None => handover(facts).filter(|_| is_failover),
+            None => handover_finding(facts).filter(|_| is_failover),
         });
     }
     reasons
@@ -129,16 +129,16 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
 }
 
 /// Chooses the most informative finding for a run with no damage to records and no delay to explain.
-fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
-    let failure = failures(facts).into_iter().flatten().next();
+fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
+    let failure = failed_send_findings(facts).into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
     failure
         .or_else(|| risk().map(|ack| explain_weakest_ack(facts, ack)))
-        .or_else(|| notes::stuck_reassignment(facts))
-        .or_else(|| notes::aborted(facts))
-        .or_else(|| handover(facts))
-        .or_else(|| notes::acked_without(facts))
-        .or_else(|| notes::unconfirmed(facts))
+        .or_else(|| notes::stuck_reassignment_finding(facts))
+        .or_else(|| notes::aborted_records_finding(facts))
+        .or_else(|| handover_finding(facts))
+        .or_else(|| notes::smallest_isr_commit_finding(facts))
+        .or_else(|| notes::acks_zero_finding(facts))
         .or_else(|| weakest.map(|ack| explain_weakest_ack(facts, ack)))
         .or(facts.has_no_records().then_some(Finding::SendHint))
 }

@@ -36,7 +36,7 @@ impl Availability {
     }
 
     /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest stop.
-    pub fn late(self) -> Option<Period> {
+    pub fn wait_longer_than_stop(self) -> Option<Period> {
         let stop = self.stop.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
             wait.length() >= SHORTEST_STALL
@@ -46,7 +46,7 @@ impl Availability {
 
     /// The length of [`Availability::wait_longer_than_stop`] or else of the longest stop. Zero if there is neither.
     pub fn delay(self) -> Millis {
-        let worst = self.late().or(self.stop);
+        let worst = self.wait_longer_than_stop().or(self.stop);
         worst.map_or(Millis(0), Period::length)
     }
 }
@@ -87,7 +87,7 @@ impl<'a> ServiceDelays<'a> {
             longest_wait: wait.map(|wait| wait.period),
             limit: None,
         };
-        let late = (availability.late().and(wait)).map(|wait| (wait.period, explain(wait)));
+        let late = (availability.wait_longer_than_stop().and(wait)).map(|wait| (wait.period, explain(wait)));
         let stopped = stop.map(|stop| (stop.period, stop.causes.clone()));
         let limiting = stopped.as_ref().or(late.as_ref());
         availability.limit = limiting.and_then(|(_, causes)| causes.first()?.limit);

@@ -21,7 +21,7 @@ pub fn explain_send_to_former_leader(
     // A produce step can have its own timeout, and then the setting is not the cause.
     let setting = facts.settings().request_timeout;
     let limit = timeout
-        .filter(|event| duration_in(event, Quantity::RequestTimeout).is_none_or(|t| t == setting))
+        .filter(|event| recorded_duration(event, Quantity::RequestTimeout).is_none_or(|t| t == setting))
         .map(|_| Limit::new("request.timeout.ms", setting));
     let timed_out = timeout.is_some();
     Cause::WrongLeader { broker, timed_out }.limited_by(limit)
@@ -33,7 +33,7 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
     let since = interval.extended_back(settings.retry_backoff.max(settings.retry_backoff_max));
     let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
         let is_retry = matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. });
-        let backoff = duration_in(event, Quantity::Backoff).filter(|_| is_retry)?;
+        let backoff = recorded_duration(event, Quantity::Backoff).filter(|_| is_retry)?;
         (Some(event.at.plus(backoff)) == interval.end).then_some(backoff)
     });
     let limit = match backoff {
@@ -93,7 +93,7 @@ pub fn explain_stopped_reads(facts: Facts<'_>, interval: &Interval) -> Option<Wa
 /// that long.
 pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let limit = fetch_wait_limit(facts);
-    (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))
+    (limit.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Consumer))
         .then(|| Cause::ConsumerFetchWait.limited_by(limit))
 }
 
@@ -105,7 +105,7 @@ pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Limit {
 }
 
 /// Whether the broker held a fetch of `client` for its maximum wait, and responded in the second half of the interval.
-pub(super) fn fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: Node) -> bool {
+pub(super) fn has_fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: Node) -> bool {
     let is_response = |event: &&Event| {
         interval.second_half_contains(event.at)
             && matches!(event.kind, EventKind::FetchServed { by, .. } if by == client)
@@ -122,7 +122,7 @@ pub(super) fn fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: 
     })
 }
 
-fn duration_in(event: &Event, quantity: Quantity) -> Option<Millis> {
+fn recorded_duration(event: &Event, quantity: Quantity) -> Option<Millis> {
     match event.cause.value(quantity)? {
         Value::Millis(time) => *time,
         _ => None,

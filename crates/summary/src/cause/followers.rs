@@ -5,7 +5,7 @@ use highwater_core::kafka::event::{EventKind, IsrChange};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 
-use super::clients::fetch_wait_expired;
+use super::clients::has_fetch_wait_expired;
 use super::leader::{session_limit, waited_for_session};
 use super::{Cause, FollowerFault, WaitCause};
 use crate::facts::Facts;
@@ -43,7 +43,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     };
     let limit = removal.or_else(|| {
         let mut running = brokers.iter().filter(|_| fault == FollowerFault::Slow);
-        running.find_map(|id| fetch_delay(facts, interval, id))
+        running.find_map(|id| fetch_delaying_limit(facts, interval, id))
     });
     let cause = Cause::Followers {
         brokers,
@@ -59,7 +59,7 @@ pub fn explain_stale_follower_hw(
     interval: &Interval,
     broker: BrokerId,
 ) -> WaitCause {
-    Cause::FollowerHw(broker).limited_by(fetch_delay(facts, interval, broker))
+    Cause::FollowerHw(broker).limited_by(fetch_delaying_limit(facts, interval, broker))
 }
 
 /// The leader, if its own session expired during the interval. In that case the leader was cut off, not its followers.
@@ -104,10 +104,10 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
 }
 
 /// The fetch wait or fetch back-off setting, if it delayed the follower until the second half of the interval.
-fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Option<Limit> {
+fn fetch_delaying_limit(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Option<Limit> {
     let settings = facts.settings();
     let wait = Limit::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);
-    if wait.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Broker(follower)) {
+    if wait.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Broker(follower)) {
         return Some(wait);
     }
     let backoff = settings.replica_fetch_backoff;

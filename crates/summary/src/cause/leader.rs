@@ -90,7 +90,7 @@ pub fn explain_no_candidate(
             } if new_disk.is_none() => return unclean_timer,
             EventKind::BrokerUnfenced { broker }
                 if event.skips_new_disk().is_some()
-                    && interval.until().since(event.at) >= NOTICEABLE =>
+                    && interval.end_or_forever().since(event.at) >= NOTICEABLE =>
             {
                 new_disk.get_or_insert(broker);
             }

@@ -42,7 +42,7 @@ impl HangingTransaction {
         // The coordinator keeps resending a marker that the leader rejects or cannot commit. So unless an election
         // dropped the marker, the transaction counts as hanging only if the leader could commit one now.
         let accepts_markers = leader.hw() == leader.leo() && verdict.unavailable.is_none();
-        let lost_marker = lost_marker(run, open.number, open.offset, FOREVER);
+        let lost_marker = find_lost_marker(run, open.number, open.offset, FOREVER);
         (accepts_markers || lost_marker.is_some()).then_some(HangingTransaction {
             number: open.number,
             offset: open.offset,
@@ -68,7 +68,7 @@ pub fn explain_held_lso(
     number: u32,
     offset: Offset,
 ) -> WaitCause {
-    if let Some(lost) = lost_marker(facts.run, number, offset, interval.middle()) {
+    if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
         return lost.cause();
     }
     let open = facts
@@ -92,7 +92,7 @@ pub fn explain_held_lso(
 }
 
 /// Finds the last election up to `until` that dropped the marker of the transaction that begins at `offset`.
-fn lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
+fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
     let (mut producer, mut marker, mut is_committed, mut lost) = (None, None, false, None);
     for event in run.events.iter().take_while(|event| event.at <= until) {
         match event.kind {

@@ -208,7 +208,7 @@ impl ClusterStatus {
                 }
             }
             EventKind::BrokerRegistered { broker, .. } => return self.registering.remove(broker),
-            EventKind::PartitionChanged { ref after, .. } => self.change_partition(after),
+            EventKind::PartitionChanged { ref after, .. } => self.apply_partition_change(after),
             EventKind::BecameLeader {
                 broker: leader,
                 ref isr,
@@ -252,7 +252,7 @@ impl ClusterStatus {
                     Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))
                 );
                 if !is_release {
-                    self.change_link(from, to, state);
+                    self.apply_link_change(from, to, state);
                     self.isolated = self.isolated_among(replicas);
                 }
             }
@@ -261,7 +261,7 @@ impl ClusterStatus {
         true
     }
 
-    fn change_partition(&mut self, after: &PartitionState) {
+    fn apply_partition_change(&mut self, after: &PartitionState) {
         if after.leader != self.partition.leader {
             let replaced = self.replaced.iter().chain(self.partition.leader);
             self.replaced = replaced.filter(|id| Some(*id) != after.leader).collect();
@@ -270,7 +270,7 @@ impl ClusterStatus {
         self.partition = after.clone();
     }
 
-    fn change_link(&mut self, from: Node, to: Node, state: LinkState) {
+    fn apply_link_change(&mut self, from: Node, to: Node, state: LinkState) {
         match (state, from) {
             (LinkState::FetchPaused, Node::Broker(broker)) => {
                 self.paused.insert(broker);

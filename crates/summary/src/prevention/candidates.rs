@@ -7,7 +7,7 @@ use highwater_core::scenario::names;
 use super::Harm;
 use crate::trial::SettingsChange;
 
-const IDEMPOTENCE: &str = "enable.idempotence";
+const IDEMPOTENCE_SETTING: &str = "enable.idempotence";
 
 /// A change to try.
 #[derive(Clone, Debug)]
@@ -75,7 +75,7 @@ fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
     changes.extend(higher.map(|min| single_change("min.insync.replicas", min)));
     if !settings.idempotence_in_force() {
-        changes.extend(idempotence(settings));
+        changes.extend(idempotence_change(settings));
     }
     changes
 }
@@ -100,15 +100,15 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
 
 /// The change that enables idempotence and any missing prerequisites. `None` if the settings already ask for all of it,
 /// so that only the Kafka release lacks support.
-fn idempotence(settings: &Settings) -> Option<SettingsChange> {
+fn idempotence_change(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {
         // Under Kafka's defaults, enabling idempotence also changes some of its prerequisites.
-        names::set(&mut enabled, IDEMPOTENCE, "true").ok()?;
+        names::set(&mut enabled, IDEMPOTENCE_SETTING, "true").ok()?;
     }
     let limit = settings.idempotent_in_flight_limit();
     let needs = [
-        (!settings.idempotence, IDEMPOTENCE, "true"),
+        (!settings.idempotence, IDEMPOTENCE_SETTING, "true"),
         (enabled.acks != Acks::All, "acks", "all"),
         (enabled.retries == 0, "retries", "1"),
         (

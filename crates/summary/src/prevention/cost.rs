@@ -73,7 +73,7 @@ impl Slowdown {
             return Some(Slowdown::Unfinished);
         }
         let is_longer = |old, new| PartChange::of_durations(old, new) == PartChange::Worse;
-        let late = after.late().and_then(Period::duration);
+        let late = after.wait_longer_than_stop().and_then(Period::duration);
         if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
             return Some(Slowdown::Late(late));
         }
@@ -194,7 +194,7 @@ fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
 /// Returns a key that sorts remedies by their most serious cost, then by the next, with the mildest remedy first.
 pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
-        ChangeCost::Data(data) => (7, data.lost().len() as u64),
+        ChangeCost::Data(data) => (7, data.lost_records().len() as u64),
         ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
         ChangeCost::Hidden => (5, 0),
         ChangeCost::Slower(_, Slowdown::Unfinished) => (1, u64::MAX),

@@ -9,14 +9,14 @@ use highwater_core::kafka::map::Map;
 use highwater_core::scenario::{Action, Script, Statement, StepOrigin};
 use highwater_core::sim::{Instant, Run};
 
-use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_traffic};
+use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
 use crate::{NOTICEABLE, Service, Stops};
 
 /// The scenes of a run, without their ends and roles.
-pub fn scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
+pub fn build_scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
     let ends = |service| {
         let with_sends = stops
-            .long(service)
+            .long_stops(service)
             .filter(|stop| stop.hypothetical.is_none());
         with_sends.filter_map(move |stop| Some((stop.period.end?, service)))
     };
@@ -26,9 +26,9 @@ pub fn scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
     }
     let mut builder = SceneBuilder::new(script, run);
     for events in run.events.chunk_by(|a, b| a.at == b.at) {
-        events.iter().for_each(|event| builder.add(event));
+        events.iter().for_each(|event| builder.add_event(event));
         if let Some(service) = recoveries.get(&events[0].at) {
-            builder.open_recovery(*service, &events[events.len() - 1]);
+            builder.open_recovery_scene(*service, &events[events.len() - 1]);
         }
     }
     builder.scenes
@@ -48,7 +48,7 @@ pub(super) fn is_wait_step(action: &Action) -> bool {
 }
 
 /// The index of the client that times out in this event: 0 for the producer, 1 for the consumer.
-fn timed_out_client(event: &Event) -> Option<usize> {
+fn timed_out_client_index(event: &Event) -> Option<usize> {
     match (&event.kind, event.cause.rule) {
         (
             EventKind::DeliveryTimedOut { .. }
@@ -111,7 +111,7 @@ fn empty_scene(opening: Opening, first_event: u32, start: Instant) -> Scene {
 struct SceneBuilder<'a> {
     run: &'a Run,
     script: &'a Script,
-    has_traffic: bool,
+    has_steady_traffic: bool,
     scenes: Vec<Scene>,
     /// When the current scene opened or, if later, had its last step.
     last_action: Millis,
@@ -127,7 +127,7 @@ impl<'a> SceneBuilder<'a> {
         SceneBuilder {
             run,
             script,
-            has_traffic: has_traffic(run),
+            has_steady_traffic: has_steady_traffic(run),
             scenes: vec![empty_scene(Opening::Start, 0, Instant::default())],
             last_action: Millis(0),
             has_changed: false,
@@ -148,18 +148,18 @@ impl<'a> SceneBuilder<'a> {
             .then_some(statement)
     }
 
-    fn add(&mut self, event: &Event) {
+    fn add_event(&mut self, event: &Event) {
         if let EventKind::Step { step } = event.kind {
             return self.add_step(step, event);
         }
         if !event.idle && self.opens_timer_scene(event) {
-            match timed_out_client(event) {
+            match timed_out_client_index(event) {
                 Some(client) => self.has_timed_out[client] = true,
                 None => self.has_timed_out = [false; 2],
             }
             let earlier = self.run.events[..event.id.0 as usize].iter().rev();
             let first = earlier.take_while(|other| other.at == event.at).last();
-            self.open(Opening::Timer(event.id), first.unwrap_or(event).id, event);
+            self.open_scene(Opening::Timer(event.id), first.unwrap_or(event).id, event);
         }
         self.has_changed |= matches!(
             event.kind,
@@ -169,7 +169,7 @@ impl<'a> SceneBuilder<'a> {
 
     /// Opens a scene where writes or reads resume, unless `last_action` is less than `LONG_PAUSE` ago. `last` is the
     /// last event of the millisecond in which they resume.
-    fn open_recovery(&mut self, service: Service, last: &Event) {
+    fn open_recovery_scene(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
         // The requests that ended the stop belong to the new scene.
         let requests = earlier.take_while(|event| {
@@ -178,7 +178,7 @@ impl<'a> SceneBuilder<'a> {
         if let Some(first) = requests.last()
             && last.at.since(self.last_action) >= LONG_PAUSE
         {
-            self.open(Opening::Recovery(service), first.id, last);
+            self.open_scene(Opening::Recovery(service), first.id, last);
         }
     }
 
@@ -195,8 +195,8 @@ impl<'a> SceneBuilder<'a> {
         let is_send = matches!(action, Action::Produce(_));
         let continues = match scene.opening {
             Opening::Start => false,
-            _ if is_lossy_or_repeated_send(action) && !self.has_traffic => false,
-            _ if is_send && self.has_traffic => true,
+            _ if is_lossy_or_repeated_send(action) && !self.has_steady_traffic => false,
+            _ if is_send && self.has_steady_traffic => true,
             Opening::Timer(_) | Opening::Recovery(_) => false,
             Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
                 scene.zone.is_some() && self.statement(first) == statement
@@ -216,8 +216,8 @@ impl<'a> SceneBuilder<'a> {
         };
         if !continues {
             self.has_timed_out = self.has_timed_out.map(|before| before && is_send);
-            self.open(Opening::Step(step), event.id, event);
-        } else if !(is_send && self.has_traffic) {
+            self.open_scene(Opening::Step(step), event.id, event);
+        } else if !(is_send && self.has_steady_traffic) {
             self.last_action = event.at;
         }
         if let Some(scene) = self.scenes.last_mut() {
@@ -260,13 +260,13 @@ impl<'a> SceneBuilder<'a> {
             // A delivery timeout is a new error for the application, so it opens a scene even after request timeouts.
             // Under steady traffic, only the producer's first timeout does.
             EventKind::DeliveryTimedOut { .. } => {
-                since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_traffic)
+                since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_steady_traffic)
             }
-            _ => timed_out_client(event).is_some_and(|client| !self.has_timed_out[client]),
+            _ => timed_out_client_index(event).is_some_and(|client| !self.has_timed_out[client]),
         }
     }
 
-    fn open(&mut self, opening: Opening, mut first: EventId, event: &Event) {
+    fn open_scene(&mut self, opening: Opening, mut first: EventId, event: &Event) {
         // An empty cluster needs no scene of its own.
         let starts_empty = self.run.scenario.start.is_none();
         if self

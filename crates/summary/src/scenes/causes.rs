@@ -11,7 +11,7 @@ use crate::answer::Data;
 use crate::losses::loss_event;
 use crate::{Answer, Cause, Finding, Part, Severity, Summary};
 
-pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, summary: &Summary) {
+pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, summary: &Summary) {
     let answer = &summary.answer;
     let mut mark = |event: EventId, role: Role| {
         let index = scenes
@@ -51,7 +51,7 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, 
     }
     let last_event = |at| Some(run.last_event(Instant::end_of(at))?.id);
     for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
-        let period = of.stop.or(of.late());
+        let period = of.stop.or(of.wait_longer_than_stop());
         let start = period.filter(|_| answer.severity(part) >= Severity::Warning);
         if let Some(event) = start.and_then(|period| last_event(period.start)) {
             mark(event, Role::Cause);
@@ -85,8 +85,8 @@ fn origin_events<'a>(
     let delay = answer
         .writes
         .stop
-        .or(answer.writes.late())
-        .or(answer.reads.late());
+        .or(answer.writes.wait_longer_than_stop())
+        .or(answer.reads.wait_longer_than_stop());
     let start = delay.map_or(Millis(0), |period| period.start);
     let brokers = brokers.into_iter().flat_map(|set| set.iter());
     brokers.filter_map(move |broker| {

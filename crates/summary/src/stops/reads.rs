@@ -9,29 +9,29 @@ use highwater_core::sim::impact::{Blocker, OutageKind};
 use super::ServiceStop;
 use crate::cause::{Cause, HangingTransaction, explain_stopped_reads};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
-use crate::interval::{FOREVER, Gap, Interval, Period, flatten, intervals_of_waits, outside};
+use crate::interval::{FOREVER, Gap, Interval, Period, remove_overlaps, intervals_of_waits, parts_outside};
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
-const FETCH_MARGIN: Millis = Millis(1_000);
+const FETCH_RESPONSE_MARGIN: Millis = Millis(1_000);
 
-pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
+pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let outages = facts.impact.outages.iter();
     let outages = outages.filter(|outage| outage.kind == OutageKind::NoLeader);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
 
-    let mut waits = outside(&consumer_waits(facts), &outages);
+    let mut waits = parts_outside(&consumer_waits(facts), &outages);
     // After any leader change the consumer backs off once before it finds the new leader, so short waits are ignored.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
 
     let reads = &facts.index.read_times;
-    let gaps = Gap::all(&flatten([outages, waits].concat()), reads);
+    let gaps = Gap::from_intervals(&remove_overlaps([outages, waits].concat()), reads);
     let mut stops: Vec<ServiceStop> = (gaps.iter())
         .filter(|gap| gap.period().length() >= NOTICEABLE)
         .map(|gap| ServiceStop::new(facts, gap, explain_stopped_reads))
         .collect();
-    if let Some(mut hanging) = stop_at_transaction(facts, reads.last().copied()) {
-        while let Some(stop) = stops.pop_if(|stop| stop.period.until() >= hanging.period.start) {
+    if let Some(mut hanging) = hanging_transaction_stop(facts, reads.last().copied()) {
+        while let Some(stop) = stops.pop_if(|stop| stop.period.end_or_forever() >= hanging.period.start) {
             hanging.period.start = hanging.period.start.min(stop.period.start);
         }
         stops.push(hanging);
@@ -40,7 +40,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
 }
 
 /// The stop of a `read_committed` consumer at a transaction that has ended, but that no marker will close.
-fn stop_at_transaction(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
+fn hanging_transaction_stop(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
     let HangingTransaction {
         number,
         offset,
@@ -78,7 +78,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         })
         .collect();
     let deposed = (facts.index).spans(|status| Some(status.replaced.clone()));
-    let longest_normal_fetch = facts.settings().consumer_fetch_wait_max.plus(FETCH_MARGIN);
+    let longest_normal_fetch = facts.settings().consumer_fetch_wait_max.plus(FETCH_RESPONSE_MARGIN);
     let mut waits = Vec::new();
     for (index, &(start, broker)) in requests.iter().enumerate() {
         let end = requests.get(index + 1).map(|(next, _)| *next);
@@ -88,7 +88,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
             by: Blocker::Unreachable(broker),
         };
         let is_late = end.unwrap_or(run.end).since(start) > longest_normal_fetch;
-        let fault = (is_late || end.is_none()).then(|| first_fault(facts, &request, broker));
+        let fault = (is_late || end.is_none()).then(|| first_fault_time(facts, &request, broker));
         match fault.flatten() {
             Some(at) if is_late || is_consumer_stuck(facts, broker) => {
                 // The wait starts at the fault, unless the broker was already unreachable when the request was sent.
@@ -100,7 +100,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
             }
             // A slow response without a fault during the request is due to an earlier fault, such as held messages,
             // unless the configured link latency is high enough to explain it.
-            None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
+            None if is_late && facts.settings().link_latency < FETCH_RESPONSE_MARGIN => waits.push(request),
             None if end.is_none() && is_consumer_stuck(facts, broker) => waits.push(request),
             None if let Some(replica) =
                 unresponsive_read_replica(facts).filter(|_| end.is_none()) =>
@@ -114,14 +114,14 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
                     deposed.partition_point(|span| span.end.is_some_and(|end| end <= start));
                 let spans = deposed[first..].iter();
                 let own = spans
-                    .take_while(|span| span.start < request.until())
+                    .take_while(|span| span.start < request.end_or_forever())
                     .filter(|span| span.value.contains(broker));
                 waits
                     .extend(own.filter_map(|s| request.clipped(s.start, s.end.unwrap_or(FOREVER))));
             }
         }
     }
-    flatten(waits)
+    remove_overlaps(waits)
 }
 
 /// Whether, at the end of the run, the consumer has stopped with an exception or its link to `broker` is cut or held.
@@ -145,7 +145,7 @@ fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
 }
 
 /// The time of the first fault during the consumer's request that could keep broker `target` from answering it.
-fn first_fault(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
+fn first_fault_time(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
     let link = [Node::Consumer, Node::Broker(target)];
     let is_fault = |event: &&Event| match event.kind {
         EventKind::BrokerStopped { broker, .. }

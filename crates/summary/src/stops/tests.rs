@@ -132,7 +132,7 @@ fn the_longest_stop_is_the_first_of_equals_or_the_one_without_an_end() {
         writes: all.to_vec(),
         reads: Vec::new(),
     };
-    assert!(stops.long(Service::Writes).eq(&all[1..]));
+    assert!(stops.long_stops(Service::Writes).eq(&all[1..]));
 }
 
 #[test]
@@ -155,9 +155,9 @@ fn stops_are_in_order_and_no_client_is_served_during_one() {
                     period.start >= previous_end && period.length() >= NOTICEABLE,
                     "seed {seed}"
                 );
-                let is_inside = |at: &Millis| period.start < *at && *at < period.until();
+                let is_inside = |at: &Millis| period.start < *at && *at < period.end_or_forever();
                 assert!(!served.iter().any(is_inside), "seed {seed}: {period:?}");
-                previous_end = period.until();
+                previous_end = period.end_or_forever();
                 checked += 1;
             }
         }

@@ -13,9 +13,9 @@ use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::index::ClusterStatus;
-use crate::interval::{FOREVER, Gap, Interval, Period, flatten, intervals_of_waits, overlay};
+use crate::interval::{FOREVER, Gap, Interval, Period, remove_overlaps, intervals_of_waits, overlay};
 
-pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
+pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let waits_for_isr = facts.uses_acks_all();
     let calls = facts.calls();
     let is_relevant =
@@ -35,19 +35,19 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
         let period = gap.period();
         let has_send = sends.iter().any(|send| {
             period.overlap(*send) > Millis(0)
-                || (period.start..period.until()).contains(&send.start)
+                || (period.start..period.end_or_forever()).contains(&send.start)
         });
         ServiceStop {
             hypothetical: (!has_send).then(|| hypothetical_send(facts, gap)),
             ..ServiceStop::new(facts, gap, explain)
         }
     };
-    gaps(facts, &writes).iter().map(stop).collect()
+    gaps_counting_as_stops(facts, &writes).iter().map(stop).collect()
 }
 
 /// The periods without an ack that count as service stops. The shorter a period, the stronger the evidence of an outage
 /// or fault that it needs.
-fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
+fn gaps_counting_as_stops(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
     let acked = writes
@@ -63,14 +63,14 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let faults = follower_faults(facts);
     let layers = [
         specific,
-        unreachable_leader(facts),
-        uncommitted_after_failure(facts, writes),
+        unreachable_leader_intervals(facts),
+        uncommitted_after_failure_intervals(facts, writes),
         follower_faults_that_block_sends(facts, &faults),
         vague,
     ];
     let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| overlay(upper, lower));
 
-    let mut gaps = Gap::all(&blocked, &acks);
+    let mut gaps = Gap::from_intervals(&blocked, &acks);
     gaps.retain(|gap| {
         let period = gap.period();
         let overlaps = |list: &[Interval], least| {
@@ -87,7 +87,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
             time if time < SHORTEST_STALL => overlaps(&outages, NOTICEABLE),
             // Without a fault, a slow follower or link makes acks late, but does not stop them.
             time => {
-                let has_no_ack = acks.binary_search(&period.until()).is_err();
+                let has_no_ack = acks.binary_search(&period.end_or_forever()).is_err();
                 (has_no_ack && time >= LONG_WAIT)
                     || overlaps(&outages, Millis(1))
                     || overlaps(&faults, Millis(1))
@@ -99,8 +99,8 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
 }
 
 /// The periods in which the producer's link to the leader delivers nothing.
-fn unreachable_leader(facts: Facts<'_>) -> Vec<Interval> {
-    facts.intervals(&|status| {
+fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
+    facts.blocked_intervals(&|status| {
         let leader = status.partition.leader?;
         (status.is_blocked(Node::Producer, leader)).then_some(Blocker::Unreachable(leader))
     })
@@ -108,7 +108,7 @@ fn unreachable_leader(facts: Facts<'_>) -> Vec<Interval> {
 
 /// The periods in which followers kept an `acks=all` record uncommitted although its send had failed. The next send would
 /// have waited behind it, so the failure does not end the stop.
-fn uncommitted_after_failure(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
+fn uncommitted_after_failure_intervals(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
     }
@@ -132,7 +132,7 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
         return Vec::new();
     }
     let counts_pauses = waits_for_followers(facts);
-    facts.intervals(&|status: &ClusterStatus| {
+    facts.blocked_intervals(&|status: &ClusterStatus| {
         let followers = status.leader_isr.without(status.partition.leader?);
         let is_stalled = |id: &_| {
             status.cannot_reach_leader(*id) || (counts_pauses && status.paused.contains(*id))
@@ -156,19 +156,19 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
         let whole = Some(fault.clone()).filter(|_| fault.length() <= longest);
         let without_controller = outages.clone().filter_map(|outage| {
             let recovery = (outage.end).map_or(FOREVER, |end| end.plus(longest));
-            let end = Some(fault.until()).filter(|end| *end <= recovery);
+            let end = Some(fault.end_or_forever()).filter(|end| *end <= recovery);
             let overlaps = fault.period().overlap(*outage) > Millis(0);
             (fault.clipped(outage.start, end.or(outage.end)?)).filter(|_| overlaps)
         });
         whole.into_iter().chain(without_controller)
     });
-    flatten(stalls.collect())
+    remove_overlaps(stalls.collect())
 }
 
 /// The result that a send would have had during a stop in which the script sent nothing.
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
-    let status = facts.index.at(gap.period().until());
+    let status = facts.index.at(gap.period().end_or_forever());
     // Count only a broker that was the elected leader until it was replaced, not one that outdated metadata made leader.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
     // Check the leader's status too: while the controller is down, the blocker is the controller even if the leader is

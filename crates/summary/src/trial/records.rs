@@ -22,7 +22,7 @@ pub enum RecordChange {
 impl RecordChange {
     /// The first record with another outcome, or else with a noticeably different wait. Each array has the run before
     /// the change and the run after it.
-    pub fn first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
+    pub fn find_first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
         let [before, after] = verdicts.map(|verdict| &verdict.records);
         let other_outcome = (0..before.len().max(after.len())).find(|&index| {
             before.get(index).map(outcome_flags) != after.get(index).map(outcome_flags)
@@ -32,8 +32,8 @@ impl RecordChange {
         }
         before.iter().map(|r| r.record).find_map(|record| {
             let (old, new) = (impacts[0].record(record)?, impacts[1].record(record)?);
-            let ack = differing_waits(old.ack.as_ref(), new.ack.as_ref());
-            let hidden = differing_waits(old.hidden.as_ref(), new.hidden.as_ref());
+            let ack = differing_wait_durations(old.ack.as_ref(), new.ack.as_ref());
+            let hidden = differing_wait_durations(old.hidden.as_ref(), new.hidden.as_ref());
             (ack.map(|times| RecordChange::Ack(record, times)))
                 .or(hidden.map(|times| RecordChange::Hidden(record, times)))
         })
@@ -55,7 +55,7 @@ fn outcome_flags(record: &RecordVerdict) -> [bool; 9] {
 }
 
 /// The durations of two waits, if both ended and they differ noticeably.
-fn differing_waits(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
+fn differing_wait_durations(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
     let (before, after) = (before?.duration()?, after?.duration()?);
     let differs = PartChange::of_durations(before, after) != PartChange::Same;
     (differs && before.0.abs_diff(after.0) >= NOTICEABLE.0).then_some([before, after])

@@ -9,7 +9,7 @@ use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
 
 /// One kind of problem with records, such as a loss, duplication or reordering.
-pub struct DataHarm {
+pub struct RecordProblem {
     pub data: Data,
     /// The findings that state the problem in the full verdict. There is at least one.
     pub statements: Vec<Finding>,
@@ -17,9 +17,9 @@ pub struct DataHarm {
     pub causes: Vec<Finding>,
 }
 
-impl DataHarm {
-    fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> DataHarm {
-        DataHarm {
+impl RecordProblem {
+    fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> RecordProblem {
+        RecordProblem {
             statements: vec![Finding::Data(data.clone())],
             causes: Vec::from_iter(causes),
             data,
@@ -28,21 +28,21 @@ impl DataHarm {
 }
 
 /// Every kind of problem with records in the run, the worst first.
-pub fn harms(facts: Facts<'_>) -> Vec<DataHarm> {
+pub fn find_all(facts: Facts<'_>) -> Vec<RecordProblem> {
     let cut_off = facts.verdict.cut_off;
-    let harms = [
-        lost(facts),
-        marker_lost(facts),
-        cut_off.map(|end| DataHarm::new(Data::Incomplete, [Finding::CutOff(end)])),
-        duplicated(facts),
-        reordered(facts),
-        skipped(facts),
-        unknown(facts),
+    let record_problems = [
+        find_lost_records(facts),
+        find_lost_marker(facts),
+        cut_off.map(|end| RecordProblem::new(Data::Incomplete, [Finding::CutOff(end)])),
+        find_duplicated_records(facts),
+        find_reordered_records(facts),
+        find_skipped_records(facts),
+        find_unknown_outcomes(facts),
     ];
-    harms.into_iter().flatten().collect()
+    record_problems.into_iter().flatten().collect()
 }
 
-fn lost(facts: Facts<'_>) -> Option<DataHarm> {
+fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let acknowledged = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_some());
     let readable = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_none());
     let vanished = facts.records(&|r| {
@@ -55,22 +55,22 @@ fn lost(facts: Facts<'_>) -> Option<DataHarm> {
         return None;
     }
     records.sort();
-    let data = Data::loss(facts, records, readable.is_none() && vanished.is_none());
-    let causes = loss::causes(facts, vanished.as_deref().unwrap_or_default());
+    let data = Data::from_lost_records(facts, records, readable.is_none() && vanished.is_none());
+    let causes = loss::explain_losses(facts, vanished.as_deref().unwrap_or_default());
     let statements = [
         acknowledged.map(Finding::Lost),
         readable.map(Finding::LostVisible),
         initial.map(Finding::LostInitial),
         vanished.map(Finding::UnconfirmedMissing),
     ];
-    Some(DataHarm {
+    Some(RecordProblem {
         data,
         statements: statements.into_iter().flatten().collect(),
         causes,
     })
 }
 
-fn marker_lost(facts: Facts<'_>) -> Option<DataHarm> {
+fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
     let hanging = facts.index.hanging_transaction?;
     let marker = hanging.lost_marker?;
     let data = Data::MarkerLost {
@@ -78,8 +78,8 @@ fn marker_lost(facts: Facts<'_>) -> Option<DataHarm> {
         commit: marker.commit,
     };
     let mut causes = vec![Finding::Because(marker.cause())];
-    causes.extend(loss::lossless_election(facts));
-    Some(DataHarm::new(data, causes))
+    causes.extend(loss::lossless_election_finding(facts));
+    Some(RecordProblem::new(data, causes))
 }
 
 fn uses_idempotence(facts: Facts<'_>) -> bool {
@@ -87,9 +87,9 @@ fn uses_idempotence(facts: Facts<'_>) -> bool {
     calls.any(|call| call.batch.producer.is_some())
 }
 
-fn duplicated(facts: Facts<'_>) -> Option<DataHarm> {
+fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.duplicated)?;
-    let (copies, idempotent) = (facts.most_copies(&records), uses_idempotence(facts));
+    let (copies, idempotent) = (facts.most_copies_in_a_log(&records), uses_idempotence(facts));
     let timeout = facts.settings().request_timeout;
     let wait = (facts.impact.record(records[0])).and_then(|write| write.ack.as_ref());
     let outlasted_timeout = wait.is_some_and(|wait| {
@@ -101,32 +101,32 @@ fn duplicated(facts: Facts<'_>) -> Option<DataHarm> {
             idempotence_off: facts.settings().rules.idempotence && !idempotent,
         },
     };
-    Some(DataHarm::new(Data::Duplicated(records, copies), [cause]))
+    Some(RecordProblem::new(Data::Duplicated(records, copies), [cause]))
 }
 
-fn reordered(facts: Facts<'_>) -> Option<DataHarm> {
+fn find_reordered_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let data = Data::Reordered(facts.records(&|r| r.reordered)?);
     let cause = Finding::Overtaken {
         in_flight: facts.settings().max_in_flight,
         idempotence: uses_idempotence(facts),
     };
-    Some(DataHarm::new(data, [cause]))
+    Some(RecordProblem::new(data, [cause]))
 }
 
-fn skipped(facts: Facts<'_>) -> Option<DataHarm> {
+fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.skipped)?;
     let by_retention = facts.records(&|r| r.skipped && r.deleted.is_some());
     let deleted = by_retention.and_then(|_| facts.records(&|r| r.deleted.is_some()));
     let cause = deleted.map_or(Finding::PositionPassed(records.len()), Finding::Deleted);
-    Some(DataHarm::new(Data::Skipped(records), [cause]))
+    Some(RecordProblem::new(Data::Skipped(records), [cause]))
 }
 
 /// Finds the records whose outcome the producer cannot know. No cause is given, because the service stop or the error
 /// that affected them is reported separately.
-fn unknown(facts: Facts<'_>) -> Option<DataHarm> {
+fn find_unknown_outcomes(facts: Facts<'_>) -> Option<RecordProblem> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;
     let found = facts.records(&|r| is_unknown(r) && !is_missing(r));
     let found = found.map_or(0, |found| found.len());
-    Some(DataHarm::new(Data::Unknown(records, found), []))
+    Some(RecordProblem::new(Data::Unknown(records, found), []))
 }
