@@ -25,7 +25,7 @@ pub const BOUNDS: Bounds = Bounds {
 pub struct LadderReport {
     /// The rungs, in the order of [`Failure::ALL`].
     pub rungs: [SearchReport; Failure::ALL.len()],
-    /// The smallest change that makes the first losing rung safe.
+    /// The smallest change of settings that prevents the loss in [`LadderReport::first_loss`].
     pub fix: Option<Query>,
     /// Whether the search for a candidate change reached its limit. That change is not suggested, but it may help.
     pub fix_unfinished: bool,
@@ -56,7 +56,7 @@ pub struct Ladder {
     settings: Settings,
     max_states: u64,
     report: LadderReport,
-    /// The changes that are left to try, each with the settings that it gives.
+    /// The candidate fixes that are left to try, each with the settings that result from it.
     candidates: std::vec::IntoIter<(Query, Settings)>,
     /// The changes that give the most durable plausible settings. See [`Ladder::with_most_durable`].
     alternative: Query,
@@ -143,7 +143,7 @@ impl Ladder {
         }
     }
 
-    /// Runs a new ladder to its end, without repeating a search that another ladder has made.
+    /// Runs a ladder that has not been iterated yet to its end, reusing the search results in `shared`.
     pub fn finish(mut self, shared: &SharedSearches) -> LadderReport {
         while let Some(task) = self.next_task() {
             let search = || self.search(&task).last().unwrap_or_default();

@@ -30,7 +30,7 @@ fn print_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
     Vec::from_iter(racks.iter().map(|(id, zone)| format!("{id}:{zone}"))).join(",")
 }
 
-/// Broker ids as a script writes them.
+/// Joins broker ids with commas, as scripts write them.
 pub(crate) fn list(brokers: &[BrokerId]) -> String {
     Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
 }
@@ -52,7 +52,7 @@ fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     zones
 }
 
-/// The brokers without a rack, if others have one.
+/// The brokers that have no `broker.rack`. Empty if no broker has one.
 pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let lacks_rack = |broker: &BrokerId| {
@@ -96,7 +96,7 @@ pub(crate) fn replicas_by_zone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     zones.filter_map(with_replicas).collect()
 }
 
-/// A value for `voters` that puts them on three brokers, in different zones where possible.
+/// A value for `voters` that puts them on up to three brokers, in different zones where possible.
 pub fn voters_on_brokers(cluster: &Script) -> String {
     let placement = cluster.placement();
     let is_first_in_zone = |broker: BrokerId| {
@@ -115,7 +115,8 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
 }
 
-/// The settings that give the partition `factor` replicas, over at least three zones if `spread`.
+/// Returns the change of settings that gives the partition `factor` replicas. If `spread`, they are spread evenly over
+/// [`at_least_three_zones`].
 ///
 /// It prefers a reassignment to an existing broker, then moving a broker to another zone, then a new broker.
 pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Query {

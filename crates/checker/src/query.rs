@@ -26,7 +26,8 @@ pub struct InvalidParameter {
     pub error: SettingError,
 }
 
-/// Settings by their names in scripts, plus `faults`, `records`, `epochs` and `property`. Invalid values are kept.
+/// Name-value pairs: settings, named as in scripts, plus `faults`, `records`, `epochs` and `property`. Invalid values are
+/// kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Query(Vec<(String, String)>);
 
@@ -156,8 +157,8 @@ impl Query {
         }
     }
 
-    /// Builds the cluster with the brokers that are named only as voters or in racks, as in `rf=2 voters=1,2,3`.
-    /// Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
+    /// Builds the cluster after adding the brokers that only `voters` or `broker.rack` mention, as in `rf=2
+    /// voters=1,2,3`. Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
     fn with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));

@@ -27,7 +27,8 @@ pub enum Outcome {
     NothingAcknowledged,
     /// The checker cannot answer the question, for this reason.
     Unsupported(String),
-    /// These settings are unknown, and a record was lost with some of their plausible values but not with all.
+    /// The named settings are unknown. Their least durable plausible values lose a record, and no loss was found with the
+    /// most durable.
     DependsOn(Vec<String>),
 }
 
@@ -73,7 +74,7 @@ pub struct SearchReport {
     pub depth: u32,
     /// States waiting to be expanded.
     pub queued: u64,
-    /// Memory in use.
+    /// The memory that the search uses, in bytes.
     pub bytes: u64,
     /// The result. Only the last report has one.
     pub outcome: Option<Outcome>,

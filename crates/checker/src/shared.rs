@@ -19,7 +19,8 @@ type Slot = Arc<OnceLock<SearchReport>>;
 pub struct SharedSearches(Mutex<BTreeMap<SearchKey, Slot>>);
 
 impl SharedSearches {
-    /// Returns the slot that equivalent settings share. Broker ids and settings without effect make no difference.
+    /// Returns the slot for a search. Searches share a slot if they differ only in broker ids or in values that have the
+    /// same effect.
     pub(crate) fn slot(
         &self,
         failure: Failure,

@@ -78,7 +78,8 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
     text.sentences([answer].into_iter().chain(condition))
 }
 
-/// The suggested change, once the ladder has finished with a loss.
+/// Describes the suggested change, or states that none helps. `None` unless the ladder has finished with a loss, or if
+/// the search for a fix was inconclusive.
 pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {

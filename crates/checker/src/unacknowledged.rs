@@ -1,6 +1,6 @@
 //! With acks=0 nothing is acknowledged, so the question is whether a sent record can vanish unnoticed.
 //!
-//! The search has no event for a request in flight. One simulated run is proof enough.
+//! The exhaustive search does not model requests in flight, so this module simulates one run that loses a record.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::settings::Settings;

@@ -38,7 +38,7 @@ pub struct WhatIfRow {
     pub worst_writes: Option<String>,
     /// The script of the run that is worst for reads, if that is not `script`.
     pub worst_reads: Option<String>,
-    /// For the loss of a zone, the worst run in which the zone goes silent instead of crashing.
+    /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
     pub silent: Option<String>,
     /// For a failure of a zone, the outcome if the followers in the other zones had left the ISR.
     pub lagging: Option<Lagging>,
@@ -63,7 +63,7 @@ impl WhatIfRow {
         })
     }
 
-    /// The script of the run that is worst for writes or for reads. `None` if that is `script`, or for another part.
+    /// Returns `worst_writes` or `worst_reads`, depending on `part`. `None` for any other part.
     pub fn worst_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
@@ -96,8 +96,8 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
-    /// Prepares the table without running anything. `max_states` limits each search of four or more replicas. See
-    /// [`cluster`] for the default settings.
+    /// Prepares the table without running anything. A search gives up after `max_states` if the partition has four or
+    /// more replicas, and has no limit otherwise. See [`cluster`] for the default settings.
     pub fn new(query: Query, max_states: u64) -> Result<WhatIf, InvalidParameter> {
         let cluster = cluster(&query)?;
         let ladder = Ladder::new(cluster.settings().clone(), max_states);

@@ -164,7 +164,8 @@ fn group_into_profiles(
     Ok((findings, profiles))
 }
 
-/// Warns about partitions whose state is inconsistent, and about checkpoint files that match no single partition.
+/// Warns about partitions whose state is inconsistent, and about unused checkpoint files. Only the first checkpoint file
+/// is used, and only if there is exactly one partition.
 fn warn_inconsistent_and_unused(findings: &[PartitionHealth], reading: &mut Reading) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {

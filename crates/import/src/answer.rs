@@ -35,7 +35,7 @@ pub enum Trigger {
 pub enum Reason {
     /// The shutdown makes this many partitions go offline, fall below min ISR or lose records.
     StopHarms(usize),
-    /// The controller quorum loses its majority, or may.
+    /// After this event, the controller quorum has lost or may have lost its majority.
     Quorum(Trigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
@@ -49,7 +49,7 @@ pub enum Reason {
     UnknownSoftware(Location),
     /// This line configures known software in a way that may not take effect.
     UncertainConfig(Location, UncertainConfig),
-    /// The stop would not be safe if these nodes, whose racks are not known, were in the zone.
+    /// These nodes have no known rack, and stopping the zone would not be safe if they were in it.
     UnknownRacks(Vec<u32>),
     /// Part of the input is missing or unreadable.
     Damaged,

@@ -82,8 +82,8 @@ impl Assessment {
         }
     }
 
-    /// Adds the reason why a file's settings may have no effect. An uncertain config is preferred to unknown software,
-    /// because it is more specific.
+    /// Adds the reason why a file's settings may have no effect: the first [`Problem::UncertainConfig`] if there is one,
+    /// because it is more specific, and otherwise the unknown software at `at`.
     fn add_unverified_reason(&mut self, report: &ImportReport, at: Location) {
         let uncertain = report
             .problems

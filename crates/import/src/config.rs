@@ -41,7 +41,7 @@ pub struct Config {
     pub unread: Vec<String>,
 }
 
-/// The settings in which topics can differ, apart from their replicas.
+/// One topic's values of the settings that can differ between topics, apart from its replicas.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub struct TopicSettings<'a> {
     min_isr: &'a str,
@@ -198,7 +198,7 @@ impl Config {
         {
             self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
-        // ELR is on by default only in new clusters, and a running one may have been upgraded.
+        // ELR is on by default only in new clusters. A running cluster may have been upgraded, so its value is unknown.
         if defaults.value(ELR) == "on" && (is_guessed || !reading.partitions.is_empty()) {
             self.set_if_absent(ELR, "off", Origin::Unknown);
         }
@@ -375,7 +375,8 @@ impl Config {
         self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
     }
 
-    /// The rows in display order, which does not depend on edits. Defaults that no topic uses are left out.
+    /// The rows in display order, which does not depend on edits. An assumed min ISR, unclean election or default
+    /// replication factor is left out if no topic uses it.
     pub fn into_rows(mut self, findings: &[PartitionHealth]) -> Vec<SettingRow> {
         let mut unused = BTreeSet::from([MIN_ISR, UNCLEAN, DEFAULT_REPLICATION_FACTOR]);
         for PartitionHealth { partition, at, .. } in findings {

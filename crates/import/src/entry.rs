@@ -39,7 +39,8 @@ pub enum Scope {
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// The key as written, in formats where a later line with the same key replaces this one. For a command, its topic.
+    /// The key as written, in formats where a later line with the same key replaces this one. For a setting in a command,
+    /// the topic that the command names.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,

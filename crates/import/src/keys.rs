@@ -40,7 +40,7 @@ pub struct InternalTopic {
     pub name: &'static str,
     /// The setting for its replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The setting for its min ISR. A setting that is specific to the topic defaults to 2.
+    /// The setting for its min ISR. It defaults to 2, unless it is `min.insync.replicas` itself.
     pub min_isr: &'static str,
 }
 
@@ -194,7 +194,8 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
     let has_parent_word = words()
         .next()
         .is_some_and(|last| PARENT_WORDS.contains(&last));
-    // The word nearest to the name decides, because a service called "consumer" may configure a producer.
+    // The client word nearest to the name decides which client is meant, because a service called "consumer" may
+    // configure a producer.
     let client = words()
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {

@@ -19,7 +19,7 @@ pub struct ValueRange<'a> {
     pub is_verified: bool,
 }
 
-/// Returns the values in force for each topic (or none) and setting.
+/// Returns the range of values in force, keyed by topic and setting. The topic is `None` for a cluster-wide value.
 pub fn resolve<'a>(
     reading: &'a Reading,
     problems: &mut Vec<(Location, Problem)>,
@@ -101,7 +101,7 @@ fn safety_rank(entry: &Entry) -> i64 {
     }
 }
 
-/// Whether the entry's profile is, or may be, active.
+/// Whether the entry's Spring or Quarkus profile is, or may be, active. True for an entry without a profile.
 fn is_profile_active(entry: &Entry, reading: &Reading) -> bool {
     let (Some(profiles), Some(active)) = (&entry.layer.profile, reading.profiles.active()) else {
         return true;

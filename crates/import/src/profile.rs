@@ -135,7 +135,8 @@ impl Profile {
         variants
     }
 
-    /// The unknown settings that change a result, given the result for each of the [`Profile::variants`].
+    /// The unknown settings for which changing only that setting changes the result. `results` has one result for each of
+    /// the [`Profile::variants`].
     pub(crate) fn deciding_settings(&self, results: &[bool]) -> BTreeSet<&str> {
         let variants = self.variants();
         let with = |wanted| {

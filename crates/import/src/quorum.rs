@@ -15,7 +15,7 @@ use crate::reading::Reading;
 /// The smallest quorum that can lose a voter.
 pub const MIN_VOTERS: usize = 3;
 
-/// Whether more than half of the voters run, worst first.
+/// Whether more than half of the voters are running. Ordered worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Majority {
     /// No more than half of the voters run.
@@ -39,8 +39,8 @@ pub struct QuorumReading {
     /// The quorum's leader in each `--status` output that reports a lagging follower. `None` if the output does not
     /// name it.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
-    /// The line and the number of addresses of the longest `controller.quorum.bootstrap.servers`. 0 if it is a
-    /// variable.
+    /// The line and the number of addresses of the longest `controller.quorum.bootstrap.servers`. The number is 0 if the
+    /// value is a variable.
     pub bootstrap: Option<(Location, usize)>,
     /// The `process.roles` of each node.
     pub roles: NodeValues,
@@ -110,7 +110,7 @@ impl Quorum {
         quorum
     }
 
-    /// The majority after these nodes have gone down too.
+    /// Whether the quorum keeps its majority if `nodes` go down, in addition to the voters that are down already.
     pub fn majority_without(&self, nodes: &[u32]) -> Majority {
         if self.voters.is_empty() {
             return self.unnamed_majority_without(nodes);
@@ -134,8 +134,8 @@ impl Quorum {
         }
     }
 
-    /// The majority after `nodes` go down, if the input does not list the voters. Any broker may be a voter, and a
-    /// quorum of three can lose only one.
+    /// [`Quorum::majority_without`] for an input that does not list the voters. Any broker may then be a voter, so the
+    /// majority is certain only if at most one node is missing from a quorum of at least three.
     fn unnamed_majority_without(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;
@@ -147,7 +147,7 @@ impl Quorum {
         }
     }
 
-    /// The majority after the worst failure of one node.
+    /// Whether the quorum keeps its majority if any one more node fails.
     pub(crate) fn majority_after_one_failure(&self) -> Majority {
         let has_absent = self.absent_brokers.iter().flatten().next().is_some();
         if self.may_be_small || has_absent {
@@ -163,13 +163,14 @@ impl Quorum {
     }
 }
 
-/// The brokers that are known to be down, and those that host replicas but are in no ISR with a leader.
+/// Returns the brokers that are known to be down, and those that host replicas but are not in the ISR of any partition
+/// that has a leader.
 fn absent_brokers(
     reading: &Reading,
     findings: &[PartitionHealth],
 ) -> (BTreeSet<u32>, BTreeSet<u32>) {
-    // If a partition was described more than once, some of its ISRs may be out of date, so a broker must be in all of
-    // them.
+    // If a partition was described more than once, some ISRs may be out of date. A broker then counts as in sync only if
+    // it is in the ISR of every partition that it hosts.
     let mut problems = reading.problems.iter();
     let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
     let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());

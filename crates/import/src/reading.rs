@@ -92,8 +92,8 @@ pub struct MskResource {
     pub at: Location,
     /// The section that has its settings or defaults.
     pub section: Section,
-    /// The configuration's name, or the name of the one that the cluster uses: `None` if it uses none, empty if the
-    /// name is unknown.
+    /// For a configuration, its name. For a cluster, the name of the configuration that it uses, or `None` if it uses
+    /// none. Empty if the name is unknown.
     pub configuration: Option<String>,
 }
 
@@ -156,7 +156,7 @@ pub struct Reading {
     /// The sections that configure a controller which is not a broker.
     pub controllers: BTreeMap<Section, Location>,
     /// The settings that a `KRaftController` resource omits. Their values are unknown, because the operator's defaults
-    /// are.
+    /// are not known.
     pub controller_omissions: BTreeMap<&'static str, Location>,
     /// Keys that resemble a broker setting. A broker would ignore them, but another program may read them.
     pub lookalike_keys: Vec<(Section, Location, &'static str)>,
@@ -275,7 +275,8 @@ impl Reading {
         }
     }
 
-    /// Records that a topic exists. One whose name is a variable gets a placeholder, so that its settings stay its own.
+    /// Records that a topic exists. If `name` is `None`, the topic gets a unique placeholder name, so that its settings
+    /// are not mixed with another topic's.
     pub fn add_topic(&mut self, name: Option<&str>, configs: ShownConfigs) -> Scope {
         let name: Rc<str> = name.map_or_else(
             || format!("unnamed{}", self.topics.len() + 1).into(),

@@ -14,7 +14,7 @@ use crate::partition::{Partition, ReplicaState};
 use crate::profile::Profile;
 use crate::scenario::{self, Outage};
 
-/// The producer's timeouts. They only decide how long a run waits for a write that cannot succeed.
+/// The producer's request and delivery timeout. It only decides how long a run waits for a write that cannot succeed.
 const WRITE_TIMEOUT: Millis = Millis(2_000);
 
 /// The cache key of a simulation. It omits broker ids and their order, which only decide which of two equal replicas
@@ -147,7 +147,8 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     let settings = |changes: Vec<(&str, &str)>| {
         let query: highwater_checker::Query = base.pairs().chain(changes).collect();
         let settings = query.settings().ok()?;
-        // Retries change no effect, and retrying against an offline partition is most of a run's cost.
+        // Retries never change the `OutageEffect`, and retrying against an offline partition would be most of a run's
+        // cost.
         Some(Settings {
             retries: 0,
             idempotence: false,
@@ -177,7 +178,7 @@ fn for_each_variant(
     effects.into()
 }
 
-/// Crashes the leader when the fewest replicas have an acknowledged record.
+/// Simulates a crash of the leader at the moment when the fewest replicas have an acknowledged record.
 fn worst_leader_crash(mut settings: Settings) -> OutageEffect {
     let mut partition = Partition::healthy("", settings.replicas.len());
     if settings.acks == Acks::All {

@@ -1,7 +1,7 @@
 //! The software whose handling of settings was read from its source or documentation.
 //!
-//! A config file can be "safe" only if it belongs to an entry here, and that entry reads every key that decides the
-//! answer. Paths are [`keys::dotted`], start at the software's own document, and may contain `*`.
+//! A config file can be "safe" only if it belongs to a [`Software`] defined here, and that software reads every key that
+//! decides the answer. Paths are [`keys::dotted`], start at the root of the software's own document, and may contain `*`.
 
 use wildmatch::WildMatch;
 
@@ -17,7 +17,7 @@ pub struct Software {
     pub name: &'static str,
     /// The source code or documentation in which the software's behaviour was looked up.
     pub source: &'static str,
-    /// The maps and strings that hold settings under Kafka's own names.
+    /// The paths of the maps, lists and strings that hold settings under Kafka's own names.
     configs: Paths,
     /// The members of `configs` that are strings.
     texts: Paths,

@@ -12,7 +12,8 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// The most brokers that get a sentence each. More are listed in one sentence.
+/// The limit on missing brokers that get a sentence each. Above it they share one sentence, except for a broker that is
+/// missing at least twice as often as the next.
 const MAX_BROKERS: usize = 2;
 
 /// A cause that several findings share.
@@ -112,7 +113,7 @@ fn affected(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
         .collect()
 }
 
-/// The replicas that a partition lacks, and whether each is known to be down.
+/// The replicas that are down or outside the ISR, each with whether it is known to be down.
 fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
         let is_in_sync = partition.isr.contains(id);

@@ -46,7 +46,7 @@ pub fn status(text: &Text, status: Status) -> (String, String) {
     }
 }
 
-/// The effect of an outage on `n` partitions.
+/// Describes the effect of an outage on `n` partitions, including their number.
 pub fn effect(text: &Text, effect: OutageEffect, n: usize) -> String {
     match effect {
         OutageEffect::LosesCommitted => say!(text, ImpactLosesCommitted, n),

@@ -1,6 +1,6 @@
 //! Finds the smallest changes of settings that prevent a loss or an outage, and their costs.
 //!
-//! A change is always tried by setting its pairs on top of the user's, exactly as `--set` or a link would.
+//! Each change is tested by applying it on top of the user's settings, exactly as `--set` or a link would.
 
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Script;
@@ -32,7 +32,7 @@ pub struct Advice {
     pub problem: AdviceGoal,
     /// The settings to change. The advice was tried with exactly these.
     pub change: Query,
-    /// The rows whose writes or reads get worse.
+    /// The rows whose writes or reads get worse with the change, each with the way in which it gets worse.
     pub costs: Vec<(RowChange, Incident)>,
 }
 
@@ -74,7 +74,8 @@ pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec
         .collect()
 }
 
-/// Whether writes resume after the failure, and no failed zone can hold every copy of a record.
+/// Whether writes resume in every variant of the failure. For the loss of a zone, it also requires that no zone can
+/// acknowledge a record alone.
 fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
     let resumes = |script: &String| Simulated::of(script).is_some_and(|run| !run.stays_stopped());
     (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())

@@ -17,9 +17,9 @@ pub enum RowChange {
     PreventsLoss,
     /// A record can now be lost.
     AllowsLoss,
-    /// Writes stayed stopped, and now resume.
+    /// Writes resume after the failure, and did not before the change.
     WritesResume,
-    /// Writes resumed, and now stay stopped.
+    /// Writes stay stopped after the failure, and resumed before the change.
     WritesStayStopped,
     /// Writes stop for less time.
     WritesFaster,
@@ -62,8 +62,8 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
     effects
 }
 
-/// Whether a row's failure can lose a record. `None` if its search is undecided, or if it has no search and is not a
-/// zone failure.
+/// Whether a row's failure can lose a record. `None` if its search is undecided or no search covers it, except that a
+/// zone failure without a deciding search gives `Some(false)`.
 fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(Lagging::Lost(_))) {
         return Some(true);

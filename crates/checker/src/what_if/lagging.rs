@@ -24,7 +24,8 @@ pub enum Lagging {
 }
 
 impl Lagging {
-    /// Returns `None` unless `incident` is the failure of a zone, and lagging followers make a difference to it.
+    /// Returns `None` if `incident` is not the failure of a zone, if unknown racks leave the outcome open, or if the
+    /// partition stays available with nothing lost while a zone is cut off.
     pub(super) fn new(incident: Incident, cluster: &Script) -> Option<Lagging> {
         let verb = match incident {
             Incident::Zone => "kill",

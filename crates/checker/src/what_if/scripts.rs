@@ -1,7 +1,7 @@
 //! Writes the scripts that simulate each failure.
 //!
-//! Each fault is injected soon after a heartbeat, so that detecting it takes long. Three sends are enough to measure an
-//! interruption, and too few for their retries to reach the event limit. Only a rolling restart restarts its brokers.
+//! Each fault is injected soon after a heartbeat, which is the slowest case to detect. Three sends are enough to measure
+//! an interruption, and too few for their retries to reach the event limit. Only a rolling restart restarts its brokers.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::rules::ControllerKind;
@@ -120,7 +120,8 @@ pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     moved
 }
 
-/// The time within which a lagging follower leaves the ISR, a session expires and the clients time out.
+/// A wait that is long enough for a lagging follower to leave the ISR, a session to expire and the clients' requests to
+/// time out. At most one hour.
 pub fn recovery_time(settings: &Settings) -> Millis {
     let shrink = settings.replica_lag_time_max.0 + settings.lag_check_period().0;
     let clients = settings
@@ -135,8 +136,8 @@ pub fn recovery_time(settings: &Settings) -> Millis {
 /// Returns a script that sends a record before `faults`, one just after them, and one when the cluster should have
 /// recovered. `prelude` has steps to run first.
 pub fn probe_script(cluster: &Script, prelude: &str, faults: &[String]) -> String {
-    // The followers must have learned the HW. A consumer that is ahead of its new leader's HW gets empty responses at
-    // once, and would use up the run's events.
+    // The faults wait until the followers have learned the HW. Otherwise a consumer could be ahead of the new leader's
+    // HW, get empty responses at once, and poll until the run reaches its event limit.
     let at = time::print(cluster.settings().replica_fetch_wait_max.plus(Millis(100)));
     let faults = faults.join("\nafter 0ms ");
     let pause = time::print(recovery_time(cluster.settings()));
@@ -145,8 +146,8 @@ pub fn probe_script(cluster: &Script, prelude: &str, faults: &[String]) -> Strin
     )
 }
 
-/// Returns a script for each order in which the sessions of `brokers` can expire. Kafka has no fixed order. In the
-/// model the lowest id expires first, so the second script delays its heartbeats.
+/// Returns a script for `fault`, in which the session of the lowest id in `brokers` expires first. With several brokers,
+/// adds one that delays that broker's heartbeats, because Kafka expires sessions in no fixed order.
 fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<String> {
     let mut preludes = vec![String::new()];
     if let (Some(lowest), 2..) = (brokers.iter().min(), brokers.len()) {

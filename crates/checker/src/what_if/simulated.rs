@@ -7,7 +7,8 @@ use highwater_core::sim::{self, Run};
 use highwater_summary::trial::PartChange;
 use highwater_summary::{Answer, Part};
 
-/// The delay used to rank records that never become readable: above any stop that ends, and below one that does not.
+/// The delay used to rank records that never become readable: longer than any outage that ends, and shorter than one that
+/// does not.
 const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script that has been run.
@@ -23,7 +24,8 @@ pub struct Simulated {
 }
 
 impl Simulated {
-    /// Runs one fault, such as `kill 1`, with the sends that the table's rows use.
+    /// Simulates one fault, such as `kill 1`, with the same sends as the table's rows. Returns `None` if `step` is
+    /// invalid.
     pub fn of_fault(cluster: &Script, step: &str) -> Option<Simulated> {
         Simulated::of(&super::scripts::probe_script(
             cluster,

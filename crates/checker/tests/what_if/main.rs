@@ -33,7 +33,7 @@ fn row(incident: Incident, settings: &str) -> (WhatIfRow, Simulated) {
     (row, run)
 }
 
-/// The stops of writes and reads in whole seconds. `None` if one does not end.
+/// How long writes and reads are interrupted, in whole seconds. `None` if they do not resume.
 fn stops(run: &Simulated) -> [Option<u64>; 2] {
     [run.answer.writes, run.answer.reads].map(|part| match part.stop {
         Some(stop) => stop.duration().map(|time| (time.0 + 500) / 1_000),

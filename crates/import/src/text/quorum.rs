@@ -13,7 +13,7 @@ fn nodes(ids: &[u32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
-/// The voters that are down or behind.
+/// One sentence each for the voters that are down, that are behind, and that may be behind.
 fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
     let some = |ids: &[u32]| (!ids.is_empty()).then(|| nodes(ids));
     let sentences = [

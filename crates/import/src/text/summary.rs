@@ -17,7 +17,7 @@ use crate::report::{Basis, ImportReport};
 use crate::summary::CommonCause;
 use crate::zone::Zone;
 
-/// Formats a reason with the location of the line that caused it. That line is then not repeated as a warning.
+/// Formats a reason, followed by the location of the warning that it repeats, if there is one.
 pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
     let sentence = reason(text, report, cause);
     match report
@@ -115,7 +115,8 @@ pub fn warnings_by_kind(
     kinds.into_iter().map(line).collect()
 }
 
-/// States the answer's evidence, the premises that its headline has not stated, and how far the quorum was checked.
+/// States whether the answer rests on a cluster or on files, the assumed producer and topic unless [`assumptions`] states
+/// them, and how far the quorum was checked.
 pub fn scope(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),

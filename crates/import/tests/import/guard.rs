@@ -109,7 +109,7 @@ fn kcat_json(topics: &[Topic]) -> String {
     )
 }
 
-/// Whether the guard passes the stop. kcat shows no min ISR, so the brokers' value is supplied.
+/// Whether stopping these brokers is reported as safe. kcat shows no min ISR, so the brokers' value is supplied.
 fn passes(output: &str, stop: &[u32]) -> bool {
     try_import(&format!("min.insync.replicas=2\n{output}"), &[])
         .is_ok_and(|report| stop_together(&report, stop).assessment.answer() == ImportAnswer::Safe)

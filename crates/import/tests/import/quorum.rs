@@ -166,7 +166,7 @@ proptest! {
             let stop = stop_together(&report, &[node]).assessment;
             all_are_safe &= stop.answer() == ImportAnswer::Safe;
             let doubts_quorum = stop.reasons.iter().any(|reason| matches!(reason, Reason::Quorum(..)));
-            // `--status` does not show how many voters lag, so it may refuse more.
+            // `--status` does not show how many voters lag, so some safe shutdowns may not be reported as safe.
             let is_exact = cluster.evidence != Evidence::Status || cluster.lagging.is_empty();
             if is_exact || !cluster.keeps_majority(&[node]) {
                 prop_assert_eq!(doubts_quorum, !cluster.keeps_majority(&[node]), "stop {}: {}", node, text);

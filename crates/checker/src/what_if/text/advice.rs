@@ -54,7 +54,7 @@ pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText>
     })
 }
 
-/// The sentence that no candidate change prevents the first loss. `None` unless the finished searches show that.
+/// States that no candidate change prevents the first loss. `None` unless the finished searches show that.
 pub fn no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder

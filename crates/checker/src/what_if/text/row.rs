@@ -16,7 +16,7 @@ use crate::search::Outcome;
 use crate::text as ladder_text;
 use crate::what_if::{Incident, Lagging, Simulated, WhatIfRow};
 
-/// The timeouts that the Java client applies by itself. Other libraries have their own logic for these.
+/// The timeouts that are specific to the Java client. Other client libraries handle these waits differently.
 const CLIENT_TIMEOUTS: [&str; 4] = [
     "request.timeout.ms",
     "consumer.request.timeout.ms",
@@ -141,7 +141,8 @@ impl RowText {
 
     /// Returns the notes under the row, given the searches so far.
     pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
-        // The note about copies in two zones is omitted if a search may find a loss anyway.
+        // The note that every record is in two zones is omitted unless the search for a single broker's failure found no
+        // loss.
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && self.incident.deciding_search(ladder).is_none();
         let spread = has_copies_in_two_zones.then(|| NoteText {

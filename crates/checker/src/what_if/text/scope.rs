@@ -59,7 +59,7 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     text.sentences([others].into_iter().chain(overridden))
 }
 
-/// The settings that Kafka would reject or ignore, and the brokers without a rack.
+/// Returns a warning for each setting that Kafka would reject or ignore, and one if only some brokers have a rack.
 pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     // Leader rebalancing is on by default even in releases that ignore it. No row depends on it, so it gets no warning.
     let mut scenario = cluster.scenario().clone();
