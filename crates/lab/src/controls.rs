@@ -28,7 +28,7 @@ pub struct Control {
 
 /// The buttons and menu items of one node or zone in the cluster view.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Offer {
+pub struct ControlSet {
     /// The common actions, shown as buttons.
     pub buttons: Vec<Control>,
     /// The less common actions, shown in a menu.
@@ -42,8 +42,8 @@ impl Controls {
     pub const ALL: Controls = Controls { enabled: true };
 
     /// Returns the actions that apply to `node` in its current state.
-    pub fn offer(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> Offer {
-        let mut offer = Offer::default();
+    pub fn node_controls(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> ControlSet {
+        let mut offer = ControlSet::default();
         match (node, snapshot.replica(node)) {
             _ if !self.enabled => {}
             (Node::Producer, _) => offer.add_producer_controls(text, snapshot),
@@ -65,9 +65,9 @@ impl Controls {
     }
 
     /// Returns the actions that apply to a whole zone in its current state.
-    pub fn offer_for_zone(&self, text: &Text, snapshot: &ClusterSnapshot, zone: &Zone) -> Offer {
+    pub fn zone_controls(&self, text: &Text, snapshot: &ClusterSnapshot, zone: &Zone) -> ControlSet {
         if !self.enabled {
-            return Offer::default();
+            return ControlSet::default();
         }
         let control = |label, verb| Control {
             label,
@@ -88,7 +88,7 @@ impl Controls {
             true => control(say!(text, ControlFailZone), "kill"),
             false => control(say!(text, ControlRestartZone), "start"),
         };
-        Offer {
+        ControlSet {
             buttons: vec![button],
             menu: vec![
                 control(say!(text, ControlBlackhole), "blackhole"),
@@ -99,7 +99,7 @@ impl Controls {
     }
 }
 
-impl Offer {
+impl ControlSet {
     fn add_button(&mut self, label: String, action: Action) {
         let command = Command::Act(action);
         self.buttons.push(Control { label, command });
@@ -149,7 +149,8 @@ impl Offer {
 
     fn add_controller_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
-            // Offer a restart only if most voters are running. Otherwise the user must restart a voter instead.
+            // If the script has voters, offer a restart only while most of them are running. Without a majority, the
+            // user must restart a voter instead.
             let voters = &snapshot.zones.voters;
             if voters.is_empty()
                 || voters.iter().filter(|(_, is_running)| *is_running).count() > voters.len() / 2

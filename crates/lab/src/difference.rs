@@ -14,8 +14,8 @@ use crate::session::comparison::{ComparedRun, reason};
 /// The text that describes how runs A and B differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DifferenceText {
-    /// A heading with the time of the first difference in outcome. Without one, it summarizes how else the runs
-    /// compare.
+    /// A heading with the time of the first difference in outcome. If there is none, it says that the comparison is
+    /// incomplete, which part of the answer differs, or that the runs differ at most in timing.
     pub title: String,
     /// A sentence that describes the first difference between the runs.
     pub sentence: String,
@@ -28,7 +28,7 @@ pub struct DifferenceText {
 /// Summarizes how `b` differs from `a`.
 pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText {
     let differences = &b.comparison.differences;
-    let changed = b.changed(&a.script).into_iter();
+    let changed = b.changed_settings(&a.script).into_iter();
     let settings = changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a, b));
     let Some(first) = b.comparison.first() else {
         let differing = AnswerDiff::new(a.answer(), b.result.answer()).most_serious_change();

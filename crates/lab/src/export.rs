@@ -56,17 +56,17 @@ impl Export {
         let (drawing, settings, title, mut about, alt);
         if let Some(outcomes) = options.outcomes {
             let sentences;
-            (drawing, sentences) = table::figure(text, outcomes, parts, width);
+            (drawing, sentences) = table::draw(text, outcomes, parts, width);
             (title, about) = (name.clone(), sentences.join(" "));
-            alt = alt::join(&with_colon(&name), &options.figure.caption, sentences);
-            settings = settings_line(text, outcomes.scenarios(), parts);
+            alt = alt::join_within_limit(&with_colon(&name), &options.figure.caption, sentences);
+            settings = shared_settings(text, outcomes.scenarios(), parts);
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
-            (title, about) = describe(&session, text, &name, legend, options.figure.answer);
+            (title, about) = title_and_description(&session, text, &name, legend, options.figure.answer);
             let sentences = alt::describe_run(text, &session, &options.figure);
-            alt = alt::join(&with_colon(&title), &options.figure.caption, sentences);
-            settings = settings_line(
+            alt = alt::join_within_limit(&with_colon(&title), &options.figure.caption, sentences);
+            settings = shared_settings(
                 text,
                 session.runs().map(|result| result.script.scenario()),
                 parts,
@@ -89,9 +89,9 @@ impl Export {
         ];
         let mut blocks = vec![Figure::column(0, heading), drawing];
         let caption = widget::caption_lines(&options.figure.caption).into_iter();
-        let caption = caption.map(|line| caption_line(&line, width));
+        let caption = caption.map(|line| draw_caption_line(&line, width));
         blocks.push(Figure::column(2, caption));
-        let invitation = invitation(text, options.page);
+        let invitation = lab_link_text(text, options.page);
         blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
         let file = SvgFile {
             figure: Figure::column(8, blocks),
@@ -125,7 +125,7 @@ impl Export {
 }
 
 /// Draws one line of a caption. A bulleted line gets a hanging indent.
-fn caption_line(line: &str, width: u32) -> Figure {
+fn draw_caption_line(line: &str, width: u32) -> Figure {
     const INDENT: u32 = 12;
     let Some(item) = line.strip_prefix("• ") else {
         return Figure::paragraph(TextStyle::BODY, line, width);
@@ -141,7 +141,7 @@ fn caption_line(line: &str, width: u32) -> Figure {
 
 /// Returns the text of the picture's last line, a link to the lab. It includes the address, because some sites remove
 /// the link around a picture.
-fn invitation(text: &Text, page: &str) -> String {
+fn lab_link_text(text: &Text, page: &str) -> String {
     let words = say!(text, PictureInvitation);
     match page.split_once("://") {
         Some((_, address)) => format!("{words} → {}", address.trim_end_matches('/')),
@@ -157,7 +157,7 @@ fn with_colon(name: &str) -> String {
 
 /// Returns the picture's title and its description for screen readers. Both omit the run's outcome while a question is
 /// open, or if the picture shows no answer.
-fn describe(
+fn title_and_description(
     session: &Session,
     text: &Text,
     name: &str,
@@ -199,14 +199,14 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
 
 /// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, returns only the Kafka
 /// release, and only if it is not the newest.
-pub fn settings_line<'a>(
+pub fn shared_settings<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,
     parts: Parts,
 ) -> Vec<String> {
     let mut each = scenarios.map(|scenario| match parts.has(FigurePart::Settings) {
         true => main_settings(text, scenario),
-        false => Vec::from_iter(naming::older_release(&scenario.settings)),
+        false => Vec::from_iter(naming::older_release_name(&scenario.settings)),
     });
     let mut common = each.next().unwrap_or_default();
     for settings in each {

@@ -56,8 +56,8 @@ impl FigureSpec {
         self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
     }
 
-    /// Shows or hides a part. Showing the sequence diagram hides the timelines, and the reverse. A request to hide the
-    /// last diagram or the last table column is ignored.
+    /// Shows or hides a part. Showing the sequence diagram hides the timelines, and showing a timeline hides the
+    /// sequence diagram. A request to hide the last diagram or the last table column is ignored.
     pub fn set_part(&mut self, part: FigurePart, shown: bool) {
         let mut parts = self.parts;
         parts.set(part, shown);

@@ -33,20 +33,20 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
         .iter()
         .filter(|broker| assigned.contains(&broker.id))
         .collect();
-    let mut tables = vec![broker::overview(&replicas, &context)];
-    tables.extend(replicas.iter().copied().map(broker::log));
+    let mut tables = vec![broker::overview_table(&replicas, &context)];
+    tables.extend(replicas.iter().copied().map(broker::log_table));
     for replica in replicas {
         if let Some(leader) = replica.leader() {
-            tables.push(broker::followers(text, replica, leader, &context));
-            tables.push(broker::delayed_produce(replica, leader));
+            tables.push(broker::followers_table(text, replica, leader, &context));
+            tables.push(broker::delayed_produce_table(replica, leader));
         }
         if replica.leader().is_some() || !replica.parked_fetches.is_empty() {
-            tables.push(broker::delayed_fetch(replica));
+            tables.push(broker::delayed_fetch_table(replica));
         }
     }
     tables.extend([
-        controller::partition(cluster),
-        controller::sessions(cluster),
+        controller::partition_table(cluster),
+        controller::sessions_table(cluster),
     ]);
     tables
 }

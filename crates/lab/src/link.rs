@@ -25,11 +25,11 @@ pub const LONGEST: usize = 8_000;
 /// A changelog of the model fixes after which a published link can give a different result.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// The built-in scenario of the front page.
-pub const FRONT_SCENARIO: &str = "four-toggles";
+/// The built-in scenario that opens when the URL has no lab parameters.
+pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles";
 
 /// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends `&v=1`.
-pub const NEW_CLUSTER: &str = "?script=set_client=java";
+pub const NEW_CLUSTER_QUERY: &str = "?script=set_client=java";
 
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front page.
 pub fn is_bare(query: &str) -> bool {
@@ -47,7 +47,7 @@ pub fn is_bare(query: &str) -> bool {
 /// Returns the query of the front page's scenario if `query` [is bare](is_bare), and otherwise `query` itself.
 pub fn or_front_scenario(query: &str) -> String {
     if is_bare(query) {
-        format!("?scenario={FRONT_SCENARIO}&v=1")
+        format!("?scenario={FRONT_PAGE_SCENARIO_ID}&v=1")
     } else {
         query.to_owned()
     }

@@ -31,7 +31,7 @@ pub enum PuzzleState {
 
 impl Default for Puzzle {
     fn default() -> Puzzle {
-        let start = Session::new(link::FRONT_SCENARIO).result().clone();
+        let start = Session::new(link::FRONT_PAGE_SCENARIO_ID).result().clone();
         let loss = Harm::Loss(start.answer().data.lost().to_vec());
         Puzzle { start, loss }
     }

@@ -117,7 +117,7 @@ pub fn cells(
         appends
             .reduce(|a, b| format!("{a}\n{b}"))
             .map_or_else(no, |all| RecordCell::new(all, CellTone::Plain)),
-        timeout(text, record, impact).unwrap_or_else(|| response(text, record, baseline)),
+        timeout_cell(text, record, impact).unwrap_or_else(|| response_cell(text, record, baseline)),
         since(record.committed, Key::CellYes, CellTone::Plain),
         since(record.visible, Key::CellYes, CellTone::Plain),
         since(record.lost, Key::CellLost, CellTone::Bad),
@@ -128,7 +128,7 @@ pub fn cells(
 
 /// Returns the acknowledgement cell of a send that timed out, or `None` for any other send. The cell shows the
 /// exception that the application receives, not the last error that the producer retried.
-fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<RecordCell> {
+fn timeout_cell(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<RecordCell> {
     let write = impact.record(record.record)?;
     let wait = write.ack.as_ref()?.duration()?;
     (write.delivery == Delivery::TimedOut && record.acknowledged.is_none()).then(|| RecordCell {
@@ -138,7 +138,7 @@ fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<Recor
     })
 }
 
-fn response(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> RecordCell {
+fn response_cell(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> RecordCell {
     let (value, tone, since) = match (record.acknowledged, record.refused, record.last_outcome) {
         (Some(since), ..) => (say!(text, CellOk), CellTone::Good, since),
         (_, Some((error, since)), _) => (error.name().to_owned(), CellTone::Warning, since),

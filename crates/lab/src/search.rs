@@ -1,6 +1,6 @@
 //! Finds scenarios, lessons and recordings by everyday words in English, Korean and Chinese.
 //!
-//! The site build writes an [`Index`] per language, which the picker loads on first use. A query is split into terms,
+//! The site build writes an [`IndexFile`] per language, which the picker loads on first use. A query is split into terms,
 //! each with its synonyms and translations. Documents are ranked by where the terms occur and by how rare they are.
 
 mod terms;
@@ -13,18 +13,18 @@ use terms::{Term, Vocabulary};
 use words::normalize;
 
 /// The most scenarios that a search returns. Lessons have the same limit.
-const MAX_PER_KIND: usize = 6;
+const MAX_RESULTS_PER_KIND: usize = 6;
 /// The minimum score of a result, as fractions of the best score of its kind and of the best score overall. The second
 /// fraction is lower because lessons have more text than scenarios, and so score higher.
 const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM_WEIGHT: f32 = 0.6;
-/// The weight of a word that is in no title and no list of synonyms. Such a word is rare, but seldom the topic of the
-/// query.
+/// The weight of a query term that is in no title, keyword or list of synonyms. Such a term is rare, but seldom the
+/// topic of the query.
 const BODY_ONLY_WEIGHT: f32 = 0.3;
 
 /// Returns the path of a language's index file, relative to the site root.
-pub fn path(locale: Locale) -> String {
+pub fn index_path(locale: Locale) -> String {
     format!("search/{}.json", locale.folder())
 }
 
@@ -58,7 +58,7 @@ pub struct Document {
 
 /// The content of an index file. The format is internal.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Index {
+pub struct IndexFile {
     /// All searchable documents. Results with equal scores keep this order.
     pub documents: Vec<Document>,
     /// Groups of synonyms. Each string is one group, separated by commas.
@@ -69,7 +69,7 @@ pub struct Index {
 
 /// The documents that match a query.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Results<'a> {
+pub struct SearchResults<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
     /// Whether some document contains every term of the query, and no word had to be corrected or dropped.
@@ -78,7 +78,7 @@ pub struct Results<'a> {
 
 /// A search index whose text has been normalized, ready for queries.
 #[derive(Debug)]
-pub struct Search {
+pub struct SearchIndex {
     documents: Vec<Document>,
     fields: Vec<NormalizedText>,
     vocabulary: Vocabulary,
@@ -108,9 +108,9 @@ impl NormalizedText {
     }
 }
 
-impl Search {
+impl SearchIndex {
     /// Normalizes the text of an index once, so that queries are fast.
-    pub fn new(index: Index) -> Search {
+    pub fn new(index: IndexFile) -> SearchIndex {
         let fields = |document: &Document| NormalizedText {
             title: normalize(&document.title) + &normalize(&document.keywords),
             about: normalize(&document.about),
@@ -121,7 +121,7 @@ impl Search {
             .iter()
             .flat_map(|one| [&one.title, &one.about, &one.body]);
         let text = texts.map(String::as_str).collect();
-        Search {
+        SearchIndex {
             vocabulary: Vocabulary::new(text, &index.synonyms, &index.ignored),
             documents: index.documents,
             fields,
@@ -143,7 +143,7 @@ impl Search {
     }
 
     /// Returns the documents that match `query`, best first.
-    pub fn find(&self, query: &str) -> Results<'_> {
+    pub fn find(&self, query: &str) -> SearchResults<'_> {
         let query = self.vocabulary.parse_query(query);
         // For each document: its score, and the summed rarity of the terms that it has.
         let mut totals = vec![(0.0, 0.0); self.documents.len()];
@@ -182,12 +182,12 @@ impl Search {
                 && *score >= ranked[0].0 * MIN_RELATIVE_SCORES.1;
             let same_kind = documents.iter().filter(|other| other.kind == document.kind);
             if is_close
-                && (document.kind == DocumentKind::Recording || same_kind.count() < MAX_PER_KIND)
+                && (document.kind == DocumentKind::Recording || same_kind.count() < MAX_RESULTS_PER_KIND)
             {
                 documents.push(document);
             }
         }
-        Results {
+        SearchResults {
             documents,
             exact: complete && query.is_exact,
         }

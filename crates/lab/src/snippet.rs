@@ -14,7 +14,7 @@ use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Text, say};
 
-pub use fallback::gallery_picture;
+pub use fallback::gallery_picture_path;
 pub use form::{EmbedForm, LessonStep};
 pub use kind::FigureKind;
 pub use platform::Platform;
@@ -28,7 +28,7 @@ use crate::session::{Session, naming};
 /// The widths in px of a typical blog's text column on a desktop and on a phone.
 pub const COLUMNS: [u32; 2] = [700, 358];
 /// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
-pub const NARROW_PICTURE: u32 = 390;
+pub const NARROW_PICTURE_WIDTH: u32 = 390;
 /// The extra height in px that a widget needs once its question is answered, for each of [`COLUMNS`].
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 
@@ -64,7 +64,7 @@ impl Embed {
     /// holds the translations for the figure's language.
     pub fn new(session: &Session, text: &Text, site: &str, form: EmbedForm) -> Embed {
         let mut view = link::read(&session.link(Some(form.locale.folder()))).view;
-        form.apply(&mut view);
+        form.apply_to_view(&mut view);
         let name = match (&form.lesson, &view.content) {
             (Some(step), _) => &step.slug,
             (_, link::Content::Library(id) | link::Content::Recording(id)) => id,
@@ -90,7 +90,7 @@ impl Embed {
     }
 
     /// Makes the snippet's and the picture's URLs use the public address and widget files that `hosting` specifies.
-    pub fn hosted(self, hosting: &Hosting) -> Embed {
+    pub fn with_hosting(self, hosting: &Hosting) -> Embed {
         let mut addresses = hosting.addresses(&self.local_site);
         addresses.folder.take_if(|_| !self.can_self_host());
         Embed { addresses, ..self }
@@ -118,7 +118,7 @@ impl Embed {
     }
 
     /// Records the figure's measured height in each of [`COLUMNS`]. A height that the author typed takes precedence.
-    pub fn fitted(self, measured: Option<[u32; 2]>) -> Embed {
+    pub fn with_measured_heights(self, measured: Option<[u32; 2]>) -> Embed {
         Embed { measured, ..self }
     }
 
@@ -133,7 +133,7 @@ impl Embed {
 
     /// The URL of the figure's own page, for use as an iframe's `src`.
     pub fn frame_url(&self) -> String {
-        self.frame_url_with(self.form.snippet_theme(), self.height())
+        self.frame_url_with(self.form.snippet_theme(), self.height_attribute())
     }
 
     /// The URL of the Share dialog's preview, which uses `page_theme` if the figure's theme is `auto`. The preview is
@@ -143,7 +143,7 @@ impl Embed {
             "auto" => page_theme.unwrap_or("auto"),
             theme => theme,
         };
-        let local = self.clone().hosted(&Hosting::default());
+        let local = self.clone().with_hosting(&Hosting::default());
         local.frame_url_with(theme, self.typed_height().or(Some("content".to_owned())))
     }
 
@@ -162,12 +162,12 @@ impl Embed {
     }
 
     /// The picture's file name: the scenario's name, a hash of the figure's options, and `.svg` or `.png`.
-    pub fn picture_file(&self) -> String {
+    pub fn picture_file_name(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
         let url = self.widget_url(self.form.attributes());
         let view = format!(
             "{} {}",
-            &url[self.addresses.files().len()..],
+            &url[self.addresses.files_url().len()..],
             self.picture_width()
         );
         format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
@@ -183,7 +183,7 @@ impl Embed {
         {
             return vec![say!(text, TableNoRows)];
         }
-        widget::errors(text, &options.mistakes)
+        widget::error_messages(text, &options.mistakes)
     }
 
     /// Applies the form's options to a copy of `session`, as the published widget will. Also runs its table, if it has
@@ -192,8 +192,8 @@ impl Embed {
         let mut attributes = self.form.attributes();
         attributes.extend(self.typed_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_url(attributes));
-        let mut session = session.with_view(&options.link);
-        session.finish_widget(&mut options);
+        let mut session = session.with_link_view(&options.link);
+        session.apply_widget_options(&mut options);
         let outcomes = Outcomes::new(&session, &mut options);
         (session, options, outcomes)
     }
@@ -222,7 +222,7 @@ impl Embed {
 
     fn picture_width(&self) -> u32 {
         if self.form.narrow {
-            NARROW_PICTURE
+            NARROW_PICTURE_WIDTH
         } else {
             COLUMNS[0]
         }
@@ -234,7 +234,7 @@ impl Embed {
 
     /// Returns the value of the `height` attribute: the typed height, or else the measured ones with some room to
     /// spare.
-    fn height(&self) -> Option<String> {
+    fn height_attribute(&self) -> Option<String> {
         self.typed_height().or_else(|| {
             let measured = self.measured?;
             let [wide, narrow] = [0, 1].map(|column| {
@@ -243,12 +243,12 @@ impl Embed {
                 // Add 12 px, in case the reader's font wraps the text differently.
                 (measured[column] + feedback + 12).next_multiple_of(10)
             });
-            let limit = |height: u32| height.clamp(widget::HEIGHTS.0, widget::HEIGHTS.1);
+            let limit = |height: u32| height.clamp(widget::HEIGHT_LIMITS.0, widget::HEIGHT_LIMITS.1);
             Some(format!("{},{}", limit(wide), limit(narrow.max(wide))))
         })
     }
 
-    fn lesson(&self) -> Option<&LessonStep> {
+    fn lesson_step(&self) -> Option<&LessonStep> {
         self.form
             .lesson
             .as_ref()
@@ -262,13 +262,13 @@ impl Embed {
             FigureKind::Question => "question",
             _ => return None,
         };
-        Some((name, self.lesson()?.number.to_string()))
+        Some((name, self.lesson_step()?.number.to_string()))
     }
 
     /// The attributes that select the content and theme of `<highwater-lab>`.
     fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.form.attributes();
-        if let Some(step) = self.lesson() {
+        if let Some(step) = self.lesson_step() {
             attributes.retain(|(name, _)| *name == "theme");
             attributes.insert(0, ("lesson", step.slug.clone()));
             attributes.extend(self.lesson_scope_attribute());
@@ -283,7 +283,7 @@ impl Embed {
 
     /// The URL of the same view in the lab or in the lesson.
     fn page_url(&self) -> String {
-        match (self.lesson(), self.lesson_scope_attribute()) {
+        match (self.lesson_step(), self.lesson_scope_attribute()) {
             (Some(step), Some((_, number))) => format!("{}?step={number}", self.lesson_url(step)),
             (Some(step), None) => self.lesson_url(step),
             (None, _) => format!("{}{}", self.addresses.site, self.query),
@@ -292,7 +292,7 @@ impl Embed {
 
     /// The URL that a published picture links to. A table links to its own widget page, because the lab cannot show
     /// tables.
-    fn picture_target(&self) -> String {
+    fn picture_link_url(&self) -> String {
         match self.form.kind {
             FigureKind::Table => {
                 self.frame_url_with(self.form.figure.theme.name(), Some("content".to_owned()))
@@ -302,7 +302,7 @@ impl Embed {
     }
 
     fn frame_url_with(&self, theme: &str, height: Option<String>) -> String {
-        if let Some(step) = self.lesson() {
+        if let Some(step) = self.lesson_step() {
             let only = self.lesson_scope_attribute();
             let only = only.map(|(name, number)| format!("&only={name}-{number}"));
             let (url, only) = (self.lesson_url(step), only.unwrap_or_default());
@@ -318,7 +318,7 @@ impl Embed {
     fn widget_url(&self, attributes: Vec<(&str, String)>) -> String {
         // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
         let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
-        let mut url = format!("{}embed.html{view}", self.addresses.files());
+        let mut url = format!("{}embed.html{view}", self.addresses.files_url());
         for (name, value) in attributes {
             url.extend(["&", name, "="]);
             query::encode(&mut url, &value);

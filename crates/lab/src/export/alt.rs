@@ -18,7 +18,7 @@ pub const LONGEST: usize = 500;
 const MAX_SCENES: usize = 50;
 
 /// Appends the author's `caption` to `title`, then as many of the `sentences` as fit the length limit.
-pub(super) fn join(title: &str, caption: &str, sentences: Vec<String>) -> String {
+pub(super) fn join_within_limit(title: &str, caption: &str, sentences: Vec<String>) -> String {
     let mut alt = format!("{title} {caption}").trim_end().to_owned();
     if alt.chars().count() > LONGEST {
         return alt.chars().take(LONGEST - 1).chain(['…']).collect();
@@ -42,7 +42,7 @@ pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) 
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
     // Omit the scenes after an unanswered question, which would reveal its solution. If the picture shows only the
-    // cluster, omit those after the playhead.
+    // cluster, with no answer, omit the scenes after the playhead instead.
     let moment = (!figure.answer && !figure.has_diagram()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
     let describe = |scene: &Scene| {

@@ -53,7 +53,7 @@ pub fn draw(
     let mut blocks = vec![match session.question() {
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
         None if !options.figure.answer => Figure::default(),
-        None => each_run(&mut |side| verdict(text, session, results[side], run_width)),
+        None => each_run(&mut |side| draw_verdict(text, session, results[side], run_width)),
     }];
     if parts.has(FigurePart::Cluster) {
         // Label the cluster view with its time only if the picture also shows other moments, in an answer or a diagram.
@@ -68,7 +68,7 @@ pub fn draw(
                 &results[side].run,
                 session.playhead(),
                 query::cluster_parts(session, parts),
-                session.shows_messages(),
+                session.shows_messages_in_transit(),
                 run_width,
             );
             descriptions[side].push(description);
@@ -81,7 +81,7 @@ pub fn draw(
             )
         }));
     }
-    // A figure that asks for the sequence diagram shows all three timelines instead while its question is open.
+    // While its question is unanswered, a figure with the sequence diagram shows all three timelines in its place.
     let panels = match parts.has(FigurePart::Requests) {
         true => Parts::ALL,
         false => parts,
@@ -89,7 +89,7 @@ pub fn draw(
     match query::style(session) {
         _ if !options.figure.has_diagram() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
-            let (figure, description) = messages::figure(text, session, side, parts, run_width);
+            let (figure, description) = messages::draw(text, session, side, parts, run_width);
             descriptions[side].push(description);
             figure
         })),
@@ -131,7 +131,7 @@ pub fn draw(
     (Figure::column(GAP, blocks), descriptions[0].join(" "))
 }
 
-fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
+fn draw_verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
     let parts = Part::ALL.map(|part| answer::part(text, result.answer(), part));
     let mut cause = answer::cause(text, result.answer());
     if result.answer().reasons == [Finding::SendHint] {

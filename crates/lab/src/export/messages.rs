@@ -12,7 +12,7 @@ use crate::session::{Session, query};
 const MAX_ROWS: usize = 200;
 
 /// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of the drawing.
-pub fn figure(
+pub fn draw(
     text: &Text,
     session: &Session,
     side: usize,

@@ -1,62 +1,62 @@
 //! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times smaller than an RGBA
 //! one.
 
-/// Colours that differ by less than this in every channel share an entry.
-const MIN_DISTANCE: u8 = 8;
+/// A colour gets its own palette entry only if it differs from every existing entry by this much in some channel.
+const MIN_COLOUR_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
 /// The number of buckets in which pixels are counted, one for each value of the upper 6 bits of red, green and blue.
-const BUCKETS: usize = 1 << 18;
+const BUCKET_COUNT: usize = 1 << 18;
 
 type Colour = [u8; 3];
 
 /// A picture as a palette and an index for each pixel.
-pub struct Indexed {
+pub struct IndexedImage {
     /// Red, green and blue of each entry.
     pub palette: Vec<Colour>,
     /// The pixel rows as palette indices. Each row starts with a zero byte, which is PNG's code for "no filter".
     pub scanlines: Vec<u8>,
 }
 
-impl Indexed {
+impl IndexedImage {
     /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours.
-    pub fn new(rgba: &[u8], width: usize) -> Indexed {
-        let (mut counts, mut seen) = (vec![0_u32; BUCKETS], Vec::new());
+    pub fn new(rgba: &[u8], width: usize) -> IndexedImage {
+        let (mut counts, mut seen) = (vec![0_u32; BUCKET_COUNT], Vec::new());
         for pixel in rgba.chunks_exact(4) {
-            let count = &mut counts[bucket(pixel)];
+            let count = &mut counts[bucket_index(pixel)];
             if *count == 0 {
                 seen.push([pixel[0], pixel[1], pixel[2]]);
             }
             *count += 1;
         }
-        seen.sort_unstable_by_key(|colour| u32::MAX - counts[bucket(colour)]);
+        seen.sort_unstable_by_key(|colour| u32::MAX - counts[bucket_index(colour)]);
         let mut palette: Vec<Colour> = Vec::new();
         for colour in &seen {
-            let is_new = |entry: &Colour| distance(entry, colour) >= MIN_DISTANCE;
+            let is_new = |entry: &Colour| max_channel_difference(entry, colour) >= MIN_COLOUR_DISTANCE;
             if palette.len() < MAX_COLOURS && palette.iter().all(is_new) {
                 palette.push(*colour);
             }
         }
-        let mut indices = vec![0; BUCKETS];
+        let mut indices = vec![0; BUCKET_COUNT];
         for colour in &seen {
             let entries = (0..=u8::MAX).zip(&palette);
-            let nearest = entries.min_by_key(|(_, entry)| distance(entry, colour));
-            indices[bucket(colour)] = nearest.map_or(0, |(index, _)| index);
+            let nearest = entries.min_by_key(|(_, entry)| max_channel_difference(entry, colour));
+            indices[bucket_index(colour)] = nearest.map_or(0, |(index, _)| index);
         }
         let mut scanlines = Vec::new();
         for row in rgba.chunks_exact(4 * width) {
             scanlines.push(0);
-            scanlines.extend(row.chunks_exact(4).map(|pixel| indices[bucket(pixel)]));
+            scanlines.extend(row.chunks_exact(4).map(|pixel| indices[bucket_index(pixel)]));
         }
-        Indexed { palette, scanlines }
+        IndexedImage { palette, scanlines }
     }
 }
 
-fn bucket(colour: &[u8]) -> usize {
+fn bucket_index(colour: &[u8]) -> usize {
     let upper = |channel: usize| usize::from(colour[channel] >> 2);
     upper(0) << 12 | upper(1) << 6 | upper(2)
 }
 
-fn distance(a: &Colour, b: &Colour) -> u8 {
+fn max_channel_difference(a: &Colour, b: &Colour) -> u8 {
     let channel = |channel: usize| a[channel].abs_diff(b[channel]);
     channel(0).max(channel(1)).max(channel(2))
 }
@@ -84,7 +84,7 @@ mod tests {
             .iter()
             .flat_map(|c| [c[0], c[1], c[2], 255])
             .collect();
-        let indexed = Indexed::new(&rgba, 256);
+        let indexed = IndexedImage::new(&rgba, 256);
         let data = compress_to_vec_zlib(&indexed.scanlines, 6);
         let mut decoder = Decoder::new(Cursor::new(encode((256, 8), &indexed.palette, &data)));
         decoder.set_transformations(Transformations::EXPAND);
@@ -95,8 +95,8 @@ mod tests {
             .next_frame(&mut decoded)
             .unwrap();
         for (index, (found, expected)) in decoded.as_chunks().0.iter().zip(&colours).enumerate() {
-            let limit = if index < 4 * 256 { 0 } else { MIN_DISTANCE + 3 };
-            assert!(distance(found, expected) <= limit, "{found:?} {expected:?}");
+            let limit = if index < 4 * 256 { 0 } else { MIN_COLOUR_DISTANCE + 3 };
+            assert!(max_channel_difference(found, expected) <= limit, "{found:?} {expected:?}");
         }
     }
 }

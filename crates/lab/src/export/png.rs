@@ -17,7 +17,7 @@ const MAX_TEXT_BYTES: usize = 2 << 20;
 #[error("invalid PNG: expected a signature and an IHDR chunk")]
 pub struct PngError;
 
-/// Encodes an [indexed](super::palette::Indexed) picture as a PNG file. `data` holds its zlib-compressed scanlines.
+/// Encodes an [indexed](super::palette::IndexedImage) picture as a PNG file. `data` holds its zlib-compressed scanlines.
 pub fn encode((width, height): (u32, u32), palette: &[[u8; 3]], data: &[u8]) -> Vec<u8> {
     // The header fields: 8 bits per pixel, indexed colour, the standard compression and filter methods, and no
     // interlacing.

@@ -9,19 +9,19 @@ use crate::session::Session;
 use crate::session::outcomes::Outcomes;
 
 /// Draws the table. Also returns a sentence for each run, for screen readers.
-pub fn figure(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
+pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
     let table = outcomes.table(text, parts);
     let blocks = [
         figure::outcomes(&table, width),
         Figure::paragraph(TextStyle::BODY, &table.common, width),
     ];
     let runs = outcomes.labels(text).into_iter().zip(&outcomes.runs);
-    let sentences = runs.map(|(label, run)| describe(text, &label, run));
+    let sentences = runs.map(|(label, run)| describe_run(text, &label, run));
     (Figure::column(4, blocks), sentences.collect())
 }
 
 /// Describes one run in a sentence: its label, what happened to its data, and any other result that is a warning.
-fn describe(text: &Text, label: &str, run: &Session) -> String {
+fn describe_run(text: &Text, label: &str, run: &Session) -> String {
     let [data, others @ ..] = Part::ALL.map(|part| answer::cell(text, run.result().answer(), part));
     let warnings = others.iter().filter(|p| p.severity >= Severity::Warning);
     let lines = warnings.map(|part| say!(text, AnswerLine, name = part.name, value = part.value));

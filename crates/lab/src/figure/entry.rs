@@ -59,17 +59,17 @@ impl TableEntry {
         }
         TableEntry {
             label: String::new(),
-            run: parameters(view),
+            run: write_run_parameters(view),
         }
     }
 
-    /// Replaces a pasted link with its scenario and settings, and checks that every other word is `name=value`.
+    /// Replaces each pasted link with its scenario and settings. Fails if any remaining word is not `name=value`.
     pub fn resolved(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             Some((address, _)) if !address.contains('=') => {
                 let read = link::read(&link::or_front_scenario(&widget::read(word).link));
                 let mistake = read.mistakes.into_iter().next();
-                mistake.map_or(Ok(parameters(read.view)), Err)
+                mistake.map_or(Ok(write_run_parameters(read.view)), Err)
             }
             _ if word.contains('=') => Ok(word.to_owned()),
             _ => Err(LinkError::new("", 0, word, Expected::NameAndValue)),
@@ -87,7 +87,7 @@ impl TableEntry {
     }
 
     /// Whether a [resolved](TableEntry::resolved) entry names its own scenario or script.
-    pub fn has_content(&self) -> bool {
+    pub fn has_own_scenario(&self) -> bool {
         let places = link::read(&self.query()).places;
         places.iter().any(|(name, _)| name == "scenario")
     }
@@ -105,7 +105,7 @@ impl TableEntry {
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);
         let mut rows = TableEntry::parse_all(rows);
         for row in &mut rows {
-            if saved_base != base.run && !row.has_content() {
+            if saved_base != base.run && !row.has_own_scenario() {
                 let own = Vec::from_iter(row.run.split(' ').filter_map(setting));
                 let mut words = Vec::from_iter(saved_base.split(' '));
                 words.retain(|word| setting(word).is_none_or(|name| !own.contains(&name)));
@@ -117,7 +117,7 @@ impl TableEntry {
 }
 
 /// Writes a link's scenario and settings as space-separated `name=value` parameters.
-fn parameters(view: View) -> String {
+fn write_run_parameters(view: View) -> String {
     let query = link::write(&View {
         content: view.content,
         settings: view.settings,

@@ -11,7 +11,7 @@ use crate::message_fields::{batch_content, batch_offsets, node, or_minus_one};
 
 const MAX_BATCHES: usize = 24;
 
-pub fn overview(brokers: &[&Broker], context: &Context<'_>) -> InspectorTable {
+pub fn overview_table(brokers: &[&Broker], context: &Context<'_>) -> InspectorTable {
     let columns = [
         ("broker", Key::FieldBrokerId),
         ("process", Key::MeansProcess),
@@ -54,7 +54,7 @@ pub fn overview(brokers: &[&Broker], context: &Context<'_>) -> InspectorTable {
 }
 
 /// Builds a table of the last batches in a broker's log, followed by its leader epoch cache.
-pub fn log(broker: &Broker) -> InspectorTable {
+pub fn log_table(broker: &Broker) -> InspectorTable {
     let columns = [
         ("offset", Key::MeansOffsets),
         ("records", Key::MeansRecords),
@@ -94,7 +94,7 @@ pub fn log(broker: &Broker) -> InspectorTable {
 }
 
 /// The leader's view of its followers.
-pub fn followers(
+pub fn followers_table(
     text: &Text,
     broker: &Broker,
     leader: &Leader,
@@ -125,7 +125,7 @@ pub fn followers(
     InspectorTable::new(name, Key::AboutFollowers, columns, rows)
 }
 
-pub fn delayed_produce(broker: &Broker, leader: &Leader) -> InspectorTable {
+pub fn delayed_produce_table(broker: &Broker, leader: &Leader) -> InspectorTable {
     let columns = [
         ("produce call", Key::MeansCall),
         ("requiredOffset", Key::MeansRequired),
@@ -144,7 +144,7 @@ pub fn delayed_produce(broker: &Broker, leader: &Leader) -> InspectorTable {
     InspectorTable::new(name, Key::AboutParkedProduce, columns, rows)
 }
 
-pub fn delayed_fetch(broker: &Broker) -> InspectorTable {
+pub fn delayed_fetch_table(broker: &Broker) -> InspectorTable {
     let columns = [
         ("from", Key::MeansSender),
         ("fetchOffset", Key::FieldFetchOffset),

@@ -7,7 +7,7 @@ use highwater_i18n::Key;
 use super::table::InspectorTable;
 use crate::message_fields::or_minus_one;
 
-pub fn partition(cluster: &Cluster) -> InspectorTable {
+pub fn partition_table(cluster: &Cluster) -> InspectorTable {
     let controller = &cluster.controller;
     let (partition, config) = (&controller.partition, &controller.config);
     let ids = |ids: &[BrokerId]| Vec::from_iter(ids.iter().map(ToString::to_string)).join(",");
@@ -70,7 +70,7 @@ pub fn partition(cluster: &Cluster) -> InspectorTable {
     )
 }
 
-pub fn sessions(cluster: &Cluster) -> InspectorTable {
+pub fn sessions_table(cluster: &Cluster) -> InspectorTable {
     let columns = [
         ("broker", Key::FieldBrokerId),
         ("state", Key::MeansState),

@@ -11,7 +11,7 @@ use highwater_diagram::style::Theme;
 use super::{LinkError, query};
 use crate::figure::FigureSpec;
 use crate::toggle::Toggle;
-pub use errors::errors;
+pub use errors::error_messages;
 
 /// The name of each of [`Toggle::ALL`] in the `controls` attribute. The settings' aliases are accepted too.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
@@ -31,9 +31,9 @@ const LOADS: &[&str] = &["near", "touch"];
 /// The longest heading, caption or question, in characters.
 pub const LONGEST: usize = 600;
 /// The minimum and maximum of the widget's `height` attribute, in px.
-pub const HEIGHTS: (u32, u32) = (80, 4_000);
+pub const HEIGHT_LIMITS: (u32, u32) = (80, 4_000);
 /// A widget narrower than this, in px, uses its phone layout. `embed.js` and `widget.css` repeat the number.
-pub const NARROW_BELOW: u32 = 660;
+pub const NARROW_BREAKPOINT: u32 = 660;
 
 /// The height of a widget with one diagram, in px. `embed.js` repeats this height and the next two, to reserve space on
 /// the page.
@@ -153,7 +153,7 @@ pub fn read(address: &str) -> WidgetOptions {
             continue;
         };
         if seen.contains(name) {
-            reject(&mut options, name, value, Expected::Once);
+            reject_attribute(&mut options, name, value, Expected::Once);
             continue;
         }
         seen.push(name);
@@ -161,10 +161,10 @@ pub fn read(address: &str) -> WidgetOptions {
         // repairs a damaged link.
         match *name {
             "caption" => {
-                options.figure.caption = truncate(&mut options, name, &query::plain(address, name))
+                options.figure.caption = truncate_and_report(&mut options, name, &query::plain(address, name))
             }
             "heading" => {
-                options.figure.heading = truncate(&mut options, name, &query::plain(address, name))
+                options.figure.heading = truncate_and_report(&mut options, name, &query::plain(address, name))
             }
             "rows" => options.figure.rows = query::plain(address, name).trim().to_owned(),
             "columns" => options.figure.columns = query::plain(address, name).trim().to_owned(),
@@ -190,8 +190,8 @@ pub fn read(address: &str) -> WidgetOptions {
     options
 }
 
-/// Records an error for an invalid widget attribute, with a suggested value.
-fn reject(options: &mut WidgetOptions, name: &str, found: &str, expected: Expected) {
+/// Records an error for an invalid widget attribute, and suggests a valid value if it can.
+fn reject_attribute(options: &mut WidgetOptions, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
         Expected::Words(words) => nearest(found, words.iter().copied()),
@@ -214,8 +214,8 @@ fn set_question(options: &mut WidgetOptions, value: &str) {
     let kind = kind.trim();
     let is_named = |asks: &PredictionKind| kind.eq_ignore_ascii_case(QUESTIONS[*asks as usize]);
     match PredictionKind::ALL.into_iter().find(is_named) {
-        Some(asks) => options.figure.question = Some((asks, truncate(options, "question", words))),
-        None => reject(options, "question", kind, Expected::OneOf(QUESTIONS)),
+        Some(asks) => options.figure.question = Some((asks, truncate_and_report(options, "question", words))),
+        None => reject_attribute(options, "question", kind, Expected::OneOf(QUESTIONS)),
     }
 }
 
@@ -239,7 +239,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
             for word in split_list(word).filter(|word| *word != "none") {
                 match Toggle::from_name(word) {
                     Some(toggle) => options.figure.controls.push(toggle),
-                    None => reject(options, name, word, Expected::OneOf(TOGGLES)),
+                    None => reject_attribute(options, name, word, Expected::OneOf(TOGGLES)),
                 }
             }
         }
@@ -247,7 +247,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
             let at = time::read(word).filter(|at| *at <= time::LONGEST);
             if at.is_none() {
                 let (min, max) = (Millis(0), time::LONGEST);
-                reject(options, name, word, Expected::Time { min, max });
+                reject_attribute(options, name, word, Expected::Time { min, max });
             }
             match name {
                 "start" => options.start = at,
@@ -256,24 +256,24 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
         }
         "theme" => match Theme::of(word) {
             Some(theme) => options.figure.theme = theme,
-            None => reject(options, name, word, Expected::OneOf(THEMES)),
+            None => reject_attribute(options, name, word, Expected::OneOf(THEMES)),
         },
         "layout" if LAYOUTS.contains(&word) => options.figure.parts.tree = word == "tree",
-        "layout" => reject(options, name, word, Expected::OneOf(LAYOUTS)),
+        "layout" => reject_attribute(options, name, word, Expected::OneOf(LAYOUTS)),
         "load" if LOADS.contains(&word) => {}
-        "load" => reject(options, name, word, Expected::OneOf(LOADS)),
+        "load" => reject_attribute(options, name, word, Expected::OneOf(LOADS)),
         "autoplay" | "answer" => match (name, word) {
             ("answer", "" | "on" | "true") => {}
             ("answer", "off" | "false") => options.figure.answer = false,
             ("autoplay", "" | "on" | "true" | "autoplay") => options.autoplay = true,
             ("autoplay", "off" | "false") => {}
-            _ => reject(options, name, word, Expected::OneOf(&["on", "off"])),
+            _ => reject_attribute(options, name, word, Expected::OneOf(&["on", "off"])),
         },
         _ => match parse_height(word) {
             Some(height) => options.height = height,
             None => {
-                let (min, max) = (HEIGHTS.0.into(), HEIGHTS.1.into());
-                reject(options, name, word, Expected::Number { min, max });
+                let (min, max) = (HEIGHT_LIMITS.0.into(), HEIGHT_LIMITS.1.into());
+                reject_attribute(options, name, word, Expected::Number { min, max });
             }
         },
     }
@@ -288,7 +288,7 @@ fn parse_parts(
 ) -> Vec<FigurePart> {
     let find = |word| {
         let part = FigurePart::find(word, views);
-        part.map_err(|names| reject(options, name, word, Expected::Words(names)))
+        part.map_err(|names| reject_attribute(options, name, word, Expected::Words(names)))
             .ok()
     };
     split_list(list).filter_map(find).collect()
@@ -297,7 +297,7 @@ fn parse_parts(
 fn parse_height(word: &str) -> Option<Height> {
     let px = |word: &str| {
         let px = word.trim().parse().ok();
-        px.filter(|px| (HEIGHTS.0..=HEIGHTS.1).contains(px))
+        px.filter(|px| (HEIGHT_LIMITS.0..=HEIGHT_LIMITS.1).contains(px))
     };
     Some(match (word, word.split_once(',')) {
         ("auto", _) => Height::Auto,
@@ -313,7 +313,7 @@ fn split_list(list: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Truncates `words` to [`LONGEST`] characters, and records an error in `options` if it was longer.
-fn truncate(options: &mut WidgetOptions, name: &str, words: &str) -> String {
+fn truncate_and_report(options: &mut WidgetOptions, name: &str, words: &str) -> String {
     let words = words.trim();
     if words.chars().nth(LONGEST).is_none() {
         return words.to_owned();
@@ -322,7 +322,7 @@ fn truncate(options: &mut WidgetOptions, name: &str, words: &str) -> String {
         what: Counted::Characters,
         max: LONGEST as u64,
     };
-    reject(options, name, words, expected);
+    reject_attribute(options, name, words, expected);
     words.chars().take(LONGEST).collect()
 }
 

@@ -25,7 +25,7 @@ pub fn from_trace(trace: &Trace) -> Recording {
             omitted: report.omitted(),
             unobserved_steps: report.unobserved_steps(),
         },
-        rows: rows(&report, &playback.last_steps),
+        rows: comparison_rows(&report, &playback.last_steps),
     }
 }
 
@@ -56,7 +56,7 @@ pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
 
 /// Builds the table rows that compare recorded values with simulated ones. A value gets a row when it first appears,
 /// when its recorded or simulated value changes, and whenever the two differ. A step's `result` always gets a row.
-fn rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> {
+fn comparison_rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> {
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
     let mut latest = BTreeMap::new();
     let mut rows = Vec::new();

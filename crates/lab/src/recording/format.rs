@@ -67,7 +67,7 @@ pub struct Recording {
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// How many times the script was recorded. Only values that were equal in every recording are included.
+    /// How many times the script ran on the real cluster. Only values that were equal every time are included.
     pub times: u64,
     /// The text of the script that replays the recording in the lab.
     pub text: Arc<str>,

@@ -60,8 +60,8 @@ impl TraceScript {
                 latency: latency.plus(Millis(place)),
             },
         });
-        // A `then` step runs at 0 ms only if it is the first. Give it that time explicitly before inserting steps above
-        // it.
+        // A leading `then` step runs at 0 ms only because it is first. Make that time explicit before inserting steps
+        // above it.
         if let Some(Step {
             when: when @ When::Settled,
             ..

@@ -48,8 +48,8 @@ impl Vocabulary {
     pub fn parse_query(&self, query: &str) -> ParsedQuery {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
-        // A chunk is a whitespace-separated piece of the query. For each word, this holds the range of its chunk's
-        // words.
+        // A chunk is a whitespace-separated piece of the query. `chunks[i]` is the range of `words` that came from the
+        // same chunk as `words[i]`.
         let mut chunks: Vec<Range<usize>> = Vec::new();
         for chunk in query.split_whitespace() {
             let start = words.len();
@@ -62,8 +62,8 @@ impl Vocabulary {
             let chunk = &chunks[at];
             let is_first = at == chunk.start;
             let rest = join(&words[at..]);
-            let listed = longest_prefix(&rest, self.synonyms.iter().flatten());
-            let ignored = longest_prefix(&rest, self.ignored.iter());
+            let listed = longest_prefix_word_count(&rest, self.synonyms.iter().flatten());
+            let ignored = longest_prefix_word_count(&rest, self.ignored.iter());
             let length = match system {
                 WritingSystem::Letters | WritingSystem::Digits => {
                     self.known_phrase_length(&words[at..chunk.end])
@@ -86,9 +86,9 @@ impl Vocabulary {
                 at += length;
             } else {
                 if *system == WritingSystem::Letters {
-                    let completed = self.complete(word);
+                    let completed = self.complete_word(word);
                     is_exact &= completed.is_some();
-                    let guess = completed.or_else(|| self.correct(word));
+                    let guess = completed.or_else(|| self.correct_spelling(word));
                     phrases.extend(guess.map(|word| format!(" {word} ")));
                 } else if *system != WritingSystem::Han {
                     is_exact &= *system == WritingSystem::Hangul && (!is_first || chunk.len() == 1);
@@ -99,7 +99,7 @@ impl Vocabulary {
         ParsedQuery {
             terms: phrases
                 .into_iter()
-                .map(|phrase| self.term(phrase))
+                .map(|phrase| self.term_with_synonyms(phrase))
                 .collect(),
             is_exact,
         }
@@ -118,7 +118,7 @@ impl Vocabulary {
     }
 
     fn starts_with_listed_phrase(&self, text: &str) -> bool {
-        longest_prefix(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
+        longest_prefix_word_count(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
     /// Counts the leading words that also occur as a phrase in some document, as in "KIP-101" or "min.insync.replicas".
@@ -131,26 +131,26 @@ impl Vocabulary {
         found.count()
     }
 
-    fn words(&self) -> impl Iterator<Item = &str> {
+    fn known_words(&self) -> impl Iterator<Item = &str> {
         let texts = self.synonyms.iter().flatten().chain([&self.text]);
         texts.flat_map(|text| text.split_whitespace())
     }
 
     /// Returns a known word that begins with `start`, for a user who is still typing.
-    fn complete(&self, start: &str) -> Option<&str> {
-        self.words().find(|word| word.starts_with(start))
+    fn complete_word(&self, start: &str) -> Option<&str> {
+        self.known_words().find(|word| word.starts_with(start))
     }
 
     /// Returns the known word that is closest to a misspelled one.
-    fn correct(&self, typed: &str) -> Option<&str> {
+    fn correct_spelling(&self, typed: &str) -> Option<&str> {
         let initial = typed.chars().next()?;
         let similar = |word: &&str| {
             word.len() >= 4 && word.len().abs_diff(typed.len()) <= 1 && word.starts_with(initial)
         };
-        nearest(typed, self.words().filter(similar))
+        nearest(typed, self.known_words().filter(similar))
     }
 
-    fn term(&self, phrase: String) -> Term {
+    fn term_with_synonyms(&self, phrase: String) -> Term {
         let lists = self.synonyms.iter().filter(|list| list.contains(&phrase));
         Term {
             synonyms: lists.flatten().cloned().collect(),
@@ -160,7 +160,7 @@ impl Vocabulary {
 }
 
 /// The number of words in the longest of `phrases` that `text` starts with.
-fn longest_prefix<'a>(text: &str, phrases: impl Iterator<Item = &'a String>) -> usize {
+fn longest_prefix_word_count<'a>(text: &str, phrases: impl Iterator<Item = &'a String>) -> usize {
     let prefixes = phrases.filter(|phrase| text.starts_with(phrase.as_str()));
     let lengths = prefixes.map(|phrase| phrase.split_whitespace().count());
     lengths.max().unwrap_or(0)

@@ -50,7 +50,7 @@ impl Session {
                 }
             }
             Command::Compare(changes) => self.compare_with(changes, self.overrides()),
-            Command::Swap => self.swap(),
+            Command::Swap => self.swap_runs(),
             Command::CloseB if self.compared.is_some() => {
                 self.begin_edit();
                 self.set_compared(None);
@@ -60,7 +60,7 @@ impl Session {
                     self.seek(instant);
                 }
             }
-            Command::NextDifference => self.next_difference(),
+            Command::NextDifference => self.seek_next_difference(),
             Command::Seek(instant) => self.seek(instant),
             Command::SeekEvent(event) => {
                 if let Some(instant) = self.result.after(event) {
@@ -199,7 +199,7 @@ impl Session {
 
     /// Records an undo point. Call it before the change.
     pub(super) fn begin_edit(&mut self) {
-        self.history.record(self.undo_point());
+        self.history.push_undo_point(self.undo_point());
         self.remark = None;
         self.error = None;
     }
@@ -219,7 +219,7 @@ impl Session {
         self.text = text;
         self.errors = Arc::new(Vec::new());
         if !self.result.is_run_of(&script) {
-            self.run(script);
+            self.run_script(script);
         }
     }
 
@@ -235,22 +235,23 @@ impl Session {
         self.text = point.text;
         if !self.result.is_run_of(&script) {
             self.compared = None;
-            self.run(script);
+            self.run_script(script);
             self.set_compared(point.overrides);
         } else if point.overrides != self.overrides() {
             self.set_compared(point.overrides);
         }
     }
 
-    /// Runs a scenario. The playhead keeps its position unless the new run is shorter.
-    pub(super) fn run(&mut self, script: Script) {
+    /// Replaces run A with the run of `script`, and reruns B. The playhead stays in place unless it is past the new
+    /// end, or is still at its default in the Story view.
+    pub(super) fn run_script(&mut self, script: Script) {
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
         if !self.player.playing {
             self.player.reset(self.player.positioned);
         }
         if let Some(matrix) = &mut self.matrix {
-            matrix.follow(&self.result.script);
+            matrix.reset_if_script_changed(&self.result.script);
         }
         self.set_compared(self.overrides());
         self.selected = self.selected.filter(|record| self.has_record(*record));

@@ -6,7 +6,7 @@ use crate::link::query::encode;
 
 /// Name prefixes of the settings that only affect how a script is simulated. They are omitted, because What if runs its
 /// own scripts.
-const OMITTED_PREFIXES: [&str; 6] = [
+const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "isr",
     "settle",
     "producer.metadata",
@@ -22,7 +22,7 @@ pub fn query(script: &Script) -> String {
     for pair in text.lines().filter_map(|line| line.strip_prefix("set ")) {
         let name = pair.split('=').next().unwrap_or_default();
         let is_omitted = name == "fetch"
-            || OMITTED_PREFIXES
+            || OMITTED_SETTING_PREFIXES
                 .iter()
                 .any(|prefix| name.starts_with(prefix));
         if !is_omitted {

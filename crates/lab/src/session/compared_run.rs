@@ -25,7 +25,7 @@ pub struct ComparedRun {
 
 impl ComparedRun {
     /// Applies B's overrides to A's script.
-    pub(super) fn script(a: &Script, overrides: &Overrides) -> Script {
+    pub(super) fn script_with_overrides(a: &Script, overrides: &Overrides) -> Script {
         let mut script = a.clone();
         for (name, value) in overrides {
             // Overrides are validated when they are added.
@@ -39,7 +39,7 @@ impl ComparedRun {
         overrides: Arc<Overrides>,
         cache: &mut RunCache,
     ) -> ComparedRun {
-        let script = ComparedRun::script(&result.script, &overrides);
+        let script = ComparedRun::script_with_overrides(&result.script, &overrides);
         let other = cache.get_or_run(&script);
         let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
         ComparedRun {
@@ -50,7 +50,7 @@ impl ComparedRun {
     }
 
     /// Lists the settings in which run B differs from run A, as `(name, A's value, B's value)`.
-    pub fn changed(&self, a: &Script) -> Vec<(&str, String, String)> {
+    pub fn changed_settings(&self, a: &Script) -> Vec<(&str, String, String)> {
         let get = |script: &Script, name| script.get(name).unwrap_or_default();
         self.overrides
             .iter()

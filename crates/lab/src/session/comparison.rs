@@ -92,11 +92,11 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Explains why run B has the same answer as the run `before`. Applies only if the two runs differ in a single
-    /// setting, and it is one of the four main settings.
+    /// Explains the effect of the one setting in which run B differs from the run `before`. Returns `None` unless it is
+    /// the only changed setting, is one of the four main settings, and left the answer the same.
     fn remark_on_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
-        match b.changed(&before.script).as_slice() {
+        match b.changed_settings(&before.script).as_slice() {
             [(name, ..)] => unchanged_answer_remark(Toggle::from_name(name)?, before, &b.result),
             _ => None,
         }
@@ -170,13 +170,13 @@ impl Session {
     }
 
     /// Swaps the runs' settings: A takes the values that B overrides, and B takes A's previous values.
-    pub(super) fn swap(&mut self) {
+    pub(super) fn swap_runs(&mut self) {
         let Some(overrides) = self.overrides().filter(|_| self.errors.is_empty()) else {
             self.error = Some(CommandError::InvalidScript);
             return;
         };
         let before = setting_values(&self.result.script, overrides.iter().map(|(name, _)| name));
-        let script = ComparedRun::script(&self.result.script, &overrides);
+        let script = ComparedRun::script_with_overrides(&self.result.script, &overrides);
         if self.result.is_run_of(&script) {
             return;
         }
@@ -203,7 +203,7 @@ impl Session {
     }
 
     /// Moves the playhead to the next difference in outcome, wrapping around.
-    pub(super) fn next_difference(&mut self) {
+    pub(super) fn seek_next_difference(&mut self) {
         let Some(compared) = self.compared.clone() else {
             return;
         };

@@ -11,7 +11,7 @@ use highwater_i18n::{Text, say};
 use super::state::Session;
 
 /// The maximum number of events per run that [`explain_row`] describes.
-const MAX_EXPLAINED: usize = 6;
+const MAX_EXPLAINED_EVENTS: usize = 6;
 
 /// Returns sentences that explain the events of the millisecond `at`, for each of `timelines`.
 pub fn explain_row(
@@ -39,7 +39,7 @@ pub fn explain_row(
         let narrator = Narrator::new(text, &result.run);
         for event in ids
             .iter()
-            .take(MAX_EXPLAINED)
+            .take(MAX_EXPLAINED_EVENTS)
             .filter_map(|id| result.event(*id))
         {
             let sentence = narrator.because(event).text;

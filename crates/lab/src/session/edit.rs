@@ -15,7 +15,7 @@ use crate::toggle::Toggle;
 
 impl Session {
     pub(super) fn set_setting(&mut self, name: String, value: String) {
-        let mut script = self.script();
+        let mut script = self.current_script();
         if let Err(error) = script.set(&name, &value) {
             self.error = Some(CommandError::Setting { name, value, error });
             return;
@@ -49,7 +49,7 @@ impl Session {
         // The script is invalid, so apply the setting both to its text and to the last valid scenario.
         self.load_text(lines::with_setting(&self.text, &name, &value).into());
         if !self.errors.is_empty() {
-            self.run(script);
+            self.run_script(script);
         }
     }
 
@@ -76,8 +76,8 @@ impl Session {
         self.remark = prevented.or_else(|| unchanged_answer_remark(toggle?, &before, &self.result));
     }
 
-    /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`. Applies only if
-    /// the user has placed the playhead and playback by scene is not running.
+    /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`. Does nothing
+    /// unless playback [moves by scene](Session::plays_scenes), is paused, and the user has placed the playhead.
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
         if self.player.playing || !self.player.positioned || !self.plays_scenes() {
             return;

@@ -40,7 +40,7 @@ impl Session {
 
     fn add_statement(&mut self, action: String, at: Millis) {
         let (text, index) =
-            statements::add(&self.text, &self.script(), &self.result.times, action, at);
+            statements::insert_action(&self.text, &self.current_script(), &self.result.times, action, at);
         self.play_new_step(text, |script| script.statements()[index].steps.start);
     }
 

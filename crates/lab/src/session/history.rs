@@ -37,7 +37,7 @@ pub struct History {
 
 impl History {
     /// Pushes the state before an edit onto the undo stack.
-    pub fn record(&mut self, before: UndoPoint) {
+    pub fn push_undo_point(&mut self, before: UndoPoint) {
         self.future.clear();
         self.is_typing = false;
         self.revision += 1;

@@ -56,10 +56,10 @@ impl LibraryEntry {
 }
 
 /// The id of the scenario that opens when a link does not name one.
-pub const FIRST: &str = crate::link::frozen::SCENARIO;
+pub const DEFAULT_ID: &str = crate::link::frozen::SCENARIO;
 
 /// The scenarios that the picker shows before any search.
-pub const FEATURED: [&str; 16] = [
+pub const FEATURED_IDS: [&str; 16] = [
     "four-toggles",
     "acknowledged-by-one",
     "state-a",
@@ -153,13 +153,13 @@ pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     entries().find(|entry| entry.id == id)
 }
 
-/// The default built-in scenario, whose id is [`FIRST`].
-pub fn first() -> &'static LibraryEntry {
+/// The default built-in scenario, whose id is [`DEFAULT_ID`].
+pub fn default_entry() -> &'static LibraryEntry {
     &ENTRIES[0]
 }
 
-/// Iterates over all built-in scenarios, starting with those in [`FEATURED`].
+/// Iterates over all built-in scenarios, starting with those in [`FEATURED_IDS`].
 pub fn by_prominence() -> impl Iterator<Item = &'static LibraryEntry> {
-    let others = entries().filter(|entry| !FEATURED.contains(&entry.id));
-    FEATURED.into_iter().filter_map(find).chain(others)
+    let others = entries().filter(|entry| !FEATURED_IDS.contains(&entry.id));
+    FEATURED_IDS.into_iter().filter_map(find).chain(others)
 }

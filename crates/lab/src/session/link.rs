@@ -24,7 +24,7 @@ impl Session {
         let mut session = match link::read(link).view.content {
             // The default scenario stays open if the recording cannot be loaded.
             Content::Recording(_) => Session::default(),
-            _ => Session::with_script(library::FIRST, ""),
+            _ => Session::with_script(library::DEFAULT_ID, ""),
         };
         session.open_link(link);
         session.history = Default::default();
@@ -71,7 +71,7 @@ impl Session {
         view.language = language.map(str::to_owned);
         let a = &self.result.script;
         view.against = self.compared().map(|b| {
-            let changed = b.changed(a).into_iter();
+            let changed = b.changed_settings(a).into_iter();
             changed
                 .map(|(name, _, value)| setting(name, &value))
                 .collect()
@@ -81,7 +81,7 @@ impl Session {
 
     /// Returns a copy of this session with the view, comparison, playhead and selection of a link. The link's scenario
     /// and run A's settings are ignored.
-    pub fn with_view(&self, link: &str) -> Session {
+    pub fn with_link_view(&self, link: &str) -> Session {
         let mut session = self.clone();
         session.opened = None;
         session.apply_link_view(&mut link::read(link));
@@ -184,7 +184,7 @@ impl Session {
 
     fn open_content(&mut self, read: &mut Link) {
         let text = resolve_script(read);
-        let entry = library_entry_of(&read.view.content).unwrap_or(library::first());
+        let entry = library_entry_of(&read.view.content).unwrap_or(library::default_entry());
         let origin = Origin::Library(entry.id);
         if *self.text != *text || self.origin != origin {
             self.open_text(text);
@@ -207,7 +207,7 @@ impl Session {
     /// Runs the script without its invalid lines. The editor's text keeps them.
     pub(super) fn run_valid_lines(&mut self) {
         let valid = lines::without_invalid(self.text.to_string());
-        self.run(Script::parse(&valid).unwrap_or_default());
+        self.run_script(Script::parse(&valid).unwrap_or_default());
     }
 
     /// Starts the A/B comparison that the link specifies. Ends any comparison if the link specifies none.
@@ -235,7 +235,7 @@ impl Session {
         (self.messages, self.idle) = (read.view.messages, read.view.idle);
         self.style = read.view.style;
         if read.view.playhead.is_some() || !read.view.open.is_empty() {
-            self.prefer_steps();
+            self.prefer_steps_view();
         }
         self.open_compared(read);
         self.player.reset(read.view.playhead.is_some());
@@ -267,7 +267,7 @@ impl Session {
 
     /// Switches from the default Story view to Steps, which can show an instant inside a scene. Does nothing if the
     /// view was chosen explicitly.
-    pub fn prefer_steps(&mut self) {
+    pub fn prefer_steps_view(&mut self) {
         if self.style.is_none() && query::style(self) == Style::Story {
             self.style = Some(Style::Steps);
         }
@@ -347,7 +347,7 @@ fn resolve_script(read: &mut Link) -> String {
                 let ids: Vec<&str> = library::entries().map(|entry| entry.id).collect();
                 let instead = nearest(&id, ids.iter().copied()).map(str::to_owned);
                 read.refuse("scenario", &id, Expected::Words(ids), instead);
-                library::first().text.to_owned()
+                library::default_entry().text.to_owned()
             }
         },
     };
@@ -368,7 +368,7 @@ fn resolve_script(read: &mut Link) -> String {
     if is_script || read.view.settings.is_empty() {
         return text;
     }
-    let entry = library_entry_of(&read.view.content).unwrap_or(library::first());
+    let entry = library_entry_of(&read.view.content).unwrap_or(library::default_entry());
     entry.script(&scenario.settings)
 }
 

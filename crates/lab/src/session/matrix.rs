@@ -51,15 +51,16 @@ impl Matrix {
             .as_ref()
     }
 
-    /// Discards the computed cells if `script` has changed in anything but the four main settings.
-    pub fn follow(&mut self, script: &Script) {
+    /// Discards the computed cells if `script` has changed in anything but the four main settings, or if it has other
+    /// combinations of them.
+    pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
-        if now.all != self.all || now.without_toggles() != self.without_toggles() {
+        if now.all != self.all || now.scenario_ignoring_toggles() != self.scenario_ignoring_toggles() {
             *self = now;
         }
     }
 
-    fn without_toggles(&self) -> Scenario {
+    fn scenario_ignoring_toggles(&self) -> Scenario {
         let mut scenario = self.script.scenario().clone();
         if let Some(first) = self.all.first() {
             first.apply(&mut scenario.settings);

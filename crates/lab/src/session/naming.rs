@@ -87,7 +87,7 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
 }
 
 /// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is the newest.
-pub fn older_release(settings: &Settings) -> Option<String> {
+pub fn older_release_name(settings: &Settings) -> Option<String> {
     (settings.version != Settings::default().version)
         .then(|| format!("Kafka {}", settings.release_name()))
 }

@@ -36,7 +36,7 @@ struct TableVariant {
     place: String,
     entry: TableEntry,
     /// Whether the entry has its own scenario or script, instead of changing the widget's.
-    has_content: bool,
+    has_own_scenario: bool,
     settings: Vec<Setting>,
     /// The run with only this row's or column's change applied.
     session: Session,
@@ -144,14 +144,14 @@ fn prefix_error(place: &str, error: LinkError) -> LinkError {
 /// Runs a grid cell, with the changes of its row and its column. They may not assign the same setting, because one
 /// heading would then be wrong.
 fn run_cell(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkError> {
-    let (first, second) = match column.has_content {
+    let (first, second) = match column.has_own_scenario {
         true => (column, row),
         false => (row, column),
     };
     let full_name = |setting: &Setting| names::find(&setting.name).map(|found| found.name);
     let is_repeated = |b: &&Setting| first.settings.iter().any(|a| full_name(a) == full_name(b));
     let result = match second.settings.iter().find(is_repeated) {
-        _ if second.has_content => Err(LinkError::new("", 0, "scenario", Expected::Once)),
+        _ if second.has_own_scenario => Err(LinkError::new("", 0, "scenario", Expected::Once)),
         Some(Setting { name, value }) => Err(LinkError::new(name, 0, value, Expected::Once)),
         None => with_settings(&first.session, &second.settings),
     };
@@ -172,7 +172,7 @@ impl TableVariant {
     /// Runs an entry: its own scenario or script if it names one, and otherwise `base` with the entry's settings.
     fn run(base: &Session, place: &str, entry: TableEntry) -> Result<TableVariant, LinkError> {
         let entry = entry.resolved()?;
-        let (query, has_content) = (entry.query(), entry.has_content());
+        let (query, has_own_scenario) = (entry.query(), entry.has_own_scenario());
         let read = link::read(&query);
         if let Some(mistake) = read.mistakes.into_iter().next() {
             return Err(mistake);
@@ -182,13 +182,13 @@ impl TableVariant {
                 let expected = Expected::OneOf(&["scenario", "script"]);
                 return Err(LinkError::new("", 0, "recording", expected));
             }
-            _ if has_content => open_validated(&query)?,
+            _ if has_own_scenario => open_validated_link(&query)?,
             _ => with_settings(base, &read.view.settings)?,
         };
         Ok(TableVariant {
             place: place.to_owned(),
             entry,
-            has_content,
+            has_own_scenario,
             settings: read.view.settings,
             session,
         })
@@ -199,13 +199,13 @@ impl TableVariant {
         if !self.entry.label.is_empty() {
             return self.entry.label.clone();
         }
-        let name = self.has_content.then(|| naming::name(text, &self.session));
-        let parts = name.into_iter().chain(self.changes(text));
+        let name = self.has_own_scenario.then(|| naming::name(text, &self.session));
+        let parts = name.into_iter().chain(self.describe_changes(text));
         parts.collect::<Vec<_>>().join(" · ")
     }
 
     /// Describes each setting that the row or column changes, such as `acks=1`.
-    fn changes(&self, text: &Text) -> Vec<String> {
+    fn describe_changes(&self, text: &Text) -> Vec<String> {
         let describe = |Setting { name, value }: &Setting| match Toggle::from_name(name) {
             Some(toggle) => toggle.describe(text, &self.session.scenario.settings),
             None => highwater_i18n::kafka_names::setting(text, name, value),
@@ -214,7 +214,7 @@ impl TableVariant {
     }
 }
 
-fn open_validated(query: &str) -> Result<Session, LinkError> {
+fn open_validated_link(query: &str) -> Result<Session, LinkError> {
     let mut session = Session::from_link(query);
     let opened = session.opened.take();
     if let Some(mistake) = opened.iter().flat_map(|opened| &opened.mistakes).next() {

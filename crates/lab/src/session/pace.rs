@@ -25,12 +25,12 @@ impl Pace {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
         Pace {
             turning_points: turning_points.map(|event| event.at).collect(),
-            waits: run.events.iter().filter_map(expired_timeout).collect(),
+            waits: run.events.iter().filter_map(expired_timeout_period).collect(),
         }
     }
 
     /// The minimum real time in ms that playback must take between the simulated times `from` and `to`.
-    pub fn minimum(&self, from: Millis, to: Millis) -> f64 {
+    pub fn min_playback_ms(&self, from: Millis, to: Millis) -> f64 {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {
             let overlap = to.min(wait.end).since(from.max(wait.start));
@@ -62,7 +62,7 @@ pub(super) fn is_turning_point(event: &Event) -> bool {
 
 /// If `event` is the expiry of a broker's session or lag limit, returns the period since the broker's last heartbeat or
 /// catch-up.
-fn expired_timeout(event: &Event) -> Option<Range<Millis>> {
+fn expired_timeout_period(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;
     }

@@ -85,7 +85,7 @@ impl Session {
         self.player.positioned
     }
 
-    /// The animation's progress from the playhead to the next hop. `None` after the user moves the playhead.
+    /// The animation's progress from the playhead to the next frame. `None` after the user moves the playhead.
     pub fn motion(&self) -> Option<Motion> {
         Some(Motion {
             fraction: self.player.progress?,
@@ -95,7 +95,7 @@ impl Session {
 
     /// Whether the cluster view draws messages in transit. It does during playback, and while the user steps through a
     /// run hop by hop.
-    pub fn shows_messages(&self) -> bool {
+    pub fn shows_messages_in_transit(&self) -> bool {
         self.player.progress.is_some() || !(self.plays_scenes() || self.is_finished())
     }
 
@@ -147,7 +147,7 @@ impl Session {
     }
 
     fn previous_hop(&self) -> Instant {
-        let now = self.playhead.min(self.settled(self.playhead.at));
+        let now = self.playhead.min(self.instant_after_events_at(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
             let past = run.hops.split(now).0.iter();
             past.map(|hop| self.position_of_hop(hop))
@@ -160,14 +160,14 @@ impl Session {
     /// timestamp, because the two runs may order those events differently.
     fn position_of_hop(&self, hop: &Hop) -> Instant {
         if self.compared.is_some() {
-            self.settled(hop.instant.at)
+            self.instant_after_events_at(hop.instant.at)
         } else {
             hop.instant
         }
     }
 
     /// The instant after all events at time `at`, in both runs.
-    pub fn settled(&self, at: Millis) -> Instant {
+    pub fn instant_after_events_at(&self, at: Millis) -> Instant {
         self.runs()
             .map(|run| run.settle(at))
             .max()
@@ -279,8 +279,9 @@ impl Session {
         }
     }
 
-    /// The real time in ms until playback stops by itself, without the pauses for failures, timeouts and elections.
-    pub fn remaining_playback(&self) -> f64 {
+    /// The real time in ms until playback stops by itself, excluding the extra time spent on failures, timeouts and
+    /// elections.
+    pub fn remaining_playback_ms(&self) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
             total += copy.usual_frame_ms() * (1.0 - copy.player.progress.unwrap_or(0.0));
@@ -289,9 +290,9 @@ impl Session {
         total / self.player.speed
     }
 
-    /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback`] is at most `limit`.
+    /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback_ms`] is at most `limit`.
     pub fn speed_up_to_fit(&mut self, limit: f64) {
-        self.player.speedup *= (self.remaining_playback() / limit).max(1.0);
+        self.player.speedup *= (self.remaining_playback_ms() / limit).max(1.0);
     }
 
     fn playback_end(&self) -> Instant {
@@ -301,7 +302,7 @@ impl Session {
 
     fn show_next_frame(&mut self) {
         let (next, end) = (self.next_frame(), self.playback_end());
-        let is_last = next >= end.min(self.settled(end.at));
+        let is_last = next >= end.min(self.instant_after_events_at(end.at));
         (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
         if is_last || (self.plays_scenes() && self.is_finished()) {
             self.seek(end.max(self.playhead));
@@ -311,7 +312,7 @@ impl Session {
     /// The minimum real time in ms until the next frame, so that a turning point or a timeout is on screen long enough.
     pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
-        let times = self.runs().map(|run| run.pace.minimum(from, to));
+        let times = self.runs().map(|run| run.pace.min_playback_ms(from, to));
         times.fold(0.0, f64::max)
     }
 

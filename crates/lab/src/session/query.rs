@@ -56,7 +56,7 @@ pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
     let Some(compared) = session.compared() else {
         return String::new();
     };
-    let changed = compared.changed(&session.result().script);
+    let changed = compared.changed_settings(&session.result().script);
     let settings: Vec<_> = changed
         .iter()
         .map(|(name, a, b)| kafka_names::setting(text, name, [a, b][side]))
@@ -66,7 +66,7 @@ pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
 }
 
 /// Returns the drawing options for the chosen timelines, with the session's time range and expanded idle periods.
-pub fn options(session: &Session, panels: Parts) -> TimelineOptions {
+pub fn timeline_options(session: &Session, panels: Parts) -> TimelineOptions {
     TimelineOptions {
         panels,
         range: session.shown(),
@@ -105,7 +105,7 @@ pub fn story_from_timelines(
 pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     Steps::new(
         &sources(text, session, &timelines(session)),
-        &options(session, panels),
+        &timeline_options(session, panels),
         text,
     )
 }
@@ -114,7 +114,7 @@ pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
 pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     Charts::new(
         &sources(text, session, &timelines(session)),
-        &options(session, panels),
+        &timeline_options(session, panels),
         text,
     )
 }

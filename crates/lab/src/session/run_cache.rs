@@ -27,7 +27,7 @@ impl RunCache {
         result
     }
 
-    /// Marks a run as the newest and evicts old ones.
+    /// Moves or adds `result` to the newest position, then evicts the oldest runs until the cache is within its limits.
     fn mark_newest(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());

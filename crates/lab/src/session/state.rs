@@ -108,14 +108,14 @@ pub struct Session {
 
 impl Default for Session {
     fn default() -> Session {
-        Session::new(library::FIRST)
+        Session::new(library::DEFAULT_ID)
     }
 }
 
 impl Session {
     /// Opens a library scenario, or the default one for an unknown id.
     pub fn new(id: &str) -> Session {
-        let entry = library::find(id).unwrap_or_else(library::first);
+        let entry = library::find(id).unwrap_or_else(library::default_entry);
         Session::with_script(entry.id, entry.text)
     }
 
@@ -187,7 +187,7 @@ impl Session {
     }
 
     /// The script in the editor, or the last valid one.
-    pub(super) fn script(&self) -> Script {
+    pub(super) fn current_script(&self) -> Script {
         Script::parse(&self.text).unwrap_or_else(|_| self.result.script.clone())
     }
 

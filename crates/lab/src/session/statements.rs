@@ -10,7 +10,7 @@ use highwater_core::scenario::{Script, When, print_when};
 use super::lines;
 use super::rewrite::push_lines;
 
-/// A statement, with the time at which it last ran and the comments that precede it.
+/// A statement, with its start time in the current run and the comments that precede it.
 struct TimedStatement {
     when: When,
     action: String,
@@ -19,16 +19,16 @@ struct TimedStatement {
 }
 
 /// Inserts an action at `at`, after any others in that millisecond. Returns the new text and the statement's index.
-pub(super) fn add(
+pub(super) fn insert_action(
     text: &str,
     script: &Script,
     times: &[Millis],
     mut action: String,
     at: Millis,
 ) -> (String, usize) {
-    let (mut out, mut entries, trailing) = split(text, script, times);
+    let (mut out, mut entries, trailing) = split_script(text, script, times);
     let place = entries.iter().take_while(|entry| entry.at <= at).count();
-    // Pin the next statement to the time when it last ran, so that the insertion does not shift it.
+    // Pin the next statement to its start time in the current run, so that the insertion does not shift it.
     if let Some(next) = entries.get_mut(place) {
         next.when = When::At(next.at);
     }
@@ -55,7 +55,7 @@ pub(super) fn add(
 }
 
 /// Splits a script into its header, its statements, and the comments after the last.
-fn split(text: &str, script: &Script, times: &[Millis]) -> (String, Vec<TimedStatement>, String) {
+fn split_script(text: &str, script: &Script, times: &[Millis]) -> (String, Vec<TimedStatement>, String) {
     let (mut header, mut entries, mut comments) = (String::new(), Vec::new(), String::new());
     let mut statements = script.statements().iter().peekable();
     for (line, number) in text.lines().zip(1..) {

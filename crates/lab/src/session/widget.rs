@@ -22,17 +22,17 @@ impl Session {
         let mut options = widget::read(query);
         let mut session = Session::from_link(&options.link);
         if session.wanted_recording().is_none() {
-            session.finish_widget(&mut options);
+            session.apply_widget_options(&mut options);
         }
         (session, options)
     }
 
     /// Applies the widget options that depend on the run. If the widget shows a recording, call this after it loads.
-    pub fn finish_widget(&mut self, options: &mut WidgetOptions) {
+    pub fn apply_widget_options(&mut self, options: &mut WidgetOptions) {
         let has_playhead = link::read(&options.link).view.playhead.is_some();
         self.messages |= options.figure.parts.has(FigurePart::Requests);
         if options.start.is_some() || options.end.is_some() {
-            self.prefer_steps();
+            self.prefer_steps_view();
             if !has_playhead {
                 self.playhead = self.default_focus().1;
             }
@@ -85,7 +85,7 @@ impl Session {
     }
 
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.
-    pub fn accepts(&self, requests: &[HostRequest]) -> bool {
+    pub fn accepts_requests(&self, requests: &[HostRequest]) -> bool {
         let mut settings = self.scenario.settings.clone();
         requests.iter().all(|request| match request {
             HostRequest::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
@@ -93,7 +93,7 @@ impl Session {
         })
     }
 
-    /// Applies a request of the host page. The theme and the language are not part of the session.
+    /// Applies a request from the host page. Ignores theme and language requests, which the caller must apply.
     pub fn apply_request(&mut self, request: HostRequest) {
         self.apply(match request {
             HostRequest::At(Playhead::End) => Command::Last,
@@ -171,7 +171,7 @@ impl Session {
         let span = i64::from(to.saturating_sub(from));
         let scaled = i64::from(place) * span / i64::from(length.max(1));
         let scaled = Tenths::try_from(scaled).unwrap_or_default();
-        self.settled(self.clock.time(from.saturating_add(scaled)))
+        self.instant_after_events_at(self.clock.time(from.saturating_add(scaled)))
     }
 
     /// The positions of the visible time range's start and end on the slider's time scale.

@@ -2,19 +2,19 @@
 
 use highwater_i18n::{Key, Text, say};
 
-use super::hosting::{Addresses, FOLDER, FOLDER_URL};
+use super::hosting::{Addresses, FOLDER, DEFAULT_FOLDER_URL};
 use super::{Embed, Platform};
-use crate::link::widget::{self, NARROW_BELOW};
+use crate::link::widget::{self, NARROW_BREAKPOINT};
 
 impl Addresses {
     /// The path and content of the shortcode file that Hugo needs. `None` on other platforms.
-    pub fn setup(&self, platform: Platform) -> Option<(&'static str, String)> {
+    pub fn setup_file(&self, platform: Platform) -> Option<(&'static str, String)> {
         // Hugo's `relURL` function keeps these URLs working on a site below a sub-path.
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
   {{ replace .Inner `="/highwater/` (printf `="%s` (relURL "highwater/")) | safeHTML }}
 </highwater-lab>"#;
-        let script = match self.files() {
-            FOLDER_URL => {
+        let script = match self.files_url() {
+            DEFAULT_FOLDER_URL => {
                 format!(r#"<script async src="{{{{ relURL `{FOLDER}/embed.js` }}}}"></script>"#)
             }
             _ => self.script_tag(platform),
@@ -34,8 +34,8 @@ impl Addresses {
 
     /// Returns the URL of the widget file at `path`, escaped for use in an HTML attribute.
     pub(super) fn file_url(&self, platform: Platform, path: &str) -> String {
-        match self.files() {
-            FOLDER_URL => platform.author_site_url(&format!("{FOLDER_URL}{path}")),
+        match self.files_url() {
+            DEFAULT_FOLDER_URL => platform.author_site_url(&format!("{DEFAULT_FOLDER_URL}{path}")),
             files => platform.escape_attribute(&format!("{files}{path}")),
         }
     }
@@ -43,16 +43,16 @@ impl Addresses {
 
 impl Embed {
     /// The file that the author adds to their site once, if the platform needs one: its path and its content.
-    pub fn setup(&self) -> Option<(&'static str, String)> {
-        self.addresses.setup(self.form.platform)
+    pub fn setup_file(&self) -> Option<(&'static str, String)> {
+        self.addresses.setup_file(self.form.platform)
     }
 
-    /// Returns the code that the author pastes into a post. Call [`Embed::described`] first, to fill in its fallback
+    /// Returns the code that the author pastes into a post. Call [`Embed::with_fallback_text`] first, to fill in its fallback
     /// text.
     pub fn code(&self) -> String {
         let platform = self.form.platform;
         let script = self.addresses.script_tag(platform);
-        let (attributes, fallback) = (self.element_attributes(), self.fallback());
+        let (attributes, fallback) = (self.element_attributes(), self.fallback_html());
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
         match platform {
             Platform::Html | Platform::WordPress => format!("{script}\n{element}"),
@@ -62,8 +62,8 @@ impl Embed {
             }
             Platform::Jekyll => format!("<div>\n{script}\n{element}\n</div>"),
             Platform::Mdx => format!("{script}\n\n{element}"),
-            Platform::Notion => format!("{}\n\n{}", self.frame_url(), self.picture_target()),
-            Platform::Medium => self.picture_target(),
+            Platform::Notion => format!("{}\n\n{}", self.frame_url(), self.picture_link_url()),
+            Platform::Medium => self.picture_link_url(),
             Platform::DevTo if self.is_netlify_embed() => {
                 format!("{{% embed {} %}}", self.frame_url())
             }
@@ -73,11 +73,11 @@ impl Embed {
 
     /// Returns the instructions on where to paste the code and where to upload the picture.
     pub fn instructions(&self, text: &Text) -> String {
-        let (platform, file) = (self.form.platform, self.picture_file());
+        let (platform, file) = (self.form.platform, self.picture_file_name());
         let note = if self.is_netlify_embed() {
             Key::EmbedNoteNetlify
         } else {
-            platform.note()
+            platform.instructions_key()
         };
         let in_folder = |folder| say!(text, EmbedPicturePath, path = format!("{folder}/{file}"));
         let picture = match platform {
@@ -114,7 +114,7 @@ impl Embed {
 
     fn element_attributes(&self) -> String {
         let mut attributes = self.attributes();
-        attributes.extend(self.height().map(|height| ("height", height)));
+        attributes.extend(self.height_attribute().map(|height| ("height", height)));
         attributes.push(("lang", self.form.locale.folder().to_owned()));
         if self.form.load_on_touch {
             attributes.push(("load", "touch".to_owned()));
@@ -134,7 +134,7 @@ impl Embed {
 
     /// The heights in px that the page reserves for the widget, in a wide and in a narrow column.
     fn reserved_heights(&self) -> [u32; 2] {
-        let height = self.height().map(|height| ("height", height));
+        let height = self.height_attribute().map(|height| ("height", height));
         let attributes = [self.attributes(), Vec::from_iter(height)].concat();
         widget::read(&self.widget_url(attributes)).collapsed_heights()
     }
@@ -145,7 +145,7 @@ impl Embed {
         match self.reserved_heights() {
             [wide, narrow] if wide == narrow => format!("{wide}px"),
             [wide, narrow] => {
-                format!("clamp({wide}px,({NARROW_BELOW}px - 100cqw)*9999,{narrow}px)")
+                format!("clamp({wide}px,({NARROW_BREAKPOINT}px - 100cqw)*9999,{narrow}px)")
             }
         }
     }
@@ -160,7 +160,7 @@ impl Embed {
                 .replace('\\', "%5C")
         };
         let source = match self.form.picture_url.trim() {
-            "" => self.picture_file(),
+            "" => self.picture_file_name(),
             url => target(url),
         };
         let escape = |c| {
@@ -172,7 +172,7 @@ impl Embed {
         };
         let [alt, invitation]: [String; 2] =
             [&self.alt, &self.invitation].map(|words| words.chars().flat_map(escape).collect());
-        let link = target(&self.picture_target());
+        let link = target(&self.picture_link_url());
         let platform = self.form.platform;
         // Use an `<img>` where possible, because the PNG has double resolution and Markdown cannot set its width.
         let picture = match platform {

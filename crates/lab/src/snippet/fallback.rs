@@ -5,13 +5,13 @@ use highwater_i18n::{Locale, Text, answer, say};
 
 use super::hosting::is_loopback;
 use super::{Embed, Platform};
-use crate::export::settings_line;
+use crate::export::shared_settings;
 use crate::link::query;
-use crate::link::widget::{NARROW_BELOW, caption_lines};
+use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
 use crate::session::Session;
 
 /// Returns the path of a gallery figure's picture, relative to the site root. `narrow` selects the version for phones.
-pub fn gallery_picture(id: &str, locale: Locale, narrow: bool) -> String {
+pub fn gallery_picture_path(id: &str, locale: Locale, narrow: bool) -> String {
     let suffix = if narrow { "-narrow" } else { "" };
     format!("gallery/{}/{id}{suffix}.svg", locale.folder())
 }
@@ -24,7 +24,7 @@ impl Embed {
     }
 
     /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure.
-    pub fn described(mut self, session: &Session, text: &Text) -> Embed {
+    pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
         if self.has_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
             self.alt = self.picture(session, text).alt;
         } else if !self.form.kind.is_lesson() {
@@ -39,7 +39,7 @@ impl Embed {
         let (run, options, outcomes) = self.run_widget(session);
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
-            let settings = settings_line(text, outcomes.scenarios(), parts).join(" · ");
+            let settings = shared_settings(text, outcomes.scenarios(), parts).join(" · ");
             return table_lines(text, settings, outcomes.table(text, parts));
         }
         if let Some(question) = run.question() {
@@ -66,8 +66,8 @@ impl Embed {
 
     /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
     /// reserves the widget's height.
-    pub(super) fn fallback(&self) -> String {
-        let (platform, height, link) = (self.form.platform, self.css_height(), self.run_link());
+    pub(super) fn fallback_html(&self) -> String {
+        let (platform, height, link) = (self.form.platform, self.css_height(), self.run_url());
         // Make content taller than the reserved height scroll. Otherwise the element would shrink when the widget
         // loads.
         let reserve = [
@@ -94,7 +94,7 @@ impl Embed {
         let alt = platform.escape_attribute(&self.alt);
         if self.has_picture() {
             let source = match self.form.picture_url.trim() {
-                "" => platform.picture_source(&self.picture_file()),
+                "" => platform.picture_source(&self.picture_file_name()),
                 url => platform.escape_attribute(url),
             };
             let (width, style) = (
@@ -107,7 +107,7 @@ impl Embed {
         }
         let id = self.gallery_id.as_deref()?;
         let [wide, narrow] = [false, true].map(|narrow| {
-            let path = gallery_picture(id, self.form.locale, narrow);
+            let path = gallery_picture_path(id, self.form.locale, narrow);
             self.addresses.file_url(platform, &path)
         });
         let srcset = if platform == Platform::Mdx {
@@ -116,7 +116,7 @@ impl Embed {
             "srcset"
         };
         let source =
-            format!(r#"<source media="(max-width:{NARROW_BELOW}px)" {srcset}="{narrow}" />"#);
+            format!(r#"<source media="(max-width:{NARROW_BREAKPOINT}px)" {srcset}="{narrow}" />"#);
         // A gallery picture is about as tall as its widget, so scale it down to fit instead of letting it scroll.
         let style = platform.style(&[
             ("display", "block"),
@@ -131,7 +131,7 @@ impl Embed {
 
     /// Returns the escaped URL that opens the run: in the lab, or in the author's own widget files if no public lab is
     /// known.
-    fn run_link(&self) -> String {
+    fn run_url(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {
             addresses.file_url(platform, "embed.html") + &platform.escape_attribute(&self.query)

@@ -25,7 +25,7 @@ pub struct LessonStep {
 /// [`Embed::errors`](super::Embed::errors) validates it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmbedForm {
-    /// The kind of figure. [`EmbedForm::choose`] sets it.
+    /// The kind of figure. [`EmbedForm::choose_kind`] sets it.
     pub kind: FigureKind,
     /// The lesson step that the dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
@@ -98,12 +98,12 @@ impl EmbedForm {
             let question = step.has_question.then_some(FigureKind::Question);
             [Some(FigureKind::Step), question, Some(FigureKind::Lesson)]
         });
-        of_lesson.flatten().chain(FigureKind::OF_A_RUN).collect()
+        of_lesson.flatten().chain(FigureKind::RUN_KINDS).collect()
     }
 
     /// Switches to a kind of figure and resets the options to its defaults: one diagram, and only the toggles that
     /// change the answer.
-    pub fn choose(&mut self, kind: FigureKind, session: &Session) {
+    pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
         figure.parts = match kind {
@@ -168,8 +168,8 @@ impl EmbedForm {
             .collect()
     }
 
-    /// Changes the platform. A platform that shows only pictures defaults to the phone width, and any other to the blog
-    /// width.
+    /// Changes the platform. Switching to a platform that needs a picture selects the phone width, and switching back
+    /// to one that does not selects the blog width.
     pub fn set_platform(&mut self, platform: Platform) {
         if platform.needs_picture() != self.platform.needs_picture() {
             self.narrow = platform.needs_picture();
@@ -178,7 +178,7 @@ impl EmbedForm {
     }
 
     /// Copies the figure's playhead and choice of view into `view`, from which its link is written.
-    pub(super) fn apply(&self, view: &mut link::View) {
+    pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.style == Style::Steps
             || self.figure.question.is_some();

@@ -3,11 +3,11 @@
 use highwater_i18n::{Text, say};
 
 /// The file name of the ZIP archive of the widget files, which is in the site root.
-pub const ARCHIVE: &str = "highwater-widget.zip";
-/// The name of the top-level folder in [`ARCHIVE`].
+pub const ARCHIVE_FILE_NAME: &str = "highwater-widget.zip";
+/// The name of the top-level folder in [`ARCHIVE_FILE_NAME`].
 pub const FOLDER: &str = "highwater";
 /// The URL of [`FOLDER`] when the author unpacks it in the root of their site.
-pub const FOLDER_URL: &str = "/highwater/";
+pub const DEFAULT_FOLDER_URL: &str = "/highwater/";
 /// The public address that hints and errors give as an example.
 pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";
 
@@ -19,7 +19,7 @@ pub struct Hosting {
     pub address: String,
     /// Whether the author's own site serves the widget files.
     pub own_files: bool,
-    /// The URL of the widget files on the author's site. If it is empty, [`FOLDER_URL`] is used.
+    /// The URL of the widget files on the author's site. If it is empty, [`DEFAULT_FOLDER_URL`] is used.
     pub folder: String,
 }
 
@@ -34,7 +34,7 @@ pub struct Addresses {
 
 impl Addresses {
     /// The URL of the folder that serves `embed.js` and `embed.html`.
-    pub(super) fn files(&self) -> &str {
+    pub(super) fn files_url(&self) -> &str {
         self.folder.as_ref().unwrap_or(&self.site)
     }
 }
@@ -83,13 +83,13 @@ impl Hosting {
     pub fn own_folder(&self) -> Result<Option<String>, AddressError> {
         match self.folder.trim() {
             _ if !self.own_files => Ok(None),
-            "" => Ok(Some(FOLDER_URL.to_owned())),
+            "" => Ok(Some(DEFAULT_FOLDER_URL.to_owned())),
             typed => folder_url(typed, true).map(Some),
         }
     }
 }
 
-/// Whether only the computer that serves `url` can open it.
+/// Whether the host of `url` is `localhost` or a loopback or unspecified IP address, which readers cannot reach.
 pub fn is_loopback(url: &str) -> bool {
     let host = host(url).unwrap_or_default().to_ascii_lowercase();
     let host = host.trim_end_matches('.');
@@ -136,7 +136,7 @@ fn folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let is_unescaped = |c: char| c.is_whitespace() || c.is_control() || "\"<>\\`{}|^".contains(c);
     if !is_url_or_path || url.contains(is_unescaped) {
         let example = if may_be_path {
-            FOLDER_URL
+            DEFAULT_FOLDER_URL
         } else {
             EXAMPLE_ADDRESS
         };
@@ -211,7 +211,7 @@ mod tests {
             assert_eq!(hosting.own_folder(), expected);
         }
         for (folder, url) in [
-            ("", FOLDER_URL),
+            ("", DEFAULT_FOLDER_URL),
             ("/blog/hw", "/blog/hw/"),
             ("../hw/", "../hw/"),
             ("/embed.js", "/"),
@@ -237,7 +237,7 @@ mod tests {
         ] {
             let error = |example| Err(AddressError::Malformed(address.to_owned(), example));
             assert_eq!(typed(address).public_site(LOCAL), error(EXAMPLE_ADDRESS));
-            assert_eq!(typed(address).own_folder(), error(FOLDER_URL));
+            assert_eq!(typed(address).own_folder(), error(DEFAULT_FOLDER_URL));
         }
         let error = typed("/lab/").public_site(LOCAL).expect_err("a path");
         let message = error.message(&Text::english());

@@ -40,7 +40,7 @@ pub enum FigureKind {
 
 impl FigureKind {
     /// The kinds that are available for every run, in menu order.
-    pub const OF_A_RUN: [FigureKind; 5] = [
+    pub const RUN_KINDS: [FigureKind; 5] = [
         FigureKind::Story,
         FigureKind::Cluster,
         FigureKind::Charts,
@@ -124,9 +124,10 @@ pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
     rows.join(" | ")
 }
 
-/// Returns a `rows` attribute with a row for run A and one for run B. `None` unless a comparison's settings differ.
+/// Returns a `rows` attribute with one row for run A and one for run B. `None` if there is no run B, or if it has the
+/// same settings as A.
 pub(super) fn compared_rows(session: &Session) -> Option<String> {
-    let changed = session.compared()?.changed(&session.result().script);
+    let changed = session.compared()?.changed_settings(&session.result().script);
     let row = |side: usize| {
         let pairs = changed
             .iter()
@@ -137,7 +138,7 @@ pub(super) fn compared_rows(session: &Session) -> Option<String> {
 }
 
 /// Lists the tables that the dialog suggests for a session, as `(rows attribute, name)`.
-pub fn tables(text: &Text, session: &Session) -> Vec<(String, String)> {
+pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)> {
     let toggles = Toggle::ALL.into_iter();
     let toggles = toggles.filter(|toggle| toggle.exists_in(&session.scenario().settings));
     let compared = compared_rows(session).map(|rows| (rows, "A / B".to_owned()));
@@ -164,7 +165,7 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
 
 /// Lists the instants that the author can choose for a cluster figure, with their names: the initial one and the end of
 /// each scene.
-pub fn moments(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
+pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
     let story = query::story(text, session);
     let scenes = story.rows.iter().filter(|row| row.heading.run != "B");
     let mut moments: Vec<_> = scenes

@@ -75,7 +75,7 @@ impl Platform {
     }
 
     /// The translation key of the instructions on where to paste a snippet.
-    pub fn note(self) -> Key {
+    pub fn instructions_key(self) -> Key {
         match self {
             Self::Html => Key::EmbedNoteHtml,
             Self::Frame => Key::EmbedNoteFrame,

@@ -62,7 +62,7 @@ fn the_widget_reads_back_every_choice() {
 fn the_snippet_reserves_the_measured_heights() {
     let code = |platform, typed: &str| {
         let embed = embed(platform, |form| form.height = typed.into());
-        embed.fitted(Some([403, 577])).code()
+        embed.with_measured_heights(Some([403, 577])).code()
     };
     let length = "clamp(420px,(660px - 100cqw)*9999,590px)";
     let html = code(Platform::Html, "");
@@ -94,10 +94,10 @@ fn a_lesson_is_embedded_by_its_step_its_question_or_whole() {
                 number: 2,
                 has_question: true,
             });
-            form.choose(kind, &Session::default());
+            form.choose_kind(kind, &Session::default());
         });
         assert_eq!(embed.frame_url(), format!("{page}?embed{only}&theme=auto"));
-        let code = embed.fitted(Some([688, 888])).code();
+        let code = embed.with_measured_heights(Some([688, 888])).code();
         let start = format!(r#"<highwater-lab lesson="five-states"{attribute} height="700,900""#);
         assert!(code.contains(&start), "{code}");
         assert!(code.contains(&format!(r#"href="{page}{step}""#)), "{code}");
@@ -121,7 +121,7 @@ fn pictures_go_where_the_platform_publishes_them() {
         (Platform::WordPress, "NAME.png", "Media Library"),
     ] {
         let embed = embed(platform, |form| (form.picture, form.svg) = (true, true));
-        let file = embed.picture_file();
+        let file = embed.picture_file_name();
         let (name, _) = file.split_once('.').expect("an extension");
         assert!(name.starts_with("highwater-state-e-"), "{name}");
         let (source, place) = (source.replace("NAME", name), place.replace("NAME", name));
@@ -278,6 +278,6 @@ fn different_views_get_different_picture_names() {
         embed(Platform::Medium, |form| form.narrow = true),
         plain,
     ];
-    let names: std::collections::HashSet<_> = views.iter().map(Embed::picture_file).collect();
+    let names: std::collections::HashSet<_> = views.iter().map(Embed::picture_file_name).collect();
     assert_eq!(names.len(), views.len());
 }

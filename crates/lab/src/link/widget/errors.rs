@@ -6,18 +6,18 @@ use highwater_i18n::{Text, say};
 use crate::link::LinkError;
 
 /// Returns a sentence for each error. If `rows` or `columns` has an error, a last sentence explains their syntax.
-pub fn errors(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
+pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
     let is_in_table = |error: &LinkError| {
         ["rows", "columns"]
             .iter()
             .any(|name| error.part.starts_with(name))
     };
     let syntax = (mistakes.iter().any(is_in_table)).then(|| say!(text, TableSyntax));
-    let sentences = mistakes.iter().map(|error| describe(text, error));
+    let sentences = mistakes.iter().map(|error| error_message(text, error));
     sentences.chain(syntax).collect()
 }
 
-fn describe(text: &Text, error: &LinkError) -> String {
+fn error_message(text: &Text, error: &LinkError) -> String {
     // An error in `v` means that the link was cut short or is from a newer release, which the lab's message explains.
     if error.part == "v" {
         return error.message(text);

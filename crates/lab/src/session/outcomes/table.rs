@@ -48,7 +48,7 @@ impl Outcomes {
                 settings: String::new(),
                 isr: describe_isr(text, session),
             };
-            let cell = |part: &Part| cell(text, run, session.result.answer(), *part);
+            let cell = |part: &Part| part_cell(text, run, session.result.answer(), *part);
             (heading, parts.iter().map(cell).collect())
         };
         let column = |part: &Part| {
@@ -86,7 +86,7 @@ impl Outcomes {
             label: variant.label(text),
             settings: match variant.entry.label.is_empty() {
                 true => String::new(),
-                false => variant.changes(text).join(" · "),
+                false => variant.describe_changes(text).join(" · "),
             },
             isr: isr.cloned().unwrap_or_default(),
         };
@@ -110,13 +110,13 @@ impl Outcomes {
 }
 
 /// Builds the cell that shows one part of a run's answer.
-fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
+fn part_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
     let words = answer::cell(text, answer, part);
     OutcomeCell {
         run,
         value: words.value,
         notes: Vec::from_iter(Some(words.note).filter(|note| !note.is_empty())),
-        // A rejected write is amber in every view, even if writes never resume.
+        // Show rejected writes as a warning, as the other views do, even if writes never resume.
         severity: match part == Part::Writes && answer.rejection.is_some() {
             true => Severity::Warning,
             false => words.severity,
@@ -129,7 +129,7 @@ fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Outcom
     let lead = parts[0];
     let line =
         |part, value: &str| say!(text, AnswerLine, name = column_of(part).label(text), value);
-    let mut cell = cell(text, run, answer, lead);
+    let mut cell = part_cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())
         .filter(|part| *part != lead && (*part != Part::Copies || answer.copies.is_some()));
@@ -171,7 +171,7 @@ fn describe_isr(text: &Text, session: &Session) -> String {
             .into_iter()
             .flatten(),
     );
-    // Without ELR, the last member stays in the ISR while it is down.
+    // Say so if every ISR member is down. Without ELR, the last member stays in the ISR after it fails.
     let is_down = |id| index.last().down.contains(id);
     if !last.isr.is_empty() && last.isr.iter().all(is_down) {
         return say!(text, TableAllDown, value = isr);

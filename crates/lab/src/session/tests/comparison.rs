@@ -30,7 +30,7 @@ fn one_value_makes_a_b_and_the_first_difference_is_an_outcome() {
     let compared = session.compared().unwrap().clone();
     assert_eq!(compared.result.run.scenario.steps, session.scenario().steps);
     assert_eq!(
-        compared.changed(&session.result().script),
+        compared.changed_settings(&session.result().script),
         [("acks", "1".to_owned(), "all".to_owned())]
     );
     // m1 and m2 are answered ok in both, later in B: that is no difference in outcome.

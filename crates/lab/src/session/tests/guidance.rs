@@ -266,7 +266,7 @@ fn a_setting_that_invalidates_a_step_is_reported() {
 
 #[test]
 fn featured_scenarios_are_named_by_a_question() {
-    for id in library::FEATURED {
+    for id in library::FEATURED_IDS {
         assert!(
             Text::english()
                 .fill(library::find(id).unwrap().name, &[])

@@ -33,7 +33,7 @@ fn view(session: &Session) -> ClusterSnapshot {
 }
 
 fn controls(session: &Session, node: Node) -> Vec<Control> {
-    let offer = Controls::ALL.offer(&Text::english(), &view(session), node);
+    let offer = Controls::ALL.node_controls(&Text::english(), &view(session), node);
     [offer.buttons, offer.menu].concat()
 }
 
@@ -201,7 +201,7 @@ fn hurried_playback_still_shows_the_timer_the_decision_and_the_new_leader() {
     ));
     session.apply(Command::PlayPause);
     session.speed_up_to_fit(100.0);
-    assert!(session.remaining_playback() < 101.0);
+    assert!(session.remaining_playback_ms() < 101.0);
     let (mut counting, mut deciding, mut after) = (0, 0, 0);
     while session.playing() {
         let snapshot = view(&session);
@@ -211,14 +211,14 @@ fn hurried_playback_still_shows_the_timer_the_decision_and_the_new_leader() {
             Some(_) if snapshot.is_leader_pending() => deciding += 100,
             Some(_) => after += 100,
         }
-        assert!(session.shows_messages());
+        assert!(session.shows_messages_in_transit());
         session.apply(Command::Tick(100.0));
     }
     assert!(
         counting >= 2_000 && deciding >= 800 && after >= 800,
         "{counting} {deciding} {after}"
     );
-    assert!(!session.shows_messages());
+    assert!(!session.shows_messages_in_transit());
 }
 
 #[test]
@@ -431,7 +431,7 @@ fn an_action_follows_the_chosen_scene_at_once_and_waits_for_one_that_plays() {
 
 #[test]
 fn the_link_to_the_lab_opens_a_new_cluster() {
-    let mut linked = Session::from_link(&format!("{}&lang=ko&v=1", crate::link::NEW_CLUSTER));
+    let mut linked = Session::from_link(&format!("{}&lang=ko&v=1", crate::link::NEW_CLUSTER_QUERY));
     assert_eq!(linked.opened().unwrap().mistakes, []);
     let mut new = new_cluster();
     for session in [&mut linked, &mut new] {

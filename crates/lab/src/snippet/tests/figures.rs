@@ -7,7 +7,7 @@ use highwater_diagram::part::{FigurePart, PartView};
 
 fn figure(link: &str, kind: FigureKind, text: &Text) -> (Session, Embed) {
     let (session, mut form) = (Session::from_link(link), EmbedForm::new(text.locale()));
-    form.choose(kind, &session);
+    form.choose_kind(kind, &session);
     form.narrow = true;
     let embed = Embed::new(&session, text, SITE, form);
     (session, embed)
@@ -67,7 +67,7 @@ fn a_cluster_shows_the_marked_moment_unless_the_user_chose_another() {
         "{alt}"
     );
     // The end is the lab's default, which its links omit. A widget would go to the marked moment instead.
-    let (last, _) = kind::moments(&text, &session).pop().expect("a scene");
+    let (last, _) = kind::playhead_choices(&text, &session).pop().expect("a scene");
     let mut form = embed.form;
     form.playhead = Some(last);
     let url = Embed::new(&session, &text, SITE, form).frame_url();
@@ -90,7 +90,7 @@ fn a_table_compares_the_deciding_toggle_or_runs_a_and_b() {
     let (session, embed) = figure("?acks=1&b.acks=all", FigureKind::Table, &text);
     let alt = embed.picture(&session, &text).alt;
     assert!(alt.contains("acks=1: m3 lost after its ack;"), "{alt}");
-    assert!(embed.picture_target().contains("embed.html?"));
+    assert!(embed.picture_link_url().contains("embed.html?"));
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn a_narrow_picture_has_no_text_below_10_px_on_a_phone() {
     let texts = highwater_i18n::every_language();
     let entries = library::entries().enumerate();
     for (place, entry) in entries.filter(|(place, _)| place % 2 == 1) {
-        for kind in FigureKind::OF_A_RUN {
+        for kind in FigureKind::RUN_KINDS {
             let text = &texts[place % texts.len()];
             let (session, embed) = figure(&format!("?scenario={}", entry.id), kind, text);
             let picture = embed.picture(&session, text);
@@ -121,11 +121,11 @@ fn a_narrow_picture_has_no_text_below_10_px_on_a_phone() {
 
 #[test]
 fn a_ready_figure_keeps_its_options_in_the_form() {
-    for kind in FigureKind::OF_A_RUN {
+    for kind in FigureKind::RUN_KINDS {
         let text = Text::english();
         let (session, mut embed) = figure("?scenario=state-e&at=600", kind, &text);
         (embed.form.figure.heading, embed.form.figure.caption) = ("A | b: c".into(), "50%.".into());
-        let url = embed.fitted(Some([400, 500])).frame_url();
+        let url = embed.with_measured_heights(Some([400, 500])).frame_url();
         let (opened, form) = EmbedForm::of_widget(&url, Locale::En);
         assert_eq!((form.kind, opened.text()), (kind, session.text()));
         assert_eq!(Embed::new(&opened, &text, SITE, form).frame_url(), url);
@@ -141,7 +141,7 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
     let mut offered = Vec::new();
     for kind in [FigureKind::Cluster, FigureKind::Story, FigureKind::Table] {
         let mut form = EmbedForm::new(text.locale());
-        form.choose(kind, &session);
+        form.choose_kind(kind, &session);
         let draw = |form: &EmbedForm| {
             let embed = Embed::new(&session, &text, SITE, form.clone());
             assert_eq!(Session::of_widget(&embed.frame_url()).1.mistakes, []);
@@ -174,12 +174,12 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
     let mut form = EmbedForm::new(text.locale());
     let errors =
         |form: &EmbedForm| Embed::new(&session, &text, SITE, form.clone()).errors(&session, &text);
-    form.choose(FigureKind::Table, &session);
+    form.choose_kind(FigureKind::Table, &session);
     assert_eq!(errors(&form), [""; 0]);
     form.figure.rows = "acks=1 | acks=al".to_owned();
-    form.choose(FigureKind::Story, &session);
+    form.choose_kind(FigureKind::Story, &session);
     assert_eq!(errors(&form), [""; 0]);
-    form.choose(FigureKind::Table, &session);
+    form.choose_kind(FigureKind::Table, &session);
     let [error, syntax] = &errors(&form)[..] else {
         panic!("{:?}", errors(&form));
     };
@@ -187,7 +187,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
     form.figure.rows.clear();
     assert!(errors(&form)[0].starts_with("The table has no rows"));
 
-    form.choose(FigureKind::Story, &session);
+    form.choose_kind(FigureKind::Story, &session);
     (form.height, form.start) = ("tall".to_owned(), "soon".to_owned());
     assert_eq!(errors(&form).len(), 2);
 }
@@ -195,7 +195,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
 #[test]
 fn a_table_keeps_its_last_part() {
     let mut form = EmbedForm::default();
-    form.choose(FigureKind::Table, &Session::from_link("?scenario=state-c"));
+    form.choose_kind(FigureKind::Table, &Session::from_link("?scenario=state-c"));
     for part in form.optional_parts() {
         form.figure.set_part(part, false);
     }

@@ -10,7 +10,7 @@ fn local(platform: Platform, hosting: &Hosting) -> Embed {
         platform,
         ..EmbedForm::new(Locale::En)
     };
-    Embed::new(&Session::from_link(LAB), &Text::english(), LOCAL, form).hosted(hosting)
+    Embed::new(&Session::from_link(LAB), &Text::english(), LOCAL, form).with_hosting(hosting)
 }
 
 fn own_files(folder: &str) -> Hosting {
@@ -23,7 +23,7 @@ fn own_files(folder: &str) -> Hosting {
 
 /// The snippet and the file that goes with it.
 fn pasted(embed: Embed) -> String {
-    let setup = embed.setup().unwrap_or_default().1;
+    let setup = embed.setup_file().unwrap_or_default().1;
     setup + &embed.with_gallery_picture("id").code()
 }
 
@@ -75,14 +75,14 @@ fn a_snippet_for_the_widget_files_needs_no_other_host() {
             "{code}"
         );
     }
-    let public = pasted(embed(Platform::Html, |_| {}).hosted(&own_files("")));
+    let public = pasted(embed(Platform::Html, |_| {}).with_hosting(&own_files("")));
     assert!(public.contains(&format!("href=\"{SITE}?")), "{public}");
 }
 
 #[test]
 fn a_lesson_does_not_use_the_widget_files() {
     let lesson = embed(Platform::Html, |form| form.kind = FigureKind::Lesson);
-    let code = lesson.hosted(&own_files("")).code();
+    let code = lesson.with_hosting(&own_files("")).code();
     assert!(code.contains(&format!("{SITE}embed.js")), "{code}");
 }
 
@@ -91,7 +91,7 @@ fn described(platform: Platform, query: &str) -> String {
     let text = Text::english();
     form.platform = platform;
     let embed = Embed::new(&session, &text, SITE, form);
-    embed.described(&session, &text).code()
+    embed.with_fallback_text(&session, &text).code()
 }
 
 #[test]
@@ -143,5 +143,5 @@ fn only_picture_platforms_start_at_a_phones_width() {
         assert_eq!(Platform::from_name(platform.name()), Some(platform));
     }
     let zhihu = embed(Platform::Zhihu, |form| form.svg = true);
-    assert!(zhihu.picture_file().ends_with(".png"));
+    assert!(zhihu.picture_file_name().ends_with(".png"));
 }
