@@ -15,7 +15,7 @@ use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, StepOutcome};
 
-/// Rows up to this size are searched again in every test run.
+/// Rows with at most this many states are searched in every test run.
 const SMALL: u64 = 35_000;
 
 fn checker(question: Question) -> Checker {

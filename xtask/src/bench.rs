@@ -11,14 +11,14 @@ use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
 /// The commit that relative budgets refer to.
-const BASELINE: &str = "bd2b9009";
+const BASELINE_COMMIT: &str = "bd2b9009";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
 /// The budget of a figure that must not get worse. The margin allows for noise.
 const NO_WORSE: Budget = TimesBaseline(1.1);
-const ENGINE: (&str, Budget) = ("engine, long run (ms)", NO_WORSE);
-const CHECKER: (&str, Budget) = ("checker (µs per state)", NO_WORSE);
+const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_WORSE);
+const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_WORSE);
 const PAGE: &[(&str, Budget)] = &[
     ("gallery figure readable (ms)", AtMost(1500.0)),
     ("first toggle to paint, lab link (ms)", TimesBaseline(0.8)),
@@ -63,13 +63,13 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         return import(sh, &checkout);
     }
     let mut budgets = if options.check {
-        vec![CHECKER]
+        vec![CHECKER_BUDGET]
     } else {
-        vec![ENGINE, CHECKER]
+        vec![ENGINE_BUDGET, CHECKER_BUDGET]
     };
     let mut pairs = vec![(
-        model_benchmark(sh, &paths::root()),
-        model_benchmark(sh, &checkout),
+        model_benchmark_command(sh, &paths::root()),
+        model_benchmark_command(sh, &checkout),
     )];
     if !options.model && !options.check {
         browser::prepare(sh)?;
@@ -82,8 +82,8 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         }
         budgets.extend(PAGE);
         pairs.push((
-            page_benchmark(sh, &paths::dist())?,
-            page_benchmark(sh, &checkout.join("dist"))?,
+            page_benchmark_command(sh, &paths::dist())?,
+            page_benchmark_command(sh, &checkout.join("dist"))?,
         ));
     }
     compare(&budgets, &pairs, |command| Ok(command.read()?))
@@ -125,9 +125,9 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
 }
 
 fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
-    let folder = paths::target().join(format!("baseline-{BASELINE}"));
+    let folder = paths::target().join(format!("baseline-{BASELINE_COMMIT}"));
     if !folder.join("Cargo.toml").is_file() {
-        let archive = cmd!(sh, "git archive {BASELINE}")
+        let archive = cmd!(sh, "git archive {BASELINE_COMMIT}")
             .output()
             .context("the benchmarks need the full git history")?;
         sh.create_dir(&folder)?;
@@ -141,8 +141,8 @@ fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// The native benchmark. Both checkouts compile the `fuzz` profile alike: optimized, with overflow checks.
-fn model_benchmark<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
+/// Uses the `fuzz` profile, which is the same in the baseline and the current checkout: optimized, with overflow checks.
+fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     let manifest = checkout.join("core/Cargo.toml");
     cmd!(
         sh,
@@ -152,7 +152,7 @@ fn model_benchmark<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
 }
 
 /// One round of the browser benchmarks on a built site.
-fn page_benchmark<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
+fn page_benchmark_command<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
     Ok(browser::node(sh, site)?.arg("e2e/bench/run.js"))
 }
 

@@ -1,6 +1,6 @@
 //! Skips wasm-bindgen for a module that has not changed.
 //!
-//! Trunk runs wasm-bindgen on every module after every edit, even that of a style sheet, and debug modules are large.
+//! Trunk runs wasm-bindgen on every module after every edit, even a CSS edit, which is slow for large debug modules.
 //! Under `--watch`, a copy of this program takes wasm-bindgen's place on Trunk's PATH.
 
 use std::env;
@@ -11,32 +11,32 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-const NAME: &str = "wasm-bindgen";
+const BINDGEN_NAME: &str = "wasm-bindgen";
 /// The environment variable that holds the path of the real wasm-bindgen.
-pub const PROGRAM: &str = "HIGHWATER_WASM_BINDGEN";
+pub const REAL_PROGRAM_VARIABLE: &str = "HIGHWATER_WASM_BINDGEN";
 
 /// Copies this program into `folder` under wasm-bindgen's name.
 pub fn install(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
-    let copy = folder.join(NAME).with_extension(env::consts::EXE_EXTENSION);
+    let copy = folder.join(BINDGEN_NAME).with_extension(env::consts::EXE_EXTENSION);
     fs::copy(env::current_exe()?, copy)?;
     Ok(())
 }
 
 /// The path of the real wasm-bindgen, if this process is the copy that [`install`] made.
 pub fn real_program() -> Option<PathBuf> {
-    let is_copy = env::current_exe().ok()?.file_stem()? == NAME;
-    env::var_os(PROGRAM).filter(|_| is_copy).map(PathBuf::from)
+    let is_copy = env::current_exe().ok()?.file_stem()? == BINDGEN_NAME;
+    env::var_os(REAL_PROGRAM_VARIABLE).filter(|_| is_copy).map(PathBuf::from)
 }
 
-/// Runs `program`, unless its output was made from the same module.
+/// Runs the real wasm-bindgen (`program`), unless its existing output was generated from an identical input module.
 pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     let bind = || {
         let status = Command::new(program).args(arguments).status()?;
-        ensure!(status.success(), "{NAME} ended with {status}");
+        ensure!(status.success(), "{BINDGEN_NAME} ended with {status}");
         Ok(())
     };
-    let Some((input, output)) = input_and_output(arguments) else {
+    let Some((input, output)) = input_and_output_paths(arguments) else {
         return bind();
     };
     // Cargo relinks a module even if an edit does not affect it, so contents are compared instead of times.
@@ -54,7 +54,7 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
 }
 
 /// The module that wasm-bindgen reads, and the one that it writes.
-fn input_and_output(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
+fn input_and_output_paths(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
     let words = || arguments.iter().filter_map(|word| word.to_str());
     let value = |flag| words().find_map(|word| word.strip_prefix(flag));
     let input = words().find(|word| word.ends_with(".wasm"))?;

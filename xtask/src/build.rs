@@ -13,7 +13,7 @@ use crate::tools::{self, Trunk, WASM_TARGET};
 
 /// Trunk's minifier cannot parse the `export { … as default }` of wasm-bindgen's scripts and copies them unchanged.
 /// Trunk has no option to exempt them, so this one warning is left out of its output.
-const GLUE_WARNING: &str =
+const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
 /// Appends `--cfg=erase_components` to any rustflags variable that is set, because it overrides `.cargo/config.toml`.
@@ -77,7 +77,7 @@ fn bundle(sh: &Shell, trunk: &Trunk) -> Result<()> {
     let mut child = Command::from(command).stdout(Stdio::piped()).spawn()?;
     for line in BufReader::new(child.stdout.take().context("no output pipe")?).split(b'\n') {
         let line = String::from_utf8_lossy(&line?).into_owned();
-        if !line.contains(GLUE_WARNING) {
+        if !line.contains(IGNORED_MINIFIER_WARNING) {
             println!("{line}");
         }
     }

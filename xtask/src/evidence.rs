@@ -17,7 +17,7 @@ pub fn run(sh: &Shell, as_tested: bool) -> Result<()> {
     );
     if !as_tested {
         let mut report = TestReport::default();
-        measure(sh, &mut report);
+        run_full_suites(sh, &mut report);
         report.finish()?;
     }
     let commit = commit(sh);
@@ -41,7 +41,7 @@ fn commit(sh: &Shell) -> String {
 }
 
 /// Runs the suites at full size, and keeps their reports if all pass.
-pub fn measure(sh: &Shell, report: &mut TestReport) {
+pub fn run_full_suites(sh: &Shell, report: &mut TestReport) {
     let folder = target().join("evidence").join(commit(sh));
     let passed = [
         report.tests("conformance cases", || cases(sh)),

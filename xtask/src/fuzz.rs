@@ -4,8 +4,8 @@ use anyhow::{Context, Result};
 use clap::{ArgGroup, Args, value_parser};
 use xshell::{Shell, cmd};
 
-/// The targets in `tools/fuzz`, and the longest input for each.
-const TARGETS: [(&str, &str); 5] = [
+/// The targets in `tools/fuzz`, each with its maximum input length in bytes.
+const FUZZ_TARGETS: [(&str, &str); 5] = [
     ("scenario", "512"),
     ("json", "768"),
     ("trace", "1536"),
@@ -26,7 +26,7 @@ pub struct Options {
     #[arg(long)]
     threads: Option<u64>,
     /// Fuzz a reader instead (needs cargo-fuzz and a nightly toolchain)
-    #[arg(long, group = "mode", value_parser = TARGETS.map(|(name, _)| name))]
+    #[arg(long, group = "mode", value_parser = FUZZ_TARGETS.map(|(name, _)| name))]
     target: Option<String>,
     /// The number of inputs for --target
     #[arg(long, default_value_t = 100_000)]
@@ -34,7 +34,7 @@ pub struct Options {
 }
 
 pub fn run(sh: &Shell, options: &Options) -> Result<()> {
-    if let Some((target, longest)) = TARGETS
+    if let Some((target, longest)) = FUZZ_TARGETS
         .iter()
         .find(|(name, _)| options.target.as_deref() == Some(name))
     {

@@ -23,7 +23,7 @@ const SETTINGS: [(usize, usize); 10] = [
     (5, 3),
 ];
 
-/// Returns `name: value` lines for one build of the command.
+/// Times the `highwater` binary at this path, and returns the results as `name: value` lines.
 pub fn measure(sh: &Shell, highwater: &Path) -> Result<String> {
     let input: String = (0..TOPICS).map(describe).collect();
     let time = |options: &[&str]| -> Result<u128> {

@@ -14,7 +14,7 @@ pub struct Tool<'a> {
     pub version: &'a str,
     /// Whether a build from source needs the package's default features.
     pub default_features: bool,
-    /// Whether a build from source is optimized. For Trunk that would take a quarter of an hour on two cores.
+    /// Whether a build from source is optimized. An optimized Trunk takes 15 minutes to build on two cores.
     pub optimized: bool,
 }
 
@@ -27,7 +27,7 @@ impl Tool<'_> {
             version,
             ..
         } = *self;
-        if let Some(found) = on_path(sh, program).find(|path| self.is_installed_at(sh, path)) {
+        if let Some(found) = find_on_path(sh, program).find(|path| self.is_installed_at(sh, path)) {
             return Ok(found);
         }
         let folder = tools_folder(sh)?;
@@ -51,9 +51,9 @@ impl Tool<'_> {
         let downloads = [
             (
                 "micromamba",
-                self.micromamba(sh, &conda_root, &conda_prefix),
+                self.micromamba_command(sh, &conda_root, &conda_prefix),
             ),
-            ("cargo binstall", self.binstall(sh, &cargo_root)),
+            ("cargo binstall", self.binstall_command(sh, &cargo_root)),
         ];
         for (manager, download) in downloads {
             let Some(download) = download else { continue };
@@ -66,7 +66,7 @@ impl Tool<'_> {
             }
             println!("{manager} has no usable {package} {version}");
         }
-        self.compile(sh, &cargo_root).run()?;
+        self.cargo_install_command(sh, &cargo_root).run()?;
         Ok(cargo_program)
     }
 
@@ -75,9 +75,9 @@ impl Tool<'_> {
         output.is_ok_and(|output| output.split_whitespace().any(|word| word == self.version))
     }
 
-    fn micromamba<'s>(&self, sh: &'s Shell, root: &Path, prefix: &Path) -> Option<Cmd<'s>> {
+    fn micromamba_command<'s>(&self, sh: &'s Shell, root: &Path, prefix: &Path) -> Option<Cmd<'s>> {
         let (package, version) = (self.package, self.version);
-        let micromamba = on_path(sh, "micromamba").next()?;
+        let micromamba = find_on_path(sh, "micromamba").next()?;
         let command = cmd!(
             sh,
             "{micromamba} create --yes --root-prefix {root} --prefix {prefix} --override-channels --channel conda-forge {package}=={version}"
@@ -91,16 +91,16 @@ impl Tool<'_> {
     }
 
     /// Downloads only from the tool's own releases, not from binstall's third-party builds.
-    fn binstall<'s>(&self, sh: &'s Shell, root: &Path) -> Option<Cmd<'s>> {
+    fn binstall_command<'s>(&self, sh: &'s Shell, root: &Path) -> Option<Cmd<'s>> {
         let (package, version) = (self.package, self.version);
-        let binstall = on_path(sh, "cargo-binstall").next()?;
+        let binstall = find_on_path(sh, "cargo-binstall").next()?;
         Some(cmd!(
             sh,
             "{binstall} --no-confirm --force --no-discover-github-token --strategies crate-meta-data --root {root} {package}@{version}"
         ))
     }
 
-    fn compile<'s>(&self, sh: &'s Shell, root: &Path) -> Cmd<'s> {
+    fn cargo_install_command<'s>(&self, sh: &'s Shell, root: &Path) -> Cmd<'s> {
         let (package, program, version) = (self.package, self.program, self.version);
         let features = (!self.default_features).then_some("--no-default-features");
         // `--force` replaces a download that does not run on this system.
@@ -118,7 +118,7 @@ impl Tool<'_> {
     }
 }
 
-fn on_path(sh: &Shell, program: &str) -> impl Iterator<Item = PathBuf> {
+fn find_on_path(sh: &Shell, program: &str) -> impl Iterator<Item = PathBuf> {
     let found = which::which_in_all(program, sh.var_os("PATH"), sh.current_dir());
     found.into_iter().flatten()
 }

@@ -7,12 +7,12 @@ use crate::report::Counts;
 use crate::{paths, tools};
 
 /// The commit of the last release, with which the core's API must stay compatible.
-const RELEASE: &str = "bd2b9009";
+const LAST_RELEASE_COMMIT: &str = "bd2b9009";
 
 /// Fails if a program written against the last release could stop compiling.
 pub fn check_api(sh: &Shell) -> Result<()> {
-    let tool = tools::semver_checks(sh)?;
-    Ok(cmd!(sh, "{tool} semver-checks --package highwater-core --baseline-rev {RELEASE} --release-type minor").run()?)
+    let tool = tools::find_or_install_semver_checks(sh)?;
+    Ok(cmd!(sh, "{tool} semver-checks --package highwater-core --baseline-rev {LAST_RELEASE_COMMIT} --release-type minor").run()?)
 }
 
 /// Builds the API docs with warnings denied.

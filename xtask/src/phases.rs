@@ -21,7 +21,7 @@ impl Phases {
         }
     }
 
-    /// Runs the phase `number`, counted from 1, and prints its start and its time.
+    /// Runs the phase `number`, counted from 1, and prints a line when it starts and its duration when it ends.
     pub fn run<T>(&self, number: usize, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
         let label = format!("[{number}/{}] {name}", self.count);
         println!("{label} ...");

@@ -52,11 +52,11 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         let has_browser =
             !options.native && report.check("browser set-up", || browser::prepare(sh));
         if !options.browser {
-            lint(sh, &mut report);
-            native(sh, &mut report, options.full);
+            run_lints(sh, &mut report);
+            run_native_tests(sh, &mut report, options.full);
         }
         if has_browser {
-            in_browser(sh, &mut report, options);
+            run_browser_tests(sh, &mut report, options);
         }
     }
     report.finish()
@@ -83,7 +83,7 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
     Ok(())
 }
 
-fn lint(sh: &Shell, report: &mut TestReport) {
+fn run_lints(sh: &Shell, report: &mut TestReport) {
     report.check("rustfmt", || Ok(cmd!(sh, "cargo fmt --all --check").run()?));
     report.check("clippy", || {
         Ok(cmd!(
@@ -108,7 +108,7 @@ fn lint(sh: &Shell, report: &mut TestReport) {
     });
 }
 
-fn native(sh: &Shell, report: &mut TestReport, full: bool) {
+fn run_native_tests(sh: &Shell, report: &mut TestReport, full: bool) {
     report.tests("native tests", || {
         let ignored = full.then_some("--include-ignored");
         // These have only browser tests, and leaving them out saves compiling Leptos.
@@ -120,7 +120,7 @@ fn native(sh: &Shell, report: &mut TestReport, full: bool) {
         Counts::of(command, |line| line.starts_with("test result:"))
     });
     if full {
-        evidence::measure(sh, report);
+        evidence::run_full_suites(sh, report);
         report.check("API compatibility", || library::check_api(sh));
         report.tests("core as a git dependency", || {
             library::test_as_dependency(sh)
@@ -131,7 +131,7 @@ fn native(sh: &Shell, report: &mut TestReport, full: bool) {
     }
 }
 
-fn in_browser(sh: &Shell, report: &mut TestReport, options: &Options) {
+fn run_browser_tests(sh: &Shell, report: &mut TestReport, options: &Options) {
     let build = if options.full {
         build::compressed
     } else {

@@ -33,7 +33,7 @@ impl Trunk {
         let trunk = Trunk::with_bindgen(sh, true)?;
         let folder = paths::target().join("watch-tools");
         bindgen_cache::install(&folder)?;
-        let path = path_with(sh, folder)?;
+        let path = prepend_to_path(sh, folder)?;
         Ok(Trunk { path, ..trunk })
     }
 
@@ -52,7 +52,7 @@ impl Trunk {
         };
         let bindgen =
             tool("wasm-bindgen-cli", "wasm-bindgen", version, optimized).find_or_install(sh)?;
-        let path = path_with(sh, bindgen.with_file_name(""))?;
+        let path = prepend_to_path(sh, bindgen.with_file_name(""))?;
         let program = tool("trunk", "trunk", TRUNK_VERSION, false).find_or_install(sh)?;
         Ok(Trunk {
             program,
@@ -65,20 +65,20 @@ impl Trunk {
         sh.cmd(&self.program)
             .arg("--skip-version-check")
             .env("PATH", &self.path)
-            .env(bindgen_cache::PROGRAM, &self.bindgen)
+            .env(bindgen_cache::REAL_PROGRAM_VARIABLE, &self.bindgen)
             // Trunk rejects the usual NO_COLOR=1.
             .env_remove("NO_COLOR")
     }
 }
 
-fn path_with(sh: &Shell, first: PathBuf) -> Result<OsString> {
+fn prepend_to_path(sh: &Shell, first: PathBuf) -> Result<OsString> {
     let path = sh.var("PATH")?;
     Ok(env::join_paths(
         [first].into_iter().chain(env::split_paths(&path)),
     )?)
 }
 
-pub fn semver_checks(sh: &Shell) -> Result<PathBuf> {
+pub fn find_or_install_semver_checks(sh: &Shell) -> Result<PathBuf> {
     let tool = Tool {
         package: "cargo-semver-checks",
         program: "cargo-semver-checks",

@@ -286,7 +286,7 @@ impl Cluster {
                 _ => {
                     if controller.running
                         && settings.auto_leader_rebalance
-                        && settings.reads_leader_rebalance()
+                        && settings.reads_leader_rebalance_config()
                     {
                         controller.periodic_preferred(rules, settings, now, sink);
                     }

@@ -27,12 +27,13 @@ impl Reachability {
 
     /// Starts or continues a connection attempt to a blackholed broker, and returns whether it is still pending. The
     /// client refreshes its metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
+    /// Always false before Kafka 2.7, which has no such timeout.
     pub fn poll_connection_attempt(
         &mut self,
         broker: Option<BrokerId>,
         context: &Context<'_>,
     ) -> bool {
-        let has_timeout = context.settings.release().limits_connection_setup();
+        let has_timeout = context.settings.release().has_connection_setup_timeout();
         let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);
         self.connecting = match (
             broker.filter(|id| has_timeout && hangs(id)),

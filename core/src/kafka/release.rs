@@ -133,12 +133,12 @@ impl Release {
 
     /// Whether a follower's new HW completes a consumer's waiting fetch (KAFKA-14334,
     /// `ReplicaFetcherThread.completeDelayedFetchRequests`). It shipped in the same releases as KAFKA-14372.
-    pub(crate) fn follower_wakes_consumer(self) -> bool {
+    pub(crate) fn follower_hw_completes_consumer_fetch(self) -> bool {
         self.has(Feature::ReadReplicaInIsr)
     }
 
     /// Whether clients have `socket.connection.setup.timeout.ms` (KIP-601).
-    pub(crate) fn limits_connection_setup(self) -> bool {
+    pub(crate) fn has_connection_setup_timeout(self) -> bool {
         self.version >= Version::V2_7
     }
 

@@ -415,7 +415,7 @@ impl Settings {
     }
 
     /// Whether the controller reads `auto.leader.rebalance.enable`. In 3.0 and 3.1 only the ZooKeeper one does.
-    pub(crate) fn reads_leader_rebalance(&self) -> bool {
+    pub(crate) fn reads_leader_rebalance_config(&self) -> bool {
         let has = |feature| self.release().has(feature);
         let only_zookeeper_does = has(Feature::KRaft) && !has(Feature::KRaftLeaderRebalance);
         self.rules.leader_rebalance

@@ -16,16 +16,16 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// The maximum number of trial runs per script, which check whether voters really started or stopped. After that, every
+/// The maximum number of times that a script is simulated during parsing to learn the voters' state. After that, every
 /// step is assumed to succeed.
-const MAX_SIMULATIONS: u32 = 32;
+const MAX_TRIAL_RUNS: u32 = 32;
 
 /// Expands a script's step lines in order, and tracks their effect on the controller quorum.
 #[derive(Default)]
 pub(super) struct Expander {
     placement: Placement,
     quorum: Quorum,
-    /// Whether a voter is part of its broker's process. A ZooKeeper server does not depend on its broker.
+    /// Whether the cluster uses KRaft, where a voter on a broker shares its process. A ZooKeeper server does not.
     is_kraft: bool,
     /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller does not prevent them.
     writes_to_zookeeper: bool,
@@ -42,7 +42,7 @@ pub(super) struct Expander {
     /// The previous active controller, if it still runs but is silent or cut off. It may return before the election
     /// ends.
     previous_active: Option<Host>,
-    simulation_count: u32,
+    trial_run_count: u32,
     actions: Vec<Action>,
 }
 
@@ -107,11 +107,11 @@ impl Expander {
         }
         for target in &line.targets {
             if line.restarts {
-                self.stop(target, scenario);
+                self.stop_for_restart(target, scenario);
             }
             match target {
-                Target::Single(action) => self.perform(action.clone()),
-                Target::Zone { name, action, each } => self.perform_in_zone(name, action, each),
+                Target::Single(action) => self.expand_action(action.clone()),
+                Target::Zone { name, action, each } => self.expand_zone_action(name, action, each),
             }
         }
         self.reinstate_previous_controller(line.when, scenario);
@@ -124,7 +124,7 @@ impl Expander {
     }
 
     /// Stops the target's running hosts, as the first half of a `restart`.
-    fn stop(&mut self, target: &Target, scenario: &Scenario) {
+    fn stop_for_restart(&mut self, target: &Target, scenario: &Scenario) {
         let running = |actions: &[Action]| {
             let brokers = actions.iter().filter_map(affected_broker);
             Vec::from_iter(
@@ -136,18 +136,18 @@ impl Expander {
         match target {
             Target::Single(start) => {
                 for stop in running(std::slice::from_ref(start)) {
-                    self.perform(stop);
+                    self.expand_action(stop);
                 }
             }
             Target::Zone { name, each, .. } => {
-                self.perform_in_zone(name, &Action::Stop(BrokerId::default()), &running(each));
+                self.expand_zone_action(name, &Action::Stop(BrokerId::default()), &running(each));
                 self.sync_controller_with_quorum();
             }
         }
     }
 
     /// Performs the actions in `each` on the zone's brokers, and applies `action` to the zone's dedicated controllers.
-    fn perform_in_zone(&mut self, zone: &str, action: &Action, each: &[Action]) {
+    fn expand_zone_action(&mut self, zone: &str, action: &Action, each: &[Action]) {
         let is_inside = |host: &Host| match *host {
             Host::Broker(broker) => self.placement.zone_of(broker) == Some(zone),
             Host::Controller(place) => {
@@ -162,32 +162,32 @@ impl Expander {
             .iter()
             .filter(|host| matches!(host, Host::Controller(_)));
         match action {
-            Action::Isolate(_) => self.isolate(&inside, &outside),
-            Action::Heal(_) => self.heal(&inside, action),
+            Action::Isolate(_) => self.isolate_zone(&inside, &outside),
+            Action::Heal(_) => self.heal_zone(&inside, action),
             // Brokers need the controllers in order to start, and to stop cleanly.
             Action::Start { .. } => {
                 controllers.for_each(|host| self.quorum.apply(action, *host));
-                each.iter().for_each(|action| self.perform(action.clone()));
+                each.iter().for_each(|action| self.expand_action(action.clone()));
             }
             _ => {
-                each.iter().for_each(|action| self.perform(action.clone()));
+                each.iter().for_each(|action| self.expand_action(action.clone()));
                 controllers.for_each(|host| self.quorum.apply(action, *host));
             }
         }
     }
 
-    fn isolate(&mut self, inside: &[Host], outside: &[Host]) {
-        for (a, b) in pairs(inside, outside) {
+    fn isolate_zone(&mut self, inside: &[Host], outside: &[Host]) {
+        for (a, b) in cartesian_product(inside, outside) {
             self.quorum.set_cut(a, b, true);
         }
-        let (own, majority) = (brokers(inside), self.quorum.majority());
+        let (own, majority) = (broker_ids(inside), self.quorum.majority());
         if let [broker] = own[..]
             && !self.quorum.reaches(broker, &majority)
         {
             self.controller_cuts.insert(broker);
             return self.actions.push(Action::Isolate(broker));
         }
-        let cuts = pairs(&own, &brokers(outside)).into_iter();
+        let cuts = cartesian_product(&own, &broker_ids(outside)).into_iter();
         self.actions
             .extend(cuts.map(|(a, b)| Action::Cut(Node::Broker(a), Node::Broker(b))));
         if self.quorum.voters().is_empty() {
@@ -198,19 +198,19 @@ impl Expander {
 
     /// Heals the links between a zone and the other hosts. Healing a host restores all its links, so the links that
     /// were cut within the zone are then cut again.
-    fn heal(&mut self, inside: &[Host], heal: &Action) {
-        let mut kept = pairs(inside, inside);
+    fn heal_zone(&mut self, inside: &[Host], heal: &Action) {
+        let mut kept = cartesian_product(inside, inside);
         kept.retain(|(a, b)| a < b && self.quorum.is_cut(*a, *b));
         for host in inside {
             match *host {
-                Host::Broker(broker) => self.perform(Action::Heal(broker)),
+                Host::Broker(broker) => self.expand_action(Action::Heal(broker)),
                 Host::Controller(_) => self.quorum.apply(heal, *host),
             }
         }
         for link in kept {
             match link {
                 (Host::Broker(a), Host::Broker(b)) => {
-                    self.perform(Action::Cut(Node::Broker(a), Node::Broker(b)));
+                    self.expand_action(Action::Cut(Node::Broker(a), Node::Broker(b)));
                 }
                 (a, b) => self.quorum.set_cut(a, b, true),
             }
@@ -218,7 +218,7 @@ impl Expander {
     }
 
     /// Applies one action to the quorum's state, and adds the simulator actions that it results in.
-    fn perform(&mut self, mut action: Action) {
+    fn expand_action(&mut self, mut action: Action) {
         if let Some(broker) = affected_broker(&action) {
             self.quorum.apply(&action, Host::Broker(broker));
         } else if action == Action::HealAll {
@@ -319,7 +319,7 @@ impl Expander {
         } else if let Some(lost) = lost.filter(|_| !is_down) {
             self.previous_active = Some(lost);
             self.actions.push(Action::CONTROLLER_FAILOVER);
-            // A controller that stops cleanly resigns, so the voters elect at once.
+            // A controller that stops cleanly resigns, so the voters elect its successor at once.
             if self.quorum.stopped_cleanly.contains(&lost) {
                 self.actions.push(Action::StartController);
             }
@@ -332,7 +332,7 @@ impl Expander {
             .take_if(|host| self.quorum.down.contains(host));
         let is_back = |host: &mut Host| self.quorum.majority().contains(host);
         if let Some(host) = self.previous_active.take_if(is_back)
-            && let Some(state) = self.simulate(when, scenario)
+            && let Some(state) = self.simulate_until(when, scenario)
             && state
                 .simulation
                 .failover
@@ -344,12 +344,12 @@ impl Expander {
     }
 
     /// Simulates the steps of `scenario` and returns the state at `when`. Returns `None` if the steps are invalid, the
-    /// run ends earlier, or [`MAX_SIMULATIONS`] is used up.
-    fn simulate(&mut self, when: When, scenario: &Scenario) -> Option<State> {
-        if self.simulation_count == MAX_SIMULATIONS {
+    /// run ends earlier, or [`MAX_TRIAL_RUNS`] is used up.
+    fn simulate_until(&mut self, when: When, scenario: &Scenario) -> Option<State> {
+        if self.trial_run_count == MAX_TRIAL_RUNS {
             return None;
         }
-        self.simulation_count += 1;
+        self.trial_run_count += 1;
         let mut probe = scenario.clone();
         probe.steps.push(Step {
             when,
@@ -360,7 +360,7 @@ impl Expander {
         }
         let run = sim::run(&probe);
         let Some(at) = run.steps.last().and_then(|step| step.began) else {
-            self.simulation_count = MAX_SIMULATIONS;
+            self.trial_run_count = MAX_TRIAL_RUNS;
             return None;
         };
         Some(run.at(Instant::end_of(at)))
@@ -375,7 +375,7 @@ impl Expander {
             return;
         }
         self.quorum.stopping = Default::default();
-        let Some(state) = self.simulate(when, scenario) else {
+        let Some(state) = self.simulate_until(when, scenario) else {
             return;
         };
         for broker in voters {
@@ -395,7 +395,7 @@ impl Expander {
     }
 }
 
-fn brokers(hosts: &[Host]) -> Vec<BrokerId> {
+fn broker_ids(hosts: &[Host]) -> Vec<BrokerId> {
     let broker = |host: &Host| match host {
         Host::Broker(broker) => Some(*broker),
         Host::Controller(_) => None,
@@ -403,7 +403,7 @@ fn brokers(hosts: &[Host]) -> Vec<BrokerId> {
     hosts.iter().filter_map(broker).collect()
 }
 
-fn pairs<T: Copy>(left: &[T], right: &[T]) -> Vec<(T, T)> {
+fn cartesian_product<T: Copy>(left: &[T], right: &[T]) -> Vec<(T, T)> {
     left.iter()
         .flat_map(|a| right.iter().map(|b| (*a, *b)))
         .collect()

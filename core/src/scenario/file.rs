@@ -52,14 +52,14 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
         File::Scenario(scenario) => *scenario,
         File::Trace(trace) => trace.scenario(),
     });
-    script.setup.client = json_client(&repair(&text));
+    script.setup.client = read_client_setting(&repair(&text));
     Ok(script)
 }
 
-fn json_client(text: &str) -> Option<Client> {
+fn read_client_setting(text: &str) -> Option<Client> {
     let root: serde_json::Value = serde_json::from_str(text).ok()?;
     let settings = root.get("settings")?.as_object()?;
-    let (_, id) = settings.iter().find(|(name, _)| names::is_client(name))?;
+    let (_, id) = settings.iter().find(|(name, _)| names::is_client_setting(name))?;
     Client::from_id(&normalize::keyword(id.as_str()?))
 }
 

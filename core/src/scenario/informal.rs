@@ -4,11 +4,11 @@
 
 use super::error::{Expected, ScriptError};
 use super::form::{Kind, Syntax};
-use super::placement::ZONE;
+use super::placement::ZONE_PREFIX;
 use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
 
-/// The words on the lab's buttons that differ from the keywords, each with its keyword.
+/// `(synonym, keyword)` pairs, which let a script use the verbs on the lab's buttons.
 const SYNONYMS: [(&str, &str); 7] = [
     ("send", "produce"),
     ("crash", "kill"),
@@ -235,7 +235,7 @@ fn merge(parts: Vec<Word>) -> Vec<Word> {
                 before.append(&part.replaced("="))
             }
             Some(before) if before.is("zone") && !part.text.contains('=') => {
-                *before = before.replaced(ZONE);
+                *before = before.replaced(ZONE_PREFIX);
                 before.append(&part);
             }
             Some(before) if continues(&before.text) => before.append(&part),
@@ -329,7 +329,7 @@ fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
 fn normalize_value(value: &str) -> String {
     if value.split(',').any(|item| zone_name(item).is_some()) {
         let item = |item| {
-            zone_name(item).map_or_else(|| normalize_value(item), |name| format!("{ZONE}{name}"))
+            zone_name(item).map_or_else(|| normalize_value(item), |name| format!("{ZONE_PREFIX}{name}"))
         };
         return Vec::from_iter(value.split(',').map(item)).join(",");
     }
@@ -352,6 +352,6 @@ fn without_broker_prefix(value: &str) -> &str {
 
 /// The text after `zone:`, which may be in any letter case.
 fn zone_name(item: &str) -> Option<&str> {
-    let (prefix, name) = item.split_at_checked(ZONE.len())?;
-    prefix.eq_ignore_ascii_case(ZONE).then_some(name)
+    let (prefix, name) = item.split_at_checked(ZONE_PREFIX.len())?;
+    prefix.eq_ignore_ascii_case(ZONE_PREFIX).then_some(name)
 }

@@ -122,7 +122,7 @@ fn read_settings(
     {
         let path = entries.get(place).map(|(_, item)| item.path.clone());
         let expected = match error.expected {
-            Expected::SettingName if names::is_voters(&error.found) => {
+            Expected::SettingName if names::is_voters_setting(&error.found) => {
                 Expected::Json("another setting, because only a script can hold voters")
             }
             expected => expected,

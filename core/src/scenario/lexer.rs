@@ -19,7 +19,7 @@ pub(crate) struct Mark {
 impl Mark {
     /// Narrows this mark from the comma-separated `list` to its `item`. Returns the mark unchanged if the list lacks
     /// the item, or if the mark does not cover exactly the list.
-    pub(crate) fn of_item(self, list: &str, item: &str) -> Mark {
+    pub(crate) fn narrow_to_item(self, list: &str, item: &str) -> Mark {
         let mut column = self.column;
         for other in list.split(',') {
             if other == item && !item.is_empty() && count(list) == self.length {

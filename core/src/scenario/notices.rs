@@ -160,7 +160,7 @@ pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
             Feature::FollowerReads,
         ),
         (
-            settings.auto_leader_rebalance && !settings.reads_leader_rebalance(),
+            settings.auto_leader_rebalance && !settings.reads_leader_rebalance_config(),
             "auto.leader.rebalance.enable",
             Feature::KRaftLeaderRebalance,
         ),

@@ -9,8 +9,8 @@ use super::error::{Counted, Expected, ScriptError};
 use super::expand::Expander;
 use super::lexer::{Mark, Token, words};
 use super::names;
-use super::placement::ZONE;
-use super::script::{Script, Statement, is_on_controller};
+use super::placement::ZONE_PREFIX;
+use super::script::{Script, Statement, is_controller_action};
 use super::setup::Setup;
 use super::step_line::{StepLine, TIMES, Target};
 use super::value::{Action, Scenario, Start, Step, When};
@@ -158,9 +158,9 @@ fn parse_informal(text: &str) -> Result<Script, Vec<ScriptError>> {
 fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
     // Parse the settings first, because they define the zones that other lines refer to.
-    parser.lines(text, |kind| kind == LineKind::Settings);
+    parser.parse_lines(text, |kind| kind == LineKind::Settings);
     parser.apply_settings();
-    parser.lines(text, |kind| kind == LineKind::Other);
+    parser.parse_lines(text, |kind| kind == LineKind::Other);
     parser.validate();
     parser.finish(text.into())
 }
@@ -170,7 +170,7 @@ pub(super) fn expand_again(source: &Arc<str>, setup: Setup) -> Result<Script, Ve
     let mut parser = Parser::default();
     parser.parsed.scenario.settings = setup.settings.clone();
     parser.setup = setup;
-    parser.lines(source, |kind| kind == LineKind::Other);
+    parser.parse_lines(source, |kind| kind == LineKind::Other);
     parser.finish(Arc::clone(source))
 }
 
@@ -212,7 +212,7 @@ type Line<T> = Result<T, ScriptError>;
 
 impl Parser {
     /// Parses the lines of `text` whose kind is `wanted`, and collects their errors.
-    fn lines(&mut self, text: &str, wanted: impl Fn(LineKind) -> bool) {
+    fn parse_lines(&mut self, text: &str, wanted: impl Fn(LineKind) -> bool) {
         let mut in_header = true;
         for (line, number) in text.lines().zip(1u32..) {
             let first = line.split_whitespace().next().unwrap_or_default();
@@ -226,7 +226,7 @@ impl Parser {
                 continue;
             }
             if let Err(error) = self.line(line, number)
-                && !(self.has_invalid_setting && error.found.starts_with(ZONE))
+                && !(self.has_invalid_setting && error.found.starts_with(ZONE_PREFIX))
             {
                 self.errors.push(error);
             }
@@ -328,7 +328,7 @@ impl Parser {
         }
         self.parsed.scenario.start = Some(Start::default());
         self.marks.push((Place::Start(""), first.mark));
-        self.mentions_zones |= rest.iter().any(|token| token.value.contains(ZONE));
+        self.mentions_zones |= rest.iter().any(|token| token.value.contains(ZONE_PREFIX));
         let rest = shorthand::expand_zones_in_lists(&START, rest, &self.setup.placement)?;
         let (form, marks) = arguments(&START, &rest, end)?;
         for (name, mark) in marks {
@@ -403,7 +403,7 @@ impl Parser {
         self.expander = Some(expander);
         let first = self.parsed.scenario.steps.len();
         self.push_steps(line.when, actions, line, token)?;
-        self.mentions_zones |= line.text.contains(ZONE);
+        self.mentions_zones |= line.text.contains(ZONE_PREFIX);
         self.statements.push(Statement {
             when: line.when,
             action: Arc::clone(&line.text),
@@ -415,7 +415,7 @@ impl Parser {
                 Target::Zone { action, .. } => Some(action.clone()),
                 Target::Single(_) => None,
             },
-            targets_controller: is_on_controller(line.targets[0].action()),
+            targets_controller: is_controller_action(line.targets[0].action()),
         });
         Ok(())
     }
@@ -455,7 +455,7 @@ impl Parser {
                 };
                 let mark = match error.expected {
                     Expected::SettingName | Expected::Once => pair.name_mark,
-                    _ => pair.value_mark.of_item(&pair.value, &error.found),
+                    _ => pair.value_mark.narrow_to_item(&pair.value, &error.found),
                 };
                 self.errors.push(ScriptError {
                     instead: error.instead,

@@ -12,10 +12,10 @@ use crate::kafka::ids::BrokerId;
 use crate::kafka::settings::Settings;
 
 /// The prefix of a zone's name in a list of brokers or voters.
-pub(super) const ZONE: &str = "zone:";
+pub(super) const ZONE_PREFIX: &str = "zone:";
 
-/// The suffix of the voter that is the active controller.
-const ACTIVE: &str = ":active";
+/// Marks the active controller in the `voters` setting, as in `1:active,2,3`.
+const ACTIVE_SUFFIX: &str = ":active";
 
 /// A member of the controller quorum, or of the ZooKeeper ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl fmt::Display for Voter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Voter::Broker(broker) => broker.fmt(f),
-            Voter::Zone(zone) => write!(f, "{ZONE}{zone}"),
+            Voter::Zone(zone) => write!(f, "{ZONE_PREFIX}{zone}"),
         }
     }
 }
@@ -118,14 +118,14 @@ impl Placement {
             return "none".to_owned();
         }
         let print = |(place, voter)| {
-            let suffix = if active == Some(place) { ACTIVE } else { "" };
+            let suffix = if active == Some(place) { ACTIVE_SUFFIX } else { "" };
             format!("{voter}{suffix}")
         };
         Vec::from_iter(self.voters().iter().enumerate().map(print)).join(",")
     }
 
     /// Checks that every voter that is a broker belongs to the cluster.
-    pub(super) fn check(&self) -> Result<(), SettingError> {
+    pub(super) fn check_voters_exist(&self) -> Result<(), SettingError> {
         let is_unknown_broker =
             |voter: &&Voter| matches!(voter, Voter::Broker(id) if !self.brokers.contains(id));
         match self.voters().iter().find(is_unknown_broker) {
@@ -138,8 +138,9 @@ impl Placement {
     }
 
     /// Returns the name of the zone that `item` refers to, or `None` if it does not start with `zone:`.
+    /// Fails if there is no such zone.
     pub(super) fn read_zone<'a>(&self, item: &'a str) -> Result<Option<&'a str>, SettingError> {
-        let Some(name) = item.strip_prefix(ZONE) else {
+        let Some(name) = item.strip_prefix(ZONE_PREFIX) else {
             return Ok(None);
         };
         let zones = self.zones();
@@ -154,9 +155,9 @@ impl Placement {
                 ..SettingError::new(item, Expected::BrokerOf(self.brokers.clone()))
             });
         }
-        let words = zones.iter().map(|zone| intern(format!("{ZONE}{zone}")));
+        let words = zones.iter().map(|zone| intern(format!("{ZONE_PREFIX}{zone}")));
         Err(SettingError {
-            instead: nearest(name, zones.iter().copied()).map(|zone| format!("{ZONE}{zone}")),
+            instead: nearest(name, zones.iter().copied()).map(|zone| format!("{ZONE_PREFIX}{zone}")),
             ..SettingError::new(item, Expected::Words(words.collect()))
         })
     }
@@ -184,13 +185,13 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
     }
     let (mut voters, mut active) = (Vec::new(), None);
     for written in text.split(',') {
-        // `zone:active` names a zone.
-        let marked = written.strip_suffix(ACTIVE).filter(|item| *item != "zone");
+        // `zone:active` is a zone named "active", not a voter with the `:active` suffix.
+        let marked = written.strip_suffix(ACTIVE_SUFFIX).filter(|item| *item != "zone");
         if marked.is_some() && active.replace(voters.len()).is_some() {
-            return Err(SettingError::new(ACTIVE, Expected::Once));
+            return Err(SettingError::new(ACTIVE_SUFFIX, Expected::Once));
         }
         let item = marked.unwrap_or(written);
-        let voter = match item.strip_prefix(ZONE) {
+        let voter = match item.strip_prefix(ZONE_PREFIX) {
             Some(zone) => read_rack(zone).map(Voter::Zone),
             None => read_broker(item).map(Voter::Broker),
         };
@@ -215,9 +216,9 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
 fn suggest_voter(item: &str) -> Option<String> {
     match item.rsplit_once(':') {
         Some((voter, suffix)) => {
-            nearest(suffix, ["active"].into_iter()).map(|_| format!("{voter}{ACTIVE}"))
+            nearest(suffix, ["active"].into_iter()).map(|_| format!("{voter}{ACTIVE_SUFFIX}"))
         }
-        None => read_rack(item).map(|zone| format!("{ZONE}{zone}")),
+        None => read_rack(item).map(|zone| format!("{ZONE_PREFIX}{zone}")),
     }
 }
 

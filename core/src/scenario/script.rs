@@ -9,7 +9,7 @@ use super::names;
 use super::parser::{self, Parsed};
 use super::placement::Placement;
 use super::printer::{print, print_header, print_when};
-use super::setup::{Setup, placement_pair_index};
+use super::setup::{Setup, blamed_pair_index};
 use super::value::{Action, Scenario, When};
 use crate::clients::Client;
 use crate::kafka::message::Node;
@@ -50,7 +50,7 @@ pub struct Statement {
     pub steps: Range<usize>,
     pub(super) failed_voters: u16,
     pub(super) active_voter: Option<usize>,
-    /// The statement's action, if its first target is a zone. The broker in it is a placeholder.
+    /// The statement's action, if its first target is a zone. The action's broker id is a placeholder.
     pub(super) on_zone: Option<Action>,
     /// Whether the statement itself names an action on the controller or on a link to it.
     pub(super) targets_controller: bool,
@@ -67,7 +67,7 @@ pub enum StepOrigin<'a> {
     Zone {
         /// The zone's name.
         name: &'a str,
-        /// The statement's action. The broker in it is a placeholder.
+        /// The statement's action. Its broker id is a placeholder.
         action: &'a Action,
     },
     /// The step was added because the voters lost or regained their majority or their active controller, or because a
@@ -76,7 +76,7 @@ pub enum StepOrigin<'a> {
 }
 
 /// Whether an action stops or starts the controller, or changes a link to it.
-pub(super) fn is_on_controller(action: &Action) -> bool {
+pub(super) fn is_controller_action(action: &Action) -> bool {
     match *action {
         Action::KillController
         | Action::StartController
@@ -103,7 +103,7 @@ impl Statement {
     pub fn zone_action(&self) -> Option<(&str, &str)> {
         let mut words = self.action.split(' ');
         let (verb, target) = (words.next()?, words.next()?);
-        let zone = target.strip_prefix(super::placement::ZONE)?;
+        let zone = target.strip_prefix(super::placement::ZONE_PREFIX)?;
         (!zone.contains(',')).then_some((verb, zone))
     }
 
@@ -169,7 +169,7 @@ impl Script {
         let statement = &self.statements[self.statement_of(step)?];
         let is_written = statement.targets_controller && statement.steps.contains(&step);
         let action = &self.scenario().steps.get(step)?.action;
-        if !self.placement().voters().is_empty() && is_on_controller(action) && !is_written {
+        if !self.placement().voters().is_empty() && is_controller_action(action) && !is_written {
             return Some(StepOrigin::Quorum);
         }
         Some(statement.origin())
@@ -182,10 +182,10 @@ impl Script {
 
     /// The value of a setting, including `voters` and `client`.
     pub fn get(&self, name: &str) -> Option<String> {
-        if names::is_voters(name) {
+        if names::is_voters_setting(name) {
             return Some(self.placement().print_voters());
         }
-        if names::is_client(name) {
+        if names::is_client_setting(name) {
             return self.client().map(|client| client.id().to_owned());
         }
         names::get(self.settings(), name)
@@ -222,7 +222,7 @@ impl Script {
                 ..
             } = errors.swap_remove(0);
             vec![(
-                placement_pair_index(pairs),
+                blamed_pair_index(pairs),
                 SettingError {
                     found,
                     expected,
@@ -254,7 +254,7 @@ impl From<Scenario> for Script {
                 failed_voters: 0,
                 active_voter: None,
                 on_zone: None,
-                targets_controller: is_on_controller(&step.action),
+                targets_controller: is_controller_action(&step.action),
             })
             .collect();
         Script {

@@ -7,7 +7,7 @@ use crate::clients::Client;
 use crate::kafka::settings::Settings;
 
 /// Errors in a list of settings, each with the index of its `(name, value)` pair.
-pub(super) type Errors = Vec<(usize, SettingError)>;
+pub(super) type SettingErrors = Vec<(usize, SettingError)>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Setup {
@@ -36,13 +36,13 @@ impl Setup {
 
     /// Applies settings as [`names::set_all`] does, including `voters`. Valid pairs are applied even if others are
     /// invalid.
-    pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), Errors> {
+    pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), SettingErrors> {
         let canonical = |name| names::find(name).map(|setting| setting.name);
         let is_given = |name| pairs.iter().any(|pair| canonical(pair.0) == Some(name));
         let mut rules = self.rules.clone();
         rules.retain(|(name, _)| !is_given(name));
         let (of_voters, places): (Vec<usize>, Vec<usize>) =
-            (0..pairs.len()).partition(|place| names::is_voters(pairs[*place].0));
+            (0..pairs.len()).partition(|place| names::is_voters_setting(pairs[*place].0));
 
         let mut plain = Vec::from_iter(places.iter().map(|place| pairs[*place]));
         if is_given("kafka.version") {
@@ -51,7 +51,7 @@ impl Setup {
         let failed = names::set_all(&mut self.settings, &plain)
             .err()
             .unwrap_or_default();
-        let mut errors: Errors = failed
+        let mut errors: SettingErrors = failed
             .into_iter()
             .filter_map(|(index, error)| Some((*places.get(index)?, error)))
             .collect();
@@ -66,13 +66,13 @@ impl Setup {
             }
         }
         self.placement = Placement::new(&self.settings, voters);
-        if let (true, Err(error)) = (errors.is_empty(), self.placement.check()) {
+        if let (true, Err(error)) = (errors.is_empty(), self.placement.check_voters_exist()) {
             let place = of_voters.first().copied();
-            errors.push((place.unwrap_or_else(|| placement_pair_index(pairs)), error));
+            errors.push((place.unwrap_or_else(|| blamed_pair_index(pairs)), error));
         }
 
         for &(name, value) in pairs {
-            if names::is_client(name) {
+            if names::is_client_setting(name) {
                 self.client = Client::from_id(value).or(self.client);
             } else if let Some(rule) = canonical(name).filter(|name| name.starts_with("rule.")) {
                 rules.push((rule, value.to_owned()));
@@ -87,7 +87,7 @@ impl Setup {
         }
     }
 
-    /// The settings that differ from the defaults.
+    /// The settings that differ from the defaults. Includes `client` only if parsing the result gives the same settings.
     pub fn entries(&self) -> Vec<(&'static str, String)> {
         let reproduces = |entries: &Vec<(&str, String)>| {
             let pairs = Vec::from_iter(entries.iter().map(|(name, value)| (*name, value.as_str())));
@@ -96,7 +96,7 @@ impl Setup {
         };
         let named = self
             .client
-            .map(|_| names::entries_with(&self.settings, self.client));
+            .map(|_| names::entries_with_client(&self.settings, self.client));
         let mut entries = named
             .filter(reproduces)
             .unwrap_or_else(|| names::entries(&self.settings));
@@ -109,7 +109,7 @@ impl Setup {
 
 /// Returns the index of the `(name, value)` pair to blame when new settings remove a broker or zone that the script
 /// uses.
-pub(super) fn placement_pair_index(pairs: &[(&str, &str)]) -> usize {
+pub(super) fn blamed_pair_index(pairs: &[(&str, &str)]) -> usize {
     let position = |wanted| {
         let canonical = |name| names::find(name).map_or(name, |setting| setting.name);
         pairs.iter().position(|pair| canonical(pair.0) == wanted)

@@ -6,7 +6,7 @@ use super::form::Kind;
 use super::lexer::{Mark, Token};
 use super::lists::{read_broker, read_brokers, read_number};
 use super::names::MAX_BROKERS;
-use super::placement::{Placement, ZONE};
+use super::placement::{Placement, ZONE_PREFIX};
 use super::value::{Action, Scenario};
 use super::verbs::Verb;
 use crate::kafka::ids::BrokerId;
@@ -27,25 +27,25 @@ pub(super) fn repeat_count(text: &str, mark: Mark) -> Result<usize, ScriptError>
 }
 
 /// One item of a list such as `1,zone:b`.
-pub(super) struct Item<'a> {
+pub(super) struct BrokerListItem<'a> {
     pub zone: Option<&'a str>,
     pub brokers: Vec<BrokerId>,
 }
 
 /// Reads the first argument of a step such as `kill 1,2` or `kill zone:a`. Returns `None` if it is not such a list.
-pub(super) fn items<'a>(
+pub(super) fn read_broker_list<'a>(
     verb: &Verb,
     first: &'a Token<'_>,
     placement: &Placement,
-) -> Result<Option<Vec<Item<'a>>>, ScriptError> {
+) -> Result<Option<Vec<BrokerListItem<'a>>>, ScriptError> {
     let takes_broker = verb.params.first().is_some_and(|p| p.kind == Kind::Broker);
-    let is_list = first.value.contains(',') || first.value.starts_with(ZONE);
+    let is_list = first.value.contains(',') || first.value.starts_with(ZONE_PREFIX);
     if !takes_broker || !is_list || first.key.is_some_and(|key| key != "broker") {
         return Ok(None);
     }
     let all = placement
         .expand_zones(&first.value)
-        .map_err(|error| locate(first, error))?;
+        .map_err(|error| error_at_list_item(first, error))?;
     if read_brokers(&all).is_none() {
         let (min, max) = (1, MAX_BROKERS);
         return Err(first
@@ -53,12 +53,12 @@ pub(super) fn items<'a>(
             .error(&first.value, Expected::BrokerList { min, max }));
     }
     let item = |text: &'a str| {
-        let zone = text.strip_prefix(ZONE);
+        let zone = text.strip_prefix(ZONE_PREFIX);
         let brokers = match zone {
             Some(zone) => placement.brokers_in(zone),
             None => Vec::from_iter(read_broker(text)),
         };
-        Item { zone, brokers }
+        BrokerListItem { zone, brokers }
     };
     Ok(Some(first.value.split(',').map(item).collect()))
 }
@@ -75,9 +75,9 @@ pub(super) fn expand_zones_in_lists<'a>(
             None => verb.params.first(),
         };
         let mut token = token.clone();
-        if param.is_some_and(|param| param.kind == Kind::Brokers) && token.value.contains(ZONE) {
+        if param.is_some_and(|param| param.kind == Kind::Brokers) && token.value.contains(ZONE_PREFIX) {
             let brokers = placement.expand_zones(&token.value);
-            token.value = brokers.map_err(|error| locate(&token, error))?.into();
+            token.value = brokers.map_err(|error| error_at_list_item(&token, error))?.into();
         }
         Ok(token)
     };
@@ -85,12 +85,12 @@ pub(super) fn expand_zones_in_lists<'a>(
 }
 
 /// Converts an error to a script error that is positioned at the offending list item.
-fn locate(list: &Token<'_>, error: SettingError) -> ScriptError {
+fn error_at_list_item(list: &Token<'_>, error: SettingError) -> ScriptError {
     ScriptError {
         instead: error.instead,
         ..list
             .value_mark
-            .of_item(&list.value, &error.found)
+            .narrow_to_item(&list.value, &error.found)
             .error(&error.found, error.expected)
     }
 }

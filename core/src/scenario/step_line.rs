@@ -79,7 +79,7 @@ impl StepLine {
         };
         let list = rest
             .first()
-            .map(|list| shorthand::items(verb, list, placement));
+            .map(|list| shorthand::read_broker_list(verb, list, placement));
         let mut targets = Vec::new();
         for item in list.transpose()?.flatten().unwrap_or_default() {
             let each = item.brokers.into_iter().map(|broker| action(Some(broker)));

@@ -104,12 +104,12 @@ impl Simulation {
 
     pub(super) fn update_reachability(&mut self) {
         self.cluster.producer.reachability =
-            self.reachability(Node::Producer, &self.cluster.producer.reachability);
+            self.current_reachability(Node::Producer, &self.cluster.producer.reachability);
         self.cluster.consumer.reachability =
-            self.reachability(Node::Consumer, &self.cluster.consumer.reachability);
+            self.current_reachability(Node::Consumer, &self.cluster.consumer.reachability);
     }
 
-    fn reachability(&self, client: Node, before: &Reachability) -> Reachability {
+    fn current_reachability(&self, client: Node, before: &Reachability) -> Reachability {
         let brokers = || self.cluster.brokers.iter().map(|broker| broker.id);
         let held =
             |broker| self.network.is_held(client, broker) || self.network.is_held(broker, client);

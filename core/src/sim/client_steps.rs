@@ -50,7 +50,7 @@ impl Simulation {
                     stamp,
                     own_sequence: true,
                 };
-                // If the producer has taken a new id since the first attempt, the retry does not count towards its
+                // If the producer's id has changed since the first attempt, the retry does not affect the new id's
                 // sequence numbers.
                 let identities = &self.cluster.producer.identities;
                 let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
@@ -59,7 +59,7 @@ impl Simulation {
             None => {
                 let first_record = self.progress.next_record;
                 self.progress.next_record = first_record.saturating_add(produce.records);
-                let (identity, stamp) = self.stamp(produce, in_force).unzip();
+                let (identity, stamp) = self.choose_producer_stamp(produce, in_force).unzip();
                 let spec = CallSpec {
                     first_record,
                     count: produce.records,
@@ -114,7 +114,7 @@ impl Simulation {
 
     /// Chooses a batch's producer: the open transaction's, a named one, or the default idempotent one. Returns its
     /// index in `Producer::identities`, and its id and epoch for the batch.
-    fn stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<(usize, ProducerStamp)> {
+    fn choose_producer_stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<(usize, ProducerStamp)> {
         let transactional = produce.transactional && self.progress.transaction.is_some();
         let place = match (&produce.producer, self.progress.transaction) {
             (_, Some(place)) if transactional => place,

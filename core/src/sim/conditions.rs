@@ -205,7 +205,7 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
         Isolation::ReadCommitted => follower.log.lso(),
     };
     let waiting = follower.parked_fetches.first();
-    let waiting = waiting.filter(|_| !settings.release().follower_wakes_consumer());
+    let waiting = waiting.filter(|_| !settings.release().follower_hw_completes_consumer_fetch());
     Some(ReadReplica {
         broker: id,
         readable,

@@ -290,7 +290,7 @@ impl Simulation {
             Due::Timer {
                 timer: timer @ (Timer::SessionCheck | Timer::LeaderRebalance),
                 ..
-            } if self.is_controller_vacant() => self.fire_without_controller(timer, recorder),
+            } if self.is_controller_vacant() => self.fire_timer_without_controller(timer, recorder),
             Due::Timer { timer, set_by } => self.input(recorder, set_by, &Input::Timer(timer)),
         }
     }

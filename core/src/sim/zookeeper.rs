@@ -30,13 +30,13 @@ impl Simulation {
     }
 
     /// Fires one of the controller's timers while no broker is the controller.
-    pub(super) fn fire_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
+    pub(super) fn fire_timer_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
         if timer == Timer::SessionCheck {
             self.with_outputs(recorder, None, |simulation, outputs| {
                 simulation.has_missed_failures |= simulation
                     .cluster
                     .with_controller(simulation.now, |zookeeper, context| {
-                        zookeeper.expire_without_controller(context, outputs)
+                        zookeeper.expire_sessions_without_controller(context, outputs)
                     });
             });
         }
@@ -65,7 +65,7 @@ impl Simulation {
             }
             Action::SetConfig(ConfigChange::UncleanLeaderElection(value)) => {
                 self.on_controller(event, recorder, |zookeeper, context, out| {
-                    zookeeper.set_unclean_without_controller(context, value, out)
+                    zookeeper.set_unclean_election_without_controller(context, value, out)
                 });
             }
             _ => return None,
@@ -85,7 +85,7 @@ impl Simulation {
                 simulation
                     .cluster
                     .with_controller(simulation.now, |controller, context| {
-                        controller.remove_absent_brokers(context, outputs)
+                        controller.remove_absent_brokers_from_isr(context, outputs)
                     });
             });
         }

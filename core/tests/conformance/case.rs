@@ -137,7 +137,7 @@ impl Fields {
         self.read(name, "a text", Value::as_str)
     }
 
-    /// The value that `words` gives for the field.
+    /// Looks up the field's text in `words`, and returns the value paired with it.
     pub fn word<T: Copy>(&self, name: &str, words: &[(&str, T)]) -> Result<T, String> {
         let known: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
         self.read(name, &known.join(" or "), |value| {

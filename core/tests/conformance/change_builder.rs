@@ -123,7 +123,7 @@ impl Runner {
     }
 }
 
-/// Only the fields that change.
+/// Converts a change to JSON, with only the fields that it changes.
 fn tell(change: &PartitionChange) -> Value {
     let fields = [
         ("leader", change.leader.map(partition::leader)),

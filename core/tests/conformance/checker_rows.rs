@@ -7,10 +7,10 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use super::golden::{self, Row, Searched};
 use super::report::Report;
 
-/// Larger rows are searched with symmetry reduction. `checker_golden.rs` compares both methods.
+/// Rows with more states are searched with symmetry reduction. `checker_golden.rs` compares both methods.
 const LARGE: u64 = 1_000_000;
 
-/// An unoptimized build skips larger rows.
+/// An unoptimized build skips rows with more states.
 const UNOPTIMISED: u64 = 100_000;
 
 /// Checks every row of the file.
@@ -47,7 +47,7 @@ fn results(rows: &[Row]) -> Vec<Result<Searched, Vec<String>>> {
         .iter()
         .map(|_| Mutex::new(Ok(Searched::default())))
         .collect();
-    // The largest go first, so that no thread ends with a long one.
+    // Start the largest rows first, so that the threads finish at about the same time.
     let mut order: Vec<usize> = (0..rows.len()).collect();
     order.sort_by_key(|place| std::cmp::Reverse(rows[*place].size));
     let next = AtomicUsize::new(0);

@@ -121,7 +121,7 @@ pub fn start(given: &Fields) -> Result<Box<dyn Machine>, String> {
     let mut leader = Broker::new(LEADER, BrokerEpoch(1));
     leader.metadata.min_insync_replicas = 2;
     leader.log = log(&of_leader)?;
-    // A side without an epoch uses the other side's.
+    // If the case gives an epoch for only the leader or only the follower, both use it.
     let told = |own: &Fields, other: &Fields| {
         own.small_or("leader_epoch", other.small_or("leader_epoch", 0)?)
             .map(LeaderEpoch)

@@ -31,7 +31,7 @@ pub struct Findings {
     pub values: usize,
     /// The differences.
     pub wrong: Vec<String>,
-    /// The reason for each thing that was not compared.
+    /// The reason for each value or line that was not compared.
     pub left_out: Vec<&'static str>,
 }
 

@@ -71,7 +71,7 @@ impl Report {
         self.versions.insert(version.to_owned());
     }
 
-    /// Prints the report past the harness's output capture, so that a passing run shows what it left out.
+    /// Prints the report, bypassing the test harness's output capture, so that a passing run shows what it skipped.
     pub fn print(&self) {
         let mut lines = vec![if self.absent {
             format!("{}: not there", self.file)

@@ -53,7 +53,7 @@ struct Broker {
     process: Process,
     /// Whether its heartbeats reach the controller.
     connected: bool,
-    /// How often it has started, which is its incarnation in the registration.
+    /// The number of times that the broker has started. It registers with this as its incarnation.
     starts: u32,
 }
 
@@ -365,7 +365,7 @@ fn replay(recording: &Value) -> Result<usize, String> {
         if observed.get("partition_epoch").is_some() {
             epoch = Some(small(&observed["partition_epoch"]));
         }
-        // The value differed between takes, so it is unknown until a later step lists it.
+        // The value differed between repeated recordings, so it is unknown until a later step lists it.
         let varies = step["varies"].as_array();
         if varies.is_some_and(|keys| keys.iter().any(|key| key == "partition_epoch")) {
             epoch = None;

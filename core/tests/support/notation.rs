@@ -18,7 +18,7 @@ use serde_json::Value;
 
 /// Messages take time in the model but not in the notation, so checks happen this many ms later.
 pub const CHECK_SLACK: u64 = 20;
-/// The ms after which the first fetches are parked at the leader.
+/// The time in ms by which the followers' first fetches are waiting at the leader.
 const PARKING: u64 = 10;
 
 /// The keys of a script. The last ones are comments.
@@ -296,7 +296,7 @@ pub(crate) struct Writer {
     lose_next_response: bool,
     /// The leader, if the script determines it.
     leader: Option<BrokerId>,
-    /// Added to every time.
+    /// An offset in ms that is added to every step's time.
     base: u64,
     /// Brokers that a step has stopped.
     down: Vec<BrokerId>,

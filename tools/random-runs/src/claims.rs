@@ -1,6 +1,7 @@
 //! Checks what a run's answer claims about write and read outages, by measuring them or by running a changed scenario.
 //!
-//! Each experiment returns how many claims it could check. Cut-off runs and scripts that drive every fetch are skipped.
+//! Each experiment returns how many claims it could check. Runs that hit the event limit, and scripts with manual
+//! fetches or manual ISR changes, are skipped.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
@@ -13,21 +14,21 @@ use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// A wait that outlasts `metadata.max.age.ms`, the longest of the clients' timers.
+/// The delay before the first probe send. It exceeds `metadata.max.age.ms`, the longest of the clients' timers.
 const WAIT_PAST_ALL_TIMERS: Millis = Millis(310_000);
 
-/// The number of probe sends. They are a minute apart, like an application's retries.
+/// The number of sends added after a run to test whether writes and reads work. They are a minute apart.
 const PROBE_ATTEMPTS: usize = 3;
 
 /// The longest time from the end of an outage to the ack of a retrying send: one back-off plus the round trips.
-const RETRY_SLACK: Millis = Millis(1_200);
+const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 
 impl SummarizedRun {
-    fn of(scenario: &Scenario) -> Option<SummarizedRun> {
-        SummarizedRun::with_event_limit(scenario, 5 * MOST_EVENTS)
+    fn simulate(scenario: &Scenario) -> Option<SummarizedRun> {
+        SummarizedRun::simulate_with_event_limit(scenario, 5 * MOST_EVENTS)
     }
 
-    fn with_event_limit(scenario: &Scenario, most_events: u32) -> Option<SummarizedRun> {
+    fn simulate_with_event_limit(scenario: &Scenario, most_events: u32) -> Option<SummarizedRun> {
         let settings = &scenario.settings;
         if settings.fetch_mode == FetchMode::Manual || settings.isr_mode == IsrMode::Manual {
             return None;
@@ -37,7 +38,7 @@ impl SummarizedRun {
     }
 
     /// The `acks` that the answer's write outage refers to: `all` if any send used it, or else the producer's own.
-    fn acks(&self) -> Acks {
+    fn outage_acks(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         match calls.any(|call| call.acks == Acks::All) {
             true => Acks::All,
@@ -45,23 +46,23 @@ impl SummarizedRun {
         }
     }
 
-    fn probe_send(&self, when: When) -> Step {
+    fn probe_send_step(&self, when: When) -> Step {
         let action = Action::Produce(Produce {
             records: 1,
-            acks: Some(self.acks()),
+            acks: Some(self.outage_acks()),
             ..Produce::default()
         });
         Step { when, action }
     }
 
-    /// Whether the last action is an ordinary send, which is therefore affected by every fault.
+    /// Whether the last action, ignoring checks and waits, is a send like the probes. Such a send follows every fault.
     fn ends_with_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
         let is_ordinary = |send: &Produce| {
             send.to.is_none()
                 && !send.lose_request
-                && send.acks.unwrap_or(self.run.scenario.settings.acks) == self.acks()
+                && send.acks.unwrap_or(self.run.scenario.settings.acks) == self.outage_acks()
         };
         matches!(last, Some(Action::Produce(send)) if is_ordinary(send))
     }
@@ -75,11 +76,11 @@ impl SummarizedRun {
 /// Fails if the later sends refute the claim.
 pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
     let settings = &scenario.settings;
-    // With such timeouts no send succeeds, whatever the state of the cluster.
+    // With very short timeouts, the probes could fail even on a healthy cluster.
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
         return Ok(0);
     }
-    let Some(before) = SummarizedRun::of(scenario) else {
+    let Some(before) = SummarizedRun::simulate(scenario) else {
         return Ok(0);
     };
     let mut longer = scenario.clone();
@@ -89,18 +90,18 @@ pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
         .chain([When::After(Millis(60_000)); PROBE_ATTEMPTS - 1]);
     longer
         .steps
-        .extend(waits.map(|when| before.probe_send(when)));
+        .extend(waits.map(|when| before.probe_send_step(when)));
     longer.steps.push(Step {
         when: When::After(Millis(60_000)),
         action: Action::Check,
     });
     // The event limit is raised because retries fill an endless outage with events, and those runs matter most.
-    let Some(after) = SummarizedRun::with_event_limit(&longer, 15 * MOST_EVENTS) else {
+    let Some(after) = SummarizedRun::simulate_with_event_limit(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
     let answer = &before.summary.answer;
     let probes = &after.verdict.records[before.verdict.records.len()..];
-    let is_written = |record: &RecordVerdict| match before.acks() {
+    let is_written = |record: &RecordVerdict| match before.outage_acks() {
         Acks::None => !record.appended.is_empty(),
         _ => record.acknowledged.is_some(),
     };
@@ -113,7 +114,8 @@ pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
 
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
-    // Ignore probes held by a follower's HW: the answer detects a stalled read replica only once a record waits there.
+    // Ignore probes that wait for a follower's HW: the answer reports a stalled read replica only if one of the
+    // original run's records waited there.
     let is_readable = |probe: &RecordVerdict| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
@@ -133,7 +135,7 @@ pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
 }
 
 /// Checks that a duration such as "stopped for 31 s" is the longest gap between acks. The scenario needs the steady
-/// sends of [`under_traffic`](crate::incidents::under_traffic).
+/// sends of [`scenario_with_steady_sends`](crate::incidents::scenario_with_steady_sends).
 ///
 /// # Errors
 ///
@@ -141,7 +143,7 @@ pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
 pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     let Some(SummarizedRun {
         verdict, summary, ..
-    }) = SummarizedRun::of(scenario)
+    }) = SummarizedRun::simulate(scenario)
     else {
         return Ok(0);
     };
@@ -182,7 +184,7 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// Fails if that send waits longer.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = SummarizedRun::of(scenario).filter(|found| found.acks() != Acks::None)
+    let Some(before) = SummarizedRun::simulate(scenario).filter(|found| found.outage_acks() != Acks::None)
     else {
         return Ok(0);
     };
@@ -206,8 +208,8 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let place = (before.run.steps).partition_point(|step| step.began.is_some_and(|at| at <= sent));
     changed
         .steps
-        .insert(place, before.probe_send(When::At(sent)));
-    let Some(after) = SummarizedRun::of(&changed) else {
+        .insert(place, before.probe_send_step(When::At(sent)));
+    let Some(after) = SummarizedRun::simulate(&changed) else {
         return Ok(0);
     };
     let probe = after
@@ -216,7 +218,7 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
         .iter()
         .find(|record| record.sent.at == sent);
     match probe.and_then(|record| record.acknowledged) {
-        Some(ack) if ack.at > end.plus(RETRY_SLACK) => Err(format!(
+        Some(ack) if ack.at > end.plus(MAX_ACK_DELAY_AFTER_OUTAGE) => Err(format!(
             "a send is said to wait until {end} ms, but one waits until {} ms",
             ack.at
         )),
@@ -228,9 +230,9 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// # Errors
 ///
-/// Fails if a setting has no such effect, or has another value than the answer gives.
+/// Fails if a setting has no such effect, or if the answer reports a different value from the script's.
 pub fn check_named_settings(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = SummarizedRun::of(scenario) else {
+    let Some(before) = SummarizedRun::simulate(scenario) else {
         return Ok(0);
     };
     let times = |found: &SummarizedRun| {
@@ -264,7 +266,7 @@ pub fn check_named_settings(scenario: &Scenario) -> Result<u64, String> {
         };
         let moves = |value| {
             with(value)
-                .and_then(|changed| SummarizedRun::of(&changed))
+                .and_then(|changed| SummarizedRun::simulate(&changed))
                 .is_none_or(|after| times(&after) != times(&before))
         };
         match with(value.0) {

@@ -1,6 +1,6 @@
 //! Generates scripts like those that people write: a few faults and repairs in a cluster with ordinary settings.
 //!
-//! The core's generator covers every step and rule. This one adds script syntax that it lacks, such as voters.
+//! The core's generator covers every step and rule. This module adds syntax that the core's lacks, such as voters.
 
 use std::fmt::Write;
 
@@ -8,11 +8,11 @@ use highwater_core::check::random::Random;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Scenario, parse};
 
-/// The time between two sends of [`under_traffic`].
+/// The time between two sends of [`scenario_with_steady_sends`].
 pub const SEND_INTERVAL: Millis = Millis(250);
 
-/// Each fault with its repair. `#` stands for a broker.
-const FAULTS: [(&str, &str); 9] = [
+/// `#` is replaced by a broker id. `kill` is listed twice to make it more likely.
+const FAULTS_AND_REPAIRS: [(&str, &str); 9] = [
     ("kill #", "start # no-wait"),
     ("kill #", "start # no-wait"),
     ("stop #", "start # no-wait"),
@@ -25,10 +25,10 @@ const FAULTS: [(&str, &str); 9] = [
 ];
 
 /// A script with single sends and transactions between faults, some of which are never repaired.
-pub fn script(seed: u64) -> Scenario {
+pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
     let acks = pick(random, &["all", "all", "1", "0"]);
-    let mut text = settings(random, acks);
+    let mut text = random_set_lines(random, acks);
     let has_transactions = acks == "all" && random.once_in(3);
     if has_transactions {
         text += "set isolation.level=read_committed\n";
@@ -39,7 +39,7 @@ pub fn script(seed: u64) -> Scenario {
     for _ in 0..2 + random.below(7) {
         match random.below(6) {
             0 | 1 => {
-                let (fault, repair) = fault(random);
+                let (fault, repair) = random_fault_and_repair(random);
                 steps.push(fault);
                 repairs.push(repair);
             }
@@ -66,12 +66,12 @@ pub fn script(seed: u64) -> Scenario {
 }
 
 /// A script in which a retrying `acks=all` producer sends steadily through one or two faults and their repairs.
-pub fn under_traffic(seed: u64) -> Scenario {
+pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
-    let text = settings(random, "all");
+    let text = random_set_lines(random, "all");
     let mut steps: Vec<(u64, String)> = Vec::new();
     for _ in 0..1 + random.below(2) {
-        let (fault, repair) = fault(random);
+        let (fault, repair) = random_fault_and_repair(random);
         let at = 1_000 + random.below(8_000);
         steps.extend([(at, fault), (at + 500 + random.below(25_000), repair)]);
     }
@@ -82,7 +82,7 @@ pub fn under_traffic(seed: u64) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }
 
-fn settings(random: &mut Random, acks: &str) -> String {
+fn random_set_lines(random: &mut Random, acks: &str) -> String {
     let cluster = [
         "version=4.4",
         "version=4.4 voters=1,2,3",
@@ -99,8 +99,8 @@ fn settings(random: &mut Random, acks: &str) -> String {
     )
 }
 
-fn fault(random: &mut Random) -> (String, String) {
-    let (fault, repair) = random.pick(&FAULTS).unwrap_or(FAULTS[0]);
+fn random_fault_and_repair(random: &mut Random) -> (String, String) {
+    let (fault, repair) = random.pick(&FAULTS_AND_REPAIRS).unwrap_or(FAULTS_AND_REPAIRS[0]);
     let broker = pick(random, &["1", "1", "2", "3"]);
     (fault.replace('#', broker), repair.replace('#', broker))
 }

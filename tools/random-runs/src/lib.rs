@@ -21,7 +21,7 @@ const SHRINK_BUDGET: usize = 600;
 pub const MOST_EVENTS: u32 = 6_000;
 
 /// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
-const RERUN_EVERY: u64 = 8;
+const DETERMINISM_CHECK_EVERY: u64 = 8;
 
 /// A run with its verdict, impact and summary.
 struct SummarizedRun {
@@ -45,7 +45,8 @@ impl SummarizedRun {
     }
 }
 
-/// A check of a run's answer or views. Most experiments need extra simulations, so each runs for only some seeds.
+/// A check that a run's summary or diagrams are true of the run. Most need extra simulations, so each runs for only
+/// some seeds.
 pub struct Experiment {
     /// The experiment's name in reports.
     pub name: &'static str,
@@ -53,16 +54,16 @@ pub struct Experiment {
     pub every: u64,
     script: fn(u64) -> Scenario,
     /// Returns the number of claims checked, or an error that describes a false claim.
-    check: Check,
+    check: ClaimCheck,
 }
 
-type Check = fn(&Scenario) -> Result<u64, String>;
+type ClaimCheck = fn(&Scenario) -> Result<u64, String>;
 
 const fn experiment(
     name: &'static str,
     every: u64,
     script: fn(u64) -> Scenario,
-    check: Check,
+    check: ClaimCheck,
 ) -> Experiment {
     Experiment {
         name,
@@ -83,19 +84,19 @@ pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "ends of incidents",
         13,
-        incidents::script,
+        incidents::scenario_with_occasional_sends,
         claims::check_outage_ends,
     ),
     experiment(
         "lengths of stops",
         47,
-        incidents::under_traffic,
+        incidents::scenario_with_steady_sends,
         claims::check_outage_lengths,
     ),
     experiment(
         "hypothetical waits",
         7,
-        incidents::script,
+        incidents::scenario_with_occasional_sends,
         claims::check_hypothetical_waits,
     ),
     experiment(
@@ -107,15 +108,15 @@ pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "settings of incidents",
         19,
-        incidents::script,
+        incidents::scenario_with_occasional_sends,
         claims::check_named_settings,
     ),
-    experiment("prevented by", 8, random::scenario, prevention::check),
+    experiment("prevented by", 8, random::scenario, prevention::check_prevented_by),
     experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(
         "roles in incidents",
         23,
-        incidents::script,
+        incidents::scenario_with_occasional_sends,
         views::check_broker_roles,
     ),
     experiment(
@@ -127,14 +128,14 @@ pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "stories of incidents",
         10,
-        incidents::script,
+        incidents::scenario_with_occasional_sends,
         views::check_story_completeness,
     ),
     experiment(
         "prevented incidents",
         41,
-        incidents::script,
-        prevention::check,
+        incidents::scenario_with_occasional_sends,
+        prevention::check_prevented_by,
     ),
 ];
 
@@ -167,7 +168,7 @@ pub struct Tally {
     pub claims: BTreeMap<&'static str, u64>,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
-    /// The number of runs that failed.
+    /// The number of failed checks. One seed can fail several.
     pub failures: u64,
     /// The failure with the lowest seed for each kind of failure message.
     pub failed: Vec<FailedSeed>,
@@ -231,7 +232,7 @@ fn find_failure(
     }
 }
 
-fn scenario_of(experiment: Option<usize>, seed: u64) -> Scenario {
+fn generate_scenario(experiment: Option<usize>, seed: u64) -> Scenario {
     experiment.map_or(random::scenario as fn(_) -> _, |index| {
         EXPERIMENTS[index].script
     })(seed)
@@ -251,11 +252,11 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
     tally.runs += 1;
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));
     for experiment in [None].into_iter().chain(due.map(Some)) {
-        let scenario = scenario_of(experiment, seed);
+        let scenario = generate_scenario(experiment, seed);
         if let Some(why) = find_failure(
             experiment,
             &scenario,
-            seed.is_multiple_of(RERUN_EVERY),
+            seed.is_multiple_of(DETERMINISM_CHECK_EVERY),
             tally,
         ) {
             eprintln!("seed {seed}: {why}");
@@ -285,7 +286,7 @@ fn shrink_failures(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
             find_failure(failure.experiment, scenario, true, &mut Tally::default())
         };
         let small = shrink(
-            &scenario_of(failure.experiment, failure.seed),
+            &generate_scenario(failure.experiment, failure.seed),
             SHRINK_BUDGET,
             |candidate| retry(candidate).is_some_and(|why| failure_kind(&why) == wanted),
         );

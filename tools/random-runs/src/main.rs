@@ -26,9 +26,9 @@ fn main() -> ExitCode {
     let cores = std::thread::available_parallelism().map_or(1, |n| n.get() as u64);
     match (arguments.first().map(String::as_str), property, number(1)) {
         (Some("find"), Some(property), _) => find(property, number(2).unwrap_or(1)),
-        (Some("only"), _, Some(seed)) => run_one(seed),
+        (Some("only"), _, Some(seed)) => run_and_print_seed(seed),
         (Some("runs"), _, Some(runs)) => {
-            run_many(runs, number(2).unwrap_or(1), number(3).unwrap_or(cores))
+            run_and_report_seeds(runs, number(2).unwrap_or(1), number(3).unwrap_or(cores))
         }
         _ => {
             eprintln!(
@@ -60,7 +60,7 @@ fn find(property: Property, first: u64) -> ExitCode {
     ExitCode::FAILURE
 }
 
-fn run_one(seed: u64) -> ExitCode {
+fn run_and_print_seed(seed: u64) -> ExitCode {
     let scenario = random::scenario(seed);
     print!("{}", print(&scenario));
     match trial(&scenario, MOST_EVENTS) {
@@ -79,7 +79,7 @@ fn run_one(seed: u64) -> ExitCode {
     }
 }
 
-fn run_many(runs: u64, seed: u64, threads: u64) -> ExitCode {
+fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
     // Silence the default panic message. Panics are caught and reported together with their scenario.
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();

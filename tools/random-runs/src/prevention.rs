@@ -1,6 +1,6 @@
 //! Checks that each change of settings under "Prevented by" removes the run's worst problem, such as a lost record.
 //!
-//! A run is judged from its records and its final state, not from its answer.
+//! Whether a problem remains is decided from the run's records and final state, not from the summary under test.
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Scenario, Script, print};
@@ -19,7 +19,7 @@ use crate::{MOST_EVENTS, SummarizedRun};
 ///
 /// Fails if the answer misjudges the worst problem, or if a listed change is invalid, does not remove the problem, or
 /// produces a different answer from the one listed with it.
-pub fn check(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_prevented_by(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
     if run.cut_off {

@@ -1,6 +1,6 @@
 //! Checks the views of a run against the simulator and against the answer.
 //!
-//! The checks read what a user sees: the lines and backgrounds of the cells, and their English text.
+//! The checks read what a user sees: each cell's line style and background, and its English text.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ use highwater_summary::{ServiceStop, Summary};
 use crate::MOST_EVENTS;
 
 /// Checks that Story, Steps, Charts, Messages and the answer agree with the simulator on who is down and who leads.
-/// Returns the number of times that a broker went down or the leaders changed.
+/// Returns the number of times that the running brokers or the leaders changed.
 ///
 /// # Errors
 ///
@@ -39,7 +39,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
         states.push((events.len(), simulation.now, BrokerStates::of(simulation)));
     });
     let at = |at: Millis| &states[states.partition_point(|(_, now, _)| *now <= at) - 1].2;
-    let (views, text) = (Views::of(run), Text::english());
+    let (views, text) = (ViewInputs::of(run), Text::english());
     let (run, options) = (&views.run, TimelineOptions::default());
 
     let story = views.story();
@@ -51,7 +51,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
                 cell.fill == Some(Fill::Down),
                 cell.line == Some(Line::Leader),
             );
-            let (is_down, leads) = state.of_broker(id);
+            let (is_down, leads) = state.is_down_and_is_leader(id);
             let expected = (is_down, leads && state.elected == Some(id));
             compare_role("Story", id, row.end.at, shown, expected)?;
         }
@@ -63,7 +63,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
                     cell.fill == Some(Fill::Down),
                     cell.line == Some(Line::Leader),
                 );
-                compare_role("Steps", id, row.at, shown, at(row.at).of_broker(id))?;
+                compare_role("Steps", id, row.at, shown, at(row.at).is_down_and_is_leader(id))?;
             }
         }
     }
@@ -114,13 +114,13 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// Fails at the first difference between the story and the run.
 pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
-    let views = Views::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
+    let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
     let story = views.story();
     // Skip incomplete stories: a very long one omits scenes.
     if views.run.cut_off || story.rows.iter().any(|row| row.omitted > 0) {
         return Ok(0);
     }
-    let all = Vec::from_iter(story.rows.iter().flat_map(|row| labels(row)));
+    let all = Vec::from_iter(story.rows.iter().flat_map(|row| client_labels(row)));
     let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
     let lost = views.summary.answer.data.lost().iter().copied();
     compare_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
@@ -150,7 +150,7 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
         ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
     }
     for row in &story.rows {
-        if (row.heading.role == Role::Loss) != labels(row).any(|label| is_loss(&label)) {
+        if (row.heading.role == Role::Loss) != client_labels(row).any(|label| is_loss(&label)) {
             return Err(format!(
                 "the colour of row {} contradicts it",
                 row.heading.number
@@ -166,7 +166,8 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     Ok(writes + reads + harms.count() as u64)
 }
 
-/// Compares the story's outages with the `stops` of 1 s or more, by rows and length. Returns their number.
+/// Checks that the story shows each outage in `stops` that lasts 1 s or more, with the right first row, last row and
+/// duration, and no other. Returns their number.
 fn compare_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
     let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
@@ -179,7 +180,7 @@ fn compare_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u
     let expected = Vec::from_iter(expected);
     let mut shown = Vec::new();
     for row in &story.rows {
-        for label in labels(row).map(|label| label.replace('\u{a0}', " ")) {
+        for label in client_labels(row).map(|label| label.replace('\u{a0}', " ")) {
             let is_stop = |words: &&str| words.contains("stop") || words.contains("resume");
             let Some(words) = label.strip_prefix(name).filter(is_stop) else {
                 continue;
@@ -204,7 +205,7 @@ fn compare_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u
 }
 
 /// The text in the producer's and the consumer's cells.
-fn labels(row: &StoryRow) -> impl Iterator<Item = String> {
+fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
     let both = row.producer.labels.iter().chain(&row.consumer.labels);
     both.map(Label::text)
 }
@@ -249,7 +250,7 @@ fn compare_role(
     }
 }
 
-/// The simulator's own state of the brokers.
+/// Which brokers are down and which act as leader, according to the simulator.
 #[derive(PartialEq)]
 struct BrokerStates {
     down: BrokerSet,
@@ -271,13 +272,13 @@ impl BrokerStates {
         }
     }
 
-    fn of_broker(&self, broker: BrokerId) -> (bool, bool) {
+    fn is_down_and_is_leader(&self, broker: BrokerId) -> (bool, bool) {
         (self.down.contains(broker), self.leaders.contains(broker))
     }
 }
 
 /// A run with the inputs of its views.
-struct Views {
+struct ViewInputs {
     run: Run,
     verdict: Verdict,
     impact: Impact,
@@ -285,12 +286,12 @@ struct Views {
     timeline: Timeline,
 }
 
-impl Views {
-    fn of(run: Run) -> Views {
+impl ViewInputs {
+    fn of(run: Run) -> ViewInputs {
         let verdict = sim::verdict(&run);
         let impact = Impact::new(&run, &verdict);
         let summary = Summary::new(&run, &verdict, &impact);
-        Views {
+        ViewInputs {
             timeline: Timeline::new(&run, &verdict, &impact, &summary.index, None),
             run,
             verdict,
@@ -309,7 +310,7 @@ impl Views {
     }
 
     fn story(&self) -> Story {
-        let Views {
+        let ViewInputs {
             run,
             verdict,
             impact,

@@ -1,4 +1,4 @@
-//! Runs the experiments on incidents that once got a false answer, because random scripts seldom have their shape.
+//! Regression tests: runs the experiments on fault sequences that the random generators seldom produce.
 
 use highwater_core::scenario::{Scenario, parse};
 use random_runs::claims::{check_hypothetical_waits, check_outage_ends};

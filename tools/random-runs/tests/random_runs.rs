@@ -21,7 +21,7 @@ fn random_runs_keep_what_any_run_must() {
         .collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
     assert_eq!(total.runs, RUNS);
-    // An experiment skips the runs that make no claim of its kind, and must not pass on nothing.
+    // An experiment skips runs that make no claim of its kind, so require a minimum number of checked claims.
     for Experiment { name, every, .. } in EXPERIMENTS {
         assert!(
             total.claims[name] >= RUNS / every / 20,

@@ -64,7 +64,7 @@ impl Runtime {
         self.run_main_class("Driver", Some(plan), describe)
     }
 
-    /// Times each failure of a node on a new cluster of three combined nodes.
+    /// Measures failover times on a new cluster of three nodes that are both broker and controller.
     pub fn time_failovers(&self) -> Result<FailoverOutput> {
         self.run_main_class("Failover", None, None)
     }

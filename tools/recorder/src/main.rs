@@ -79,7 +79,7 @@ fn record(file: &Path, args: Args) -> Result<bool> {
 
     let observed = java::Runtime::install(&release)?.run(&plan, args.describe.as_deref())?;
     let text = recording::to_json(&stem(&out), &release, &scenario, &observed);
-    write(&out, &text)?;
+    write_output(&out, &text)?;
     let trace = scenario::trace::read(&text).map_err(|errors| invalid(&out, &errors))?;
     Ok(recording::report(&trace))
 }
@@ -88,7 +88,7 @@ fn time_failovers(args: Args) -> Result<()> {
     let release = choose_release(args.kafka, &Settings::default())?;
     let out = output_file(args.out, "failover", &release)?;
     let output = java::Runtime::install(&release)?.time_failovers()?;
-    write(&out, &recording::failovers_to_json(&release, &output))
+    write_output(&out, &recording::failovers_to_json(&release, &output))
 }
 
 fn choose_release(chosen: Option<String>, settings: &Settings) -> Result<String> {
@@ -111,7 +111,7 @@ fn output_file(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<Pat
     Ok(out)
 }
 
-fn write(out: &Path, text: &str) -> Result<()> {
+fn write_output(out: &Path, text: &str) -> Result<()> {
     fs::write(out, text).with_context(|| format!("cannot write {}", out.display()))?;
     println!("Wrote {}", out.display());
     Ok(())

@@ -26,13 +26,13 @@ pub struct FailoverOutput {
 /// Formats a recording as JSON, with each script line and each step on its own line so that diffs are readable.
 pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOutput) -> String {
     let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
-    object([
+    format_json_object([
         ("id", Value::from(id).to_string()),
         ("title", Value::from(scenario.title.as_str()).to_string()),
         ("kafka", Value::from(release).to_string()),
-        ("script", list(&script)),
+        ("script", format_json_array(&script)),
         ("start", observed.start.to_string()),
-        ("steps", list(&observed.steps)),
+        ("steps", format_json_array(&observed.steps)),
     ])
 }
 
@@ -40,16 +40,16 @@ pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOu
 pub fn failovers_to_json(release: &str, output: &FailoverOutput) -> String {
     let mut fields = vec![("kafka", Value::from(release).to_string())];
     fields.extend((output.method.iter()).map(|(key, value)| (key.as_str(), value.to_string())));
-    fields.push(("takes", list(&output.takes)));
-    object(fields)
+    fields.push(("takes", format_json_array(&output.takes)));
+    format_json_object(fields)
 }
 
-fn list(items: &[Value]) -> String {
+fn format_json_array(items: &[Value]) -> String {
     let lines: Vec<String> = items.iter().map(|item| format!("  {item}")).collect();
     format!("[\n{}\n ]", lines.join(",\n"))
 }
 
-fn object<'a>(fields: impl IntoIterator<Item = (&'a str, String)>) -> String {
+fn format_json_object<'a>(fields: impl IntoIterator<Item = (&'a str, String)>) -> String {
     let line = |(key, value)| format!(" \"{key}\": {value}");
     let lines: Vec<String> = fields.into_iter().map(line).collect();
     format!("{{\n{}\n}}\n", lines.join(",\n"))

@@ -17,12 +17,12 @@ const MOST_EVENTS: u32 = 2_000;
 /// Hashes one chunk of random runs: each run's script, events, messages and final state. Idle polling contributes only
 /// its timestamps. The chunk's first run also contributes its full `--json` output.
 pub fn digest_of_chunk(chunk: u64) -> u64 {
-    let mut digest = Digest::default();
+    let mut digest = DigestWriter::default();
     let first = 1 + chunk * CHUNK;
     for seed in first..first + CHUNK {
         let scenario = random::scenario(seed);
         let run = run_watched(&scenario, MOST_EVENTS, &mut |_, _| {});
-        // Writing to a `Digest` never fails.
+        // Writing to a `DigestWriter` never fails.
         let _ = digest.write_str(&print(&scenario));
         let _ = write_run(&run, &mut digest);
         if seed == first {
@@ -32,7 +32,7 @@ pub fn digest_of_chunk(chunk: u64) -> u64 {
     digest.0.finish()
 }
 
-fn write_run(run: &Run, digest: &mut Digest) -> fmt::Result {
+fn write_run(run: &Run, digest: &mut DigestWriter) -> fmt::Result {
     for event in &run.events {
         if event.idle {
             write!(digest, "{}", event.at)?;
@@ -53,9 +53,9 @@ fn write_run(run: &Run, digest: &mut Digest) -> fmt::Result {
 
 /// An FNV-1a hash of the text written to it.
 #[derive(Default)]
-struct Digest(FnvHasher);
+struct DigestWriter(FnvHasher);
 
-impl Write for Digest {
+impl Write for DigestWriter {
     fn write_str(&mut self, text: &str) -> fmt::Result {
         self.0.write(text.as_bytes());
         Ok(())

@@ -53,7 +53,7 @@ impl Controller {
         }
         let trigger = config_set(step, "unclean.leader.election.enable", value, Ok(()));
         if value && step.zookeeper() && step.has_controller {
-            self.zookeeper_unclean_enabled(step, trigger);
+            self.zookeeper_elect_after_enabling_unclean(step, trigger);
         }
     }
 

@@ -8,7 +8,7 @@ use crate::kafka::sink::Sink;
 
 impl Controller {
     /// Ends the expired ZooKeeper sessions without changing the leader or the ISR. Returns whether there were any.
-    pub(crate) fn expire_without_controller<S: Sink>(
+    pub(crate) fn expire_sessions_without_controller<S: Sink>(
         &mut self,
         context: &Context<'_>,
         sink: &mut S,
@@ -36,7 +36,7 @@ impl Controller {
         });
     }
 
-    pub(crate) fn set_unclean_without_controller<S: Sink>(
+    pub(crate) fn set_unclean_election_without_controller<S: Sink>(
         &mut self,
         context: &Context<'_>,
         value: bool,
@@ -66,8 +66,8 @@ impl Controller {
     }
 
     /// Removes the brokers that have no session from the ISR, as a new controller does (`ReplicaStateMachine.startup`).
-    /// Before Kafka 2.3 it does so only if some replica can be elected.
-    pub(crate) fn remove_absent_brokers<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+    /// Before Kafka 2.3 it removes them only if some replica can be elected.
+    pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let (rules, isr) = (context.rules(), self.partition.isr.clone());
         let (_, winner, _) = self.offline_election(rules, isr.clone());
         if winner.is_none() && !context.settings.release().clears_absent_leader_at_startup() {

@@ -123,7 +123,7 @@ impl Controller {
     }
 
     /// Holds an election for an offline partition whose topic has just enabled unclean election.
-    pub(super) fn zookeeper_unclean_enabled<S: Sink>(
+    pub(super) fn zookeeper_elect_after_enabling_unclean<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         trigger: Option<EventId>,

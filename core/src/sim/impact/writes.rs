@@ -240,7 +240,8 @@ fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     run.events.get(index).map(|event| event.at)
 }
 
-/// Returns whether the record is aborted in the final leader's log, or `None` if it is not below that log's LSO.
+/// Returns whether the record is aborted in the final leader's log, or `None` if that log does not hold it below
+/// the LSO.
 fn is_aborted_in_log(run: &Run, record: &RecordVerdict) -> Option<bool> {
     let (log, append) = (
         &run.last().cluster().acting_leader()?.log,

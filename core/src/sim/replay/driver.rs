@@ -38,7 +38,7 @@ impl<'a> Driver<'a> {
 
     /// Processes the next message, timer or script step. Returns false if none was due by `until`.
     pub fn advance(&mut self, until: Millis) -> bool {
-        expiry_order::impose(self.expiry_order, &mut self.simulation);
+        expiry_order::backdate_heartbeats(self.expiry_order, &mut self.simulation);
         let advanced = self.simulation.advance(until, &mut self.recorder);
         (self.observe)(&self.simulation, &self.recorder.events);
         advanced

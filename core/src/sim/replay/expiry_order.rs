@@ -11,7 +11,7 @@ use crate::sim::{Run, Simulation};
 const MAX_ORDERS: usize = 24;
 
 /// Returns the other orders in which the sessions that expire together in `run` could have expired.
-pub(super) fn alternatives(run: &Run) -> Vec<Vec<BrokerId>> {
+pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
         EventKind::BrokerFenced {
             broker,
@@ -44,9 +44,9 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
         .collect()
 }
 
-/// Makes sessions expire in `order`. If two overdue brokers sent their last heartbeats at the same time, backdates the
-/// heartbeat of the one that is earlier in `order` by 1 ms.
-pub(super) fn impose(order: &[BrokerId], simulation: &mut Simulation) {
+/// Makes sessions expire in `order`. If two brokers have missed a heartbeat and sent their last at the same time,
+/// backdates the heartbeat of the one that is earlier in `order` by 1 ms.
+pub(super) fn backdate_heartbeats(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now
         .since(simulation.cluster.settings.heartbeat_interval);

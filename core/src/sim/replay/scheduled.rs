@@ -32,7 +32,7 @@ fn best_expiry_order(trace: &Trace, run: &Run) -> Vec<BrokerId> {
         let steps = replay_with_expiry_order(order, trace, run, &mut |_, _| {}, &mut |_, _, _| {});
         steps.iter().flat_map(StepReport::differences).count()
     };
-    let alternatives = expiry_order::alternatives(run);
+    let alternatives = expiry_order::alternative_orders(run);
     if alternatives.is_empty() || differing(&[]) == 0 {
         return Vec::new();
     }

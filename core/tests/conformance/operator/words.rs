@@ -2,7 +2,7 @@
 
 use highwater_core::scenario::trace::Trace;
 
-/// The reason why the model does not write this recorded line, if it does not.
+/// Returns why the model never writes this recorded line, or `None` if it should write it.
 pub fn unknown(line: &str) -> Option<&'static str> {
     if line.contains("Ignoring no-op registration change for BrokerRegistration(") {
         return Some(REPEATS);

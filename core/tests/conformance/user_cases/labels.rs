@@ -71,7 +71,7 @@ impl Labels {
             .and_then(|(_, value)| self.resolve(value))
     }
 
-    /// Whether a key selects this run or another. `None` if it is not a label.
+    /// Returns true if the key selects this run, false if it selects another, and `None` if it is not a label.
     pub fn speaks(&self, key: &str) -> Option<bool> {
         if self.own.contains(key) {
             Some(true)

@@ -65,7 +65,7 @@ impl Writer {
                     .map(|b| Action::Cut(Node::Broker(broker), Node::Broker(*b)))
                     .collect())
             }
-            // It still believes that it leads: clients and followers reach it, but the controller does not.
+            // The broker keeps acting as leader: clients and followers reach it, but the controller does not.
             "make_zombie" => all(vec![
                 Action::CutController(id(self)?),
                 Action::AwaitFenced(id(self)?),
