@@ -59,15 +59,15 @@ pub struct Ladder {
     /// The candidate fixes that are left to try, each with the settings that result from it.
     candidates: std::vec::IntoIter<(Query, Settings)>,
     /// The changes that give the most durable plausible settings. See [`Ladder::with_most_durable`].
-    alternative: Query,
-    /// A loss that is reported only if a search with the `alternative` settings finds one too.
+    most_durable_changes: Query,
+    /// A loss that is reported only if a search with `most_durable_changes` applied finds one too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
 
 /// One search of the ladder.
 struct Task {
-    purpose: Purpose,
+    purpose: TaskPurpose,
     failure: Failure,
     settings: Settings,
 }
@@ -78,7 +78,7 @@ impl Task {
     /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A
     /// longer search would rarely matter: the rung is [`Outcome::DependsOn`] whether it gives up or proves them safe.
     fn max_events(&self) -> Option<u32> {
-        let Purpose::Confirm(loss) = &self.purpose else {
+        let TaskPurpose::Confirm(loss) = &self.purpose else {
             return None;
         };
         let is_one_fault = !matches!(
@@ -93,7 +93,7 @@ impl Task {
 }
 
 #[derive(PartialEq)]
-enum Purpose {
+enum TaskPurpose {
     /// Checks the user's settings.
     Rung,
     /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
@@ -107,7 +107,7 @@ impl Ladder {
     pub fn new(settings: Settings, max_states: u64) -> Ladder {
         let unacknowledged = settings.acks == Acks::None;
         let candidates = (fix::candidates(&settings).into_iter())
-            .filter_map(|change| with_change(&settings, &change).map(|new| (change, new)));
+            .filter_map(|change| settings_with_change(&settings, &change).map(|new| (change, new)));
         Ladder {
             report: LadderReport {
                 unacknowledged,
@@ -116,7 +116,7 @@ impl Ladder {
                 ..LadderReport::default()
             },
             candidates: Vec::from_iter(candidates).into_iter(),
-            alternative: Query::default(),
+            most_durable_changes: Query::default(),
             unconfirmed: None,
             current: None,
             settings,
@@ -130,7 +130,7 @@ impl Ladder {
     /// A rung then reports a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
     pub fn with_most_durable(self, changes: Query) -> Ladder {
         Ladder {
-            alternative: changes,
+            most_durable_changes: changes,
             ..self
         }
     }
@@ -157,7 +157,7 @@ impl Ladder {
                 .clone();
             // A counterexample from the cache has another ladder's broker ids, so this ladder repeats the search with
             // its own.
-            if !searched_here && task.purpose == Purpose::Rung && result.is_violated() {
+            if !searched_here && task.purpose == TaskPurpose::Rung && result.is_violated() {
                 result = search();
             }
             self.record_result(task, result);
@@ -173,10 +173,10 @@ impl Ladder {
             .into_iter()
             .find(|failure| self.report.rung(*failure).outcome.is_none());
         let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
-            (Some(failure), None) => (Purpose::Rung, failure, self.settings.clone()),
+            (Some(failure), None) => (TaskPurpose::Rung, failure, self.settings.clone()),
             (Some(failure), Some(loss)) => {
-                let most_durable = with_change(&self.settings, &self.alternative)?;
-                (Purpose::Confirm(loss), failure, most_durable)
+                let most_durable = settings_with_change(&self.settings, &self.most_durable_changes)?;
+                (TaskPurpose::Confirm(loss), failure, most_durable)
             }
             (None, _) => {
                 let failure = self
@@ -184,7 +184,7 @@ impl Ladder {
                     .first_loss()
                     .filter(|_| self.report.fix.is_none())?;
                 let (change, settings) = self.candidates.next()?;
-                (Purpose::Fix(change), failure, settings)
+                (TaskPurpose::Fix(change), failure, settings)
             }
         };
         Some(Task {
@@ -196,18 +196,18 @@ impl Ladder {
 
     fn record_result(&mut self, task: Task, result: SearchReport) {
         let rung = &mut self.report.rungs[task.failure as usize];
-        let unknown = Vec::from_iter(self.alternative.pairs().map(|(name, _)| name.to_owned()));
+        let unknown = Vec::from_iter(self.most_durable_changes.pairs().map(|(name, _)| name.to_owned()));
         match task.purpose {
-            Purpose::Rung if result.is_violated() && !unknown.is_empty() => {
+            TaskPurpose::Rung if result.is_violated() && !unknown.is_empty() => {
                 self.unconfirmed = Some(result)
             }
-            Purpose::Rung => *rung = result,
-            Purpose::Confirm(loss) if result.is_violated() => *rung = loss,
-            Purpose::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
-            Purpose::Fix(change) if result.outcome == Some(Outcome::Safe) => {
+            TaskPurpose::Rung => *rung = result,
+            TaskPurpose::Confirm(loss) if result.is_violated() => *rung = loss,
+            TaskPurpose::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
+            TaskPurpose::Fix(change) if result.outcome == Some(Outcome::Safe) => {
                 self.report.fix = Some(change)
             }
-            Purpose::Fix(_) => {
+            TaskPurpose::Fix(_) => {
                 self.report.fix_unfinished |= matches!(result.outcome, Some(Outcome::Unknown(_)))
             }
         }
@@ -234,7 +234,7 @@ impl Ladder {
             ..Question::of(settings)
         };
         let search = Search::new(question, if is_large { self.max_states } else { u64::MAX });
-        if task.purpose == Purpose::Rung {
+        if task.purpose == TaskPurpose::Rung {
             search
         } else {
             search.without_script().with_max_events(task.max_events())
@@ -242,7 +242,7 @@ impl Ladder {
     }
 }
 
-fn with_change(settings: &Settings, change: &Query) -> Option<Settings> {
+fn settings_with_change(settings: &Settings, change: &Query) -> Option<Settings> {
     let mut settings = settings.clone();
     names::set_all(&mut settings, &Vec::from_iter(change.pairs())).ok()?;
     Some(settings)
@@ -268,7 +268,7 @@ impl Iterator for Ladder {
         if progress.outcome.is_some() {
             self.record_result(task, progress);
         } else {
-            if !matches!(task.purpose, Purpose::Fix(_)) {
+            if !matches!(task.purpose, TaskPurpose::Fix(_)) {
                 self.report.rungs[task.failure as usize] = progress;
             }
             self.current = Some((task, search));

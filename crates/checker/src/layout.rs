@@ -10,7 +10,7 @@ use crate::query::Query;
 
 /// The name of the setting that assigns brokers to zones.
 pub const RACKS: &str = "broker.rack";
-const ZONES: [&str; 3] = ["a", "b", "c"];
+const ZONE_NAMES: [&str; 3] = ["a", "b", "c"];
 
 /// Returns a `broker.rack` value that spreads the replicas, then the other brokers, evenly over one to three zones. The
 /// earlier zones get the larger shares.
@@ -23,7 +23,7 @@ fn spread_racks(cluster: &Script, zones: usize) -> String {
     let of_replicas = (settings.replicas.iter().enumerate())
         .map(|(place, id)| (id, place * zones / settings.replicas.len()));
     let all = of_replicas.chain(spare.zip((0..zones).cycle()));
-    print_racks(&all.map(|(id, zone)| (*id, ZONES[zone])).collect())
+    print_racks(&all.map(|(id, zone)| (*id, ZONE_NAMES[zone])).collect())
 }
 
 fn print_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
@@ -31,7 +31,7 @@ fn print_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
 }
 
 /// Joins broker ids with commas, as scripts write them.
-pub(crate) fn list(brokers: &[BrokerId]) -> String {
+pub(crate) fn format_ids(brokers: &[BrokerId]) -> String {
     Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
 }
 
@@ -45,10 +45,10 @@ pub(crate) fn broker_zones(cluster: &Script) -> Vec<&str> {
 /// Returns all of the brokers' zones. If there are fewer than three, pads them with the voters' zones, then with new ones.
 fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
-    let mut unused = Vec::from_iter(ZONES.into_iter().filter(|zone| !zones.contains(zone)));
-    let missing = ZONES.len().saturating_sub(zones.len());
+    let mut unused = Vec::from_iter(ZONE_NAMES.into_iter().filter(|zone| !zones.contains(zone)));
+    let missing = ZONE_NAMES.len().saturating_sub(zones.len());
     zones.extend(unused.split_off(unused.len() - missing));
-    zones.truncate(broker_zones(cluster).len().max(ZONES.len()));
+    zones.truncate(broker_zones(cluster).len().max(ZONE_NAMES.len()));
     zones
 }
 
@@ -81,7 +81,7 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
                 .unwrap_or(generated),
         )
     };
-    let most = cluster.settings().replicas.len().min(ZONES.len());
+    let most = cluster.settings().replicas.len().min(ZONE_NAMES.len());
     (1..=most).rev().filter_map(evenly_spread).collect()
 }
 
@@ -106,7 +106,7 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
     brokers.sort_by_key(|broker| !is_first_in_zone(*broker));
     brokers.truncate(3);
     brokers.sort();
-    list(&brokers)
+    format_ids(&brokers)
 }
 
 /// A value for `voters` with three dedicated controllers, spread over `sites` zones. The brokers' zones are used first.
@@ -162,9 +162,9 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
         let is_numbered = replicas.iter().zip(1..).all(|(id, number)| id.0 == number);
         match is_numbered && factor != settings.replicas.len() {
             true => change.set("replication.factor", &factor.to_string()),
-            false => change.set("replicas", &list(&replicas)),
+            false => change.set("replicas", &format_ids(&replicas)),
         }
-        change.set("brokers", &list(&brokers));
+        change.set("brokers", &format_ids(&brokers));
     }
     if racks != old_racks {
         change.set(RACKS, &print_racks(&racks));
@@ -182,7 +182,7 @@ pub fn set_replication_factor(query: &mut Query, factor: &str) {
     query.set("replication.factor", factor);
     let (after, _) = query.resolve();
     if zones > 0 {
-        query.set(RACKS, &spread_racks(&after, zones.min(ZONES.len())));
+        query.set(RACKS, &spread_racks(&after, zones.min(ZONE_NAMES.len())));
     }
     let is_broker = |voter: &Voter| matches!(voter, Voter::Broker(_));
     if before.placement().voters().iter().any(is_broker) {

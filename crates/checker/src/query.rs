@@ -162,7 +162,7 @@ impl Query {
     fn with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
-            let pair = Query::from_iter([("brokers", layout::list(&brokers))]);
+            let pair = Query::from_iter([("brokers", layout::format_ids(&brokers))]);
             let (cluster, error) = pair.with(self).apply_valid_settings();
             let is_named = |broker: &BrokerId| {
                 let placement = cluster.placement();

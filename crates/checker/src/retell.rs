@@ -10,7 +10,7 @@ use highwater_core::sim;
 
 /// Simplifies the script that replays a loss, and applies `settings`. Returns `None` if only the exact replay loses a
 /// record.
-pub fn retell(replay: &str, settings: &Settings) -> Option<String> {
+pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
         return None;
@@ -63,7 +63,7 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
                 let leader = call.to.or(partition.leader);
                 let mut behind = non_fetching_replicas(replay, index);
                 behind.retain(|broker| Some(*broker) != leader);
-                retold.send(&behind);
+                retold.send_record(&behind);
             }
             Action::ProposeIsr(isr) => retold.change_isr(&partition.isr, isr),
             fault @ (Action::Kill(broker) | Action::PowerLoss { broker, .. }) => {
@@ -73,7 +73,7 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
             Action::Fence(broker) if !retold.down.contains(broker) => {
                 retold.fail_and_await_fencing(Action::Isolate(broker), broker);
             }
-            Action::Unfence(broker) => retold.then(Action::Heal(broker)),
+            Action::Unfence(broker) => retold.add_when_settled(Action::Heal(broker)),
             Action::Start { broker, .. } => {
                 let start = Action::Start {
                     broker,
@@ -86,14 +86,14 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
                 }
                 retold.down.remove(broker);
                 if non_fetching_replicas(replay, index).contains(&broker) {
-                    retold.pause(&[broker]);
+                    retold.pause_fetching(&[broker]);
                 }
-                retold.then(start);
+                retold.add_when_settled(start);
             }
             _ => {}
         }
     }
-    postponed.into_iter().for_each(|start| retold.then(start));
+    postponed.into_iter().for_each(|start| retold.add_when_settled(start));
     retold.scenario
 }
 
@@ -121,15 +121,15 @@ struct RetoldScript {
 }
 
 impl RetoldScript {
-    fn add(&mut self, when: When, action: Action) {
+    fn add_step(&mut self, when: When, action: Action) {
         self.scenario.steps.push(Step { when, action });
     }
 
-    fn then(&mut self, action: Action) {
-        self.add(When::Settled, action);
+    fn add_when_settled(&mut self, action: Action) {
+        self.add_step(When::Settled, action);
     }
 
-    fn pause(&mut self, brokers: &[BrokerId]) {
+    fn pause_fetching(&mut self, brokers: &[BrokerId]) {
         let mut when = When::Settled;
         for &broker in brokers {
             if !self.down.contains(broker) && self.paused.insert(broker) {
@@ -139,16 +139,16 @@ impl RetoldScript {
                     .steps
                     .is_empty()
                     .then_some(When::At(Millis(100)));
-                self.add(start.unwrap_or(when), Action::PauseFetch(broker));
+                self.add_step(start.unwrap_or(when), Action::PauseFetch(broker));
                 when = When::After(Millis(0));
             }
         }
     }
 
     /// Sends a record that the followers in `behind` do not fetch.
-    fn send(&mut self, behind: &[BrokerId]) {
-        self.pause(behind);
-        self.then(Action::Produce(Produce {
+    fn send_record(&mut self, behind: &[BrokerId]) {
+        self.pause_fetching(behind);
+        self.add_when_settled(Action::Produce(Produce {
             records: 1,
             ..Produce::default()
         }));
@@ -159,26 +159,26 @@ impl RetoldScript {
         let leaving = Vec::from_iter(before.minus(&isr).iter());
         let will_leave = |broker: &BrokerId| self.is_behind && self.paused.contains(*broker);
         if !leaving.iter().all(will_leave) {
-            self.send(&leaving);
+            self.send_record(&leaving);
         }
         for broker in isr.minus(before).iter() {
             if self.paused.remove(broker) {
-                self.then(Action::ResumeFetch(broker));
+                self.add_when_settled(Action::ResumeFetch(broker));
             }
         }
         // Paused followers leave together, so a later shrink may already have happened.
-        self.add(
+        self.add_step(
             When::After(Millis(0)),
             Action::AwaitIsr(isr.minus(&self.paused)),
         );
         if !leaving.is_empty() {
             // The send that waited for the shrink may have timed out, so another is needed for an ack.
-            self.send(&[]);
+            self.send_record(&[]);
         }
     }
 
     fn fail_and_await_fencing(&mut self, fault: Action, broker: BrokerId) {
-        self.then(fault);
-        self.add(When::After(Millis(0)), Action::AwaitFenced(broker));
+        self.add_when_settled(fault);
+        self.add_step(When::After(Millis(0)), Action::AwaitFenced(broker));
     }
 }

@@ -47,7 +47,7 @@ pub enum LossCondition {
 }
 
 impl LossCondition {
-    fn of(loss: &Counterexample, settings: &Settings) -> Option<LossCondition> {
+    fn from_counterexample(loss: &Counterexample, settings: &Settings) -> Option<LossCondition> {
         let mut left = BrokerSet::default();
         for (before, after) in loss.snapshots.iter().zip(&loss.snapshots[1..]) {
             if before.partition.leader == after.partition.leader {
@@ -178,8 +178,8 @@ impl Iterator for Search {
                     depth: progress.depth,
                     queued: progress.queue,
                     bytes: progress.bytes,
-                    outcome: has_ended.then(|| outcome(checker, *property, example.as_ref())),
-                    condition: example.and_then(|loss| LossCondition::of(&loss, settings)),
+                    outcome: has_ended.then(|| final_outcome(checker, *property, example.as_ref())),
+                    condition: example.and_then(|loss| LossCondition::from_counterexample(&loss, settings)),
                 }
             }
         };
@@ -201,7 +201,7 @@ fn can_acknowledge(settings: &Settings) -> bool {
     }
 }
 
-fn outcome(checker: &Checker, property: Property, example: Option<&Counterexample>) -> Outcome {
+fn final_outcome(checker: &Checker, property: Property, example: Option<&Counterexample>) -> Outcome {
     match checker.answer(property) {
         Answer::Holds { .. } => Outcome::Safe,
         Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),

@@ -98,11 +98,11 @@ pub fn caveats(text: &Text, report: &LadderReport) -> String {
         return say!(text, LadderSentRecords);
     }
     let zookeeper = report.approximate.then(|| say!(text, LadderZooKeeper));
-    text.sentences([bounds(text)].into_iter().chain(zookeeper))
+    text.sentences([describe_bounds(text)].into_iter().chain(zookeeper))
 }
 
 /// States how many records and epochs each search covers.
-pub fn bounds(text: &Text) -> String {
+pub fn describe_bounds(text: &Text) -> String {
     let (records, epochs) = (u32::from(BOUNDS.records), u32::from(BOUNDS.epochs));
     say!(text, LadderBounds, records, epochs)
 }

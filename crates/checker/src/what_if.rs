@@ -24,7 +24,7 @@ pub use simulated::Simulated;
 
 use crate::ladder::{Ladder, LadderReport};
 use crate::query::{InvalidParameter, Query};
-use crate::retell::retell;
+use crate::retell::simplify_replay;
 use crate::search::Outcome;
 
 /// The table's row for one failure. It holds scripts rather than their runs, because the worker sends it to the page.
@@ -49,9 +49,9 @@ impl WhatIfRow {
     /// cluster.
     pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
         let (script, [worst_writes, worst_reads]) =
-            simulated::worst(scripts::variants(incident, cluster))?;
+            simulated::worst_scripts(scripts::variant_scripts(incident, cluster))?;
         let silent = (incident == Incident::Zone)
-            .then(|| simulated::worst(scripts::silent_zones(cluster)))
+            .then(|| simulated::worst_scripts(scripts::silent_zone_scripts(cluster)))
             .flatten();
         Some(WhatIfRow {
             incident,
@@ -64,7 +64,7 @@ impl WhatIfRow {
     }
 
     /// Returns `worst_writes` or `worst_reads`, depending on `part`. `None` for any other part.
-    pub fn worst_for(&self, part: Part) -> Option<&str> {
+    pub fn worst_script_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
             Part::Reads => self.worst_reads.as_deref(),
@@ -111,7 +111,7 @@ impl WhatIf {
     }
 
     /// Stores the ladder's new results, and simplifies the script of each new counterexample.
-    fn record_ladder(&mut self, mut ladder: LadderReport) {
+    fn store_ladder_report(&mut self, mut ladder: LadderReport) {
         for (new, old) in ladder.rungs.iter_mut().zip(&self.report.ladder.rungs) {
             if old.outcome.is_some() {
                 *new = old.clone();
@@ -119,7 +119,7 @@ impl WhatIf {
                 script: Some(script),
                 ..
             }) = &mut new.outcome
-                && let Some(retold) = retell(script, self.cluster.settings())
+                && let Some(retold) = simplify_replay(script, self.cluster.settings())
             {
                 *script = retold;
             }
@@ -140,9 +140,9 @@ impl Iterator for WhatIf {
                 .rows
                 .extend(WhatIfRow::new(incident, &self.cluster));
         } else if let Some(ladder) = self.ladder.next() {
-            self.record_ladder(ladder);
+            self.store_ladder_report(ladder);
         } else {
-            self.report.advice = advice::all(&self.query, &self.cluster, &self.report);
+            self.report.advice = advice::find_advice(&self.query, &self.cluster, &self.report);
             self.report.done = true;
         }
         Some(self.report.clone())

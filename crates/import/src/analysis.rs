@@ -8,7 +8,7 @@ use crate::answer::Assessment;
 use crate::assessment;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
-use crate::finding::{OutageEffect, PartitionHealth, Status, described};
+use crate::finding::{OutageEffect, PartitionHealth, Status, described_partitions};
 use crate::impacts::impacts;
 use crate::keys::{DEFAULT_REPLICATION_FACTOR, INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::InputLimit;
@@ -55,7 +55,7 @@ pub fn analyze(
         config.mark_min_isr_unknown();
     }
     let cluster = Cluster::inspect(&mut reading, &config, &findings);
-    warn_inconsistent_and_unused(&findings, &mut reading);
+    warn_about_partitions_and_checkpoints(&findings, &mut reading);
 
     let mut simulator = Simulator::new(&profiles);
     for finding in &mut findings {
@@ -67,7 +67,7 @@ pub fn analyze(
 
     reading.problems.sort_by_key(|(at, _)| *at);
     reading.problems.dedup();
-    let is_running = described(&findings).next().is_some() || reading.quorum.is_described;
+    let is_running = described_partitions(&findings).next().is_some() || reading.quorum.is_described;
     let basis = if !is_running && !findings.is_empty() {
         Basis::Files
     } else if reading.has_file_settings {
@@ -84,7 +84,7 @@ pub fn analyze(
         unknown_software: reading.unknown_software,
         chart_sources: reading.chart_sources.into_iter().collect(),
         unverified_settings: config.unverified_settings(&findings),
-        zones: zone::check(&findings, &profiles, &cluster),
+        zones: zone::simulate_zone_losses(&findings, &profiles, &cluster),
         sources,
         formats: reading.formats.into_iter().collect(),
         problems: reading.problems,
@@ -135,7 +135,7 @@ fn group_into_profiles(
     let mut findings = Vec::with_capacity(partitions.size_hint().1.unwrap_or_default());
     let mut indexes = BTreeMap::new();
     for (at, partition) in partitions {
-        let topic = config.topic(&partition.topic, at.is_some(), reading);
+        let topic = config.topic_settings(&partition.topic, at.is_some(), reading);
         let index = *indexes
             .entry((topic, partition.replicas.len()))
             .or_insert_with_key(|(topic, _)| {
@@ -166,7 +166,7 @@ fn group_into_profiles(
 
 /// Warns about partitions whose state is inconsistent, and about unused checkpoint files. Only the first checkpoint file
 /// is used, and only if there is exactly one partition.
-fn warn_inconsistent_and_unused(findings: &[PartitionHealth], reading: &mut Reading) {
+fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], reading: &mut Reading) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {
             reading.warn(at, Problem::Inconsistent(partition.name()));
@@ -218,7 +218,7 @@ fn broker_reports(
     simulator: &mut Simulator,
 ) -> Vec<BrokerReport> {
     let mut hosted: BTreeMap<u32, Vec<(usize, &PartitionHealth)>> = BTreeMap::new();
-    for (index, finding) in described(findings) {
+    for (index, finding) in described_partitions(findings) {
         for broker in &finding.partition.replicas {
             hosted.entry(*broker).or_default().push((index, finding));
         }

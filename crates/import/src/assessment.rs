@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::answer::{Assessment, ImportAnswer, Reason, Trigger};
 
-use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described};
+use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described_partitions};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
 use crate::location::Location;
@@ -27,7 +27,7 @@ impl Assessment {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
-        self.add_majority(Trigger::Now, report.cluster.quorum.majority_without(&[]));
+        self.add_quorum_reason(Trigger::Now, report.cluster.quorum.majority_without(&[]));
         for status in [Status::Offline, Status::BelowMinIsr] {
             self.add_partitions_with_status(report, status);
         }
@@ -62,7 +62,7 @@ impl Assessment {
         self.add(Reason::NotSimulated(partition.name(), in_sync.count()));
     }
 
-    fn add_majority(&mut self, trigger: Trigger, majority: Majority) {
+    fn add_quorum_reason(&mut self, trigger: Trigger, majority: Majority) {
         match majority {
             Majority::Lost | Majority::InDoubt => self.add(Reason::Quorum(trigger, majority)),
             Majority::Uncounted => self.add_unknown_settings([VOTERS]),
@@ -71,14 +71,14 @@ impl Assessment {
     }
 
     /// Adds a reason if `trigger` leaves the quorum's majority in a worse state than it is in now.
-    fn add_majority_if_worse(
+    fn add_quorum_reason_if_worse(
         &mut self,
         report: &ImportReport,
         trigger: Trigger,
         majority: Majority,
     ) {
         if majority < report.cluster.quorum.majority_without(&[]) {
-            self.add_majority(trigger, majority);
+            self.add_quorum_reason(trigger, majority);
         }
     }
 
@@ -150,7 +150,7 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
 
     let mut sorted = brokers.to_vec();
     sorted.sort_unstable();
-    let hosted = described(&report.findings).filter(|(_, finding)| {
+    let hosted = described_partitions(&report.findings).filter(|(_, finding)| {
         let mut replicas = finding.partition.replicas.iter();
         replicas.any(|id| sorted.binary_search(id).is_ok())
     });
@@ -167,10 +167,10 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
         Reason::StopHarms,
     );
     let majority = report.cluster.quorum.majority_without(brokers);
-    assessment.add_majority_if_worse(report, Trigger::Stop, majority);
+    assessment.add_quorum_reason_if_worse(report, Trigger::Stop, majority);
     // The results are discarded. The calls only record which unknown settings decide whether a partition is already
     // unavailable.
-    for (_, finding) in described(&report.findings) {
+    for (_, finding) in described_partitions(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.common_result(
             finding.profile,
@@ -228,7 +228,7 @@ pub(crate) fn assess_one_failure(
     match quorum.too_few_voters() {
         Some(count) => assessment.add(Reason::Hazard(Problem::FragileQuorum(count))),
         None if problems(report).any(|problem| matches!(problem, Problem::FragileQuorum(_))) => {}
-        None => assessment.add_majority_if_worse(
+        None => assessment.add_quorum_reason_if_worse(
             report,
             Trigger::Failure,
             quorum.majority_after_one_failure(),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::finding::{PartitionHealth, described};
+use crate::finding::{PartitionHealth, described_partitions};
 use crate::keys::{self, CONTROLLED_SHUTDOWN, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
@@ -72,7 +72,7 @@ impl Cluster {
             .extend(quorum.voters.iter().chain(racks.keys()));
         let racks = racks.into_iter().filter_map(|(id, rack)| Some((id, rack?)));
         let racks: BTreeMap<u32, String> = racks.collect();
-        let replicas = described(findings).flat_map(|(_, finding)| &finding.partition.replicas);
+        let replicas = described_partitions(findings).flat_map(|(_, finding)| &finding.partition.replicas);
         let mut without_rack = BTreeSet::new();
         without_rack.extend((replicas.chain(&quorum.voters)).filter(|id| !racks.contains_key(id)));
         Cluster {

@@ -239,7 +239,7 @@ impl Config {
     }
 
     /// The settings of a topic. `is_running` is true if the input describes its partitions.
-    pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
+    pub fn topic_settings(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
         let index = |name| {
             self.topic_override_index(topic, name)
                 .unwrap_or(self.shared[name])
@@ -281,7 +281,7 @@ impl Config {
     }
 
     /// The simulator's settings for a topic, without its replicas.
-    pub fn query(&self, topic: &TopicSettings) -> Query {
+    pub fn topic_query(&self, topic: &TopicSettings) -> Query {
         let mut query = self.shared_query();
         for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
             query.set(name, value);

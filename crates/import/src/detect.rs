@@ -4,7 +4,7 @@
 use highwater_core::scenario::{normalize, parse};
 
 /// Text that only the supported formats contain, in lower case.
-const MARKERS: [&str; 26] = [
+const KAFKA_TEXT_MARKERS: [&str; 26] = [
     "broker.rack=",
     "[usable: ",
     "\"isrs\"",
@@ -55,7 +55,7 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
     }
     let has_marker = lines
         .iter()
-        .any(|line| MARKERS.iter().any(|marker| line.contains(marker)));
+        .any(|line| KAFKA_TEXT_MARKERS.iter().any(|marker| line.contains(marker)));
     let is_checkpoint = matches!(lines[..], ["0", count, _, ..] if count.parse::<u32>().is_ok());
     let is_properties = lines.len() > 1
         && lines.iter().all(|line| {

@@ -90,7 +90,7 @@ impl PartitionHealth {
 }
 
 /// The partitions that the input describes, each with its index in `findings`.
-pub(crate) fn described(
+pub(crate) fn described_partitions(
     findings: &[PartitionHealth],
 ) -> impl Iterator<Item = (usize, &PartitionHealth)> {
     let all = findings.iter().enumerate();

@@ -6,7 +6,7 @@ use highwater_i18n::Text;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::finding::{OutageEffect, OutageImpact, Status, described};
+use crate::finding::{OutageEffect, OutageImpact, Status, described_partitions};
 use crate::keys::{self, VERSION};
 use crate::location::Location;
 use crate::quorum::Majority;
@@ -82,13 +82,13 @@ pub struct ImpactJson<'a> {
     effect: OutageEffect,
     count: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
-    partitions: Option<Names<'a>>,
+    partitions: Option<PartitionNames<'a>>,
 }
 
 /// The names of partitions, formatted one at a time because a large cluster has millions.
-struct Names<'a>(&'a ImportReport, &'a [usize]);
+struct PartitionNames<'a>(&'a ImportReport, &'a [usize]);
 
-impl Serialize for Names<'_> {
+impl Serialize for PartitionNames<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(self.0.names(self.1))
     }
@@ -114,17 +114,17 @@ impl<'a> ReportJson<'a> {
             kafka_version: rows()
                 .find(|row| row.name == VERSION)
                 .map(|row| row.value.as_str()),
-            partitions: partitions(report),
+            partitions: partitions_json(report),
             settings: stated.into_iter().map(pair).collect(),
             assumed: rows().filter(|row| row.is_assumed()).map(pair).collect(),
-            setting_sources: rows().map(setting_source).collect(),
+            setting_sources: rows().map(setting_source_json).collect(),
             epochs: report.epochs.as_ref().map_or(&[], |(_, epochs)| epochs),
             warnings: report
                 .problems
                 .iter()
                 .map(|(at, problem)| json!({"at": at, "message": text::problem(&english, problem)}))
                 .collect(),
-            findings: findings(report),
+            findings: findings_json(report),
             ignored_topics: &report.ignored,
             basis: report.basis,
             software: report
@@ -169,13 +169,13 @@ pub fn impacts<'a>(report: &'a ImportReport, impacts: &'a [OutageImpact]) -> Vec
         partitions: impact
             .effect
             .is_risk()
-            .then_some(Names(report, &impact.partitions)),
+            .then_some(PartitionNames(report, &impact.partitions)),
     };
     impacts.iter().map(summary).collect()
 }
 
-fn partitions(report: &ImportReport) -> Vec<PartitionJson<'_>> {
-    let read = described(&report.findings).map(|(_, finding)| &finding.partition);
+fn partitions_json(report: &ImportReport) -> Vec<PartitionJson<'_>> {
+    let read = described_partitions(&report.findings).map(|(_, finding)| &finding.partition);
     read.map(|partition| PartitionJson {
         topic: &partition.topic,
         partition: partition.number,
@@ -187,7 +187,7 @@ fn partitions(report: &ImportReport) -> Vec<PartitionJson<'_>> {
     .collect()
 }
 
-fn findings(report: &ImportReport) -> Vec<FindingJson<'_>> {
+fn findings_json(report: &ImportReport) -> Vec<FindingJson<'_>> {
     let unhealthy = report
         .by_status()
         .into_iter()
@@ -206,7 +206,7 @@ fn findings(report: &ImportReport) -> Vec<FindingJson<'_>> {
         .collect()
 }
 
-fn setting_source(row: &SettingRow) -> Value {
+fn setting_source_json(row: &SettingRow) -> Value {
     let (origin, at) = match row.origin {
         Origin::Read(at) => ("read", Some(at)),
         Origin::Inferred(at) => ("inferred", Some(at)),

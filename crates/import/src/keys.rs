@@ -21,8 +21,8 @@ pub const VOTERS: &str = "controller.quorum.voters";
 pub const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
 pub const TRANSACTIONS_FACTOR: &str = "transaction.state.log.replication.factor";
 pub const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
-const SHARE_FACTOR: &str = "share.coordinator.state.topic.replication.factor";
-const SHARE_MIN_ISR: &str = "share.coordinator.state.topic.min.isr";
+const SHARE_TOPIC_FACTOR: &str = "share.coordinator.state.topic.replication.factor";
+const SHARE_TOPIC_MIN_ISR: &str = "share.coordinator.state.topic.min.isr";
 
 pub const BOOTSTRAP_CONTROLLERS: &str = "controller.quorum.bootstrap.servers";
 pub const RACK: &str = "broker.rack";
@@ -45,12 +45,12 @@ pub struct InternalTopic {
 }
 
 /// The settings that apply only to Kafka's internal topics.
-const INTERNAL_SETTINGS: [&str; 5] = [
+const INTERNAL_TOPIC_SETTINGS: [&str; 5] = [
     OFFSETS_FACTOR,
     TRANSACTIONS_FACTOR,
     TRANSACTIONS_MIN_ISR,
-    SHARE_FACTOR,
-    SHARE_MIN_ISR,
+    SHARE_TOPIC_FACTOR,
+    SHARE_TOPIC_MIN_ISR,
 ];
 
 pub const INTERNAL_TOPICS: [InternalTopic; 3] = [
@@ -66,8 +66,8 @@ pub const INTERNAL_TOPICS: [InternalTopic; 3] = [
     },
     InternalTopic {
         name: SHARE_TOPIC,
-        factor: SHARE_FACTOR,
-        min_isr: SHARE_MIN_ISR,
+        factor: SHARE_TOPIC_FACTOR,
+        min_isr: SHARE_TOPIC_MIN_ISR,
     },
 ];
 
@@ -97,8 +97,8 @@ const KEYS: [(&str, Owner); 31] = [
     (OFFSETS_FACTOR, Owner::Broker),
     (TRANSACTIONS_FACTOR, Owner::Broker),
     (TRANSACTIONS_MIN_ISR, Owner::Broker),
-    (SHARE_FACTOR, Owner::Broker),
-    (SHARE_MIN_ISR, Owner::Broker),
+    (SHARE_TOPIC_FACTOR, Owner::Broker),
+    (SHARE_TOPIC_MIN_ISR, Owner::Broker),
     (DEFAULT_REPLICATION_FACTOR, Owner::Broker),
     (REPLICATION_FACTOR, Owner::Broker),
     (MIN_ISR, Owner::Broker),
@@ -182,13 +182,13 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
         .chain(aliases);
     spellings.find_map(|(spelling, name, owner)| {
         let prefix = key.strip_suffix(spelling)?;
-        (prefix.is_empty() || prefix_allows(prefix.strip_suffix('.')?, name, owner))
+        (prefix.is_empty() || is_valid_prefix(prefix.strip_suffix('.')?, name, owner))
             .then_some((name, owner))
     })
 }
 
 /// Whether a key that ends in a setting's name is that setting, given the dotted words before the name.
-fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
+fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
     let has_parent_word = words()
@@ -219,7 +219,7 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
 
 /// Whether the import evaluates a setting itself, instead of passing it to the simulator.
 pub fn is_outside_model(name: &str) -> bool {
-    matches!(name, CLIENT | CONTROLLED_SHUTDOWN | VOTERS) || INTERNAL_SETTINGS.contains(&name)
+    matches!(name, CLIENT | CONTROLLED_SHUTDOWN | VOTERS) || INTERNAL_TOPIC_SETTINGS.contains(&name)
 }
 
 /// Whether a setting's value can turn "safe" into "at risk".
@@ -282,7 +282,7 @@ pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
     let canonical = canonical_value(name, value);
     let is_factor = matches!(name, REPLICATION_FACTOR | DEFAULT_REPLICATION_FACTOR);
     let (is_valid, expected) = match name {
-        _ if is_factor || INTERNAL_SETTINGS.contains(&name) => (
+        _ if is_factor || INTERNAL_TOPIC_SETTINGS.contains(&name) => (
             value
                 .parse()
                 .is_ok_and(|count: usize| (1..=MAX_LISTED_REPLICAS).contains(&count)),

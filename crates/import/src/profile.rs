@@ -30,7 +30,7 @@ pub struct Profile {
 impl Profile {
     pub(crate) fn new(config: &Config, topic: &TopicSettings, partition: &Partition) -> Profile {
         let replicas = partition.replicas.len();
-        let mut query = config.query(topic);
+        let mut query = config.topic_query(topic);
         if partition.is_consistent() {
             query.set("replicas", &ids(&partition.replicas));
         } else {
@@ -111,7 +111,7 @@ impl Profile {
 
     /// The settings for a link to the "What if" page: those of [`Profile::ladder`], with `acks` and ELR stated because
     /// that page has other defaults for them.
-    pub fn what_if(&self) -> Option<Query> {
+    pub fn what_if_query(&self) -> Option<Query> {
         let (mut query, _) = self.ladder()?;
         for name in [ACKS, ELR] {
             query.set(name, &query.value(name));

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::finding::{PartitionHealth, described};
+use crate::finding::{PartitionHealth, described_partitions};
 use crate::keys::VOTERS;
 use crate::location::Location;
 use crate::node_values::NodeValues;
@@ -113,7 +113,7 @@ impl Quorum {
     /// Whether the quorum keeps its majority if `nodes` go down, in addition to the voters that are down already.
     pub fn majority_without(&self, nodes: &[u32]) -> Majority {
         if self.voters.is_empty() {
-            return self.unnamed_majority_without(nodes);
+            return self.majority_with_unlisted_voters(nodes);
         }
         let needed = self.voters.len() / 2 + 1;
         let remaining = || {
@@ -136,7 +136,7 @@ impl Quorum {
 
     /// [`Quorum::majority_without`] for an input that does not list the voters. Any broker may then be a voter, so the
     /// majority is certain only if at most one node is missing from a quorum of at least three.
-    fn unnamed_majority_without(&self, nodes: &[u32]) -> Majority {
+    fn majority_with_unlisted_voters(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;
         };
@@ -174,7 +174,7 @@ fn absent_brokers(
     let mut problems = reading.problems.iter();
     let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
     let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());
-    for (_, finding) in described(findings) {
+    for (_, finding) in described_partitions(findings) {
         let partition = &finding.partition;
         down.extend(&partition.offline);
         for id in &partition.replicas {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::answer::Assessment;
 use crate::cluster::Cluster;
-use crate::finding::{OutageImpact, PartitionHealth, Status, described};
+use crate::finding::{OutageImpact, PartitionHealth, Status, described_partitions};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::profile::Profile;
@@ -40,7 +40,7 @@ pub struct BrokerReport {
 
 impl BrokerReport {
     /// Whether a controlled shutdown and a crash have the same effects.
-    pub fn outages_agree(&self) -> bool {
+    pub fn stop_and_crash_agree(&self) -> bool {
         self.stop == self.crash
     }
 }
@@ -117,7 +117,7 @@ impl ImportReport {
 
     /// Whether the input has partition state, as opposed to only settings.
     pub fn has_partitions(&self) -> bool {
-        described(&self.findings).next().is_some()
+        described_partitions(&self.findings).next().is_some()
     }
 
     /// A scenario script, without a title, in which `brokers` go down. With no brokers it shows the partition as it is.

@@ -10,7 +10,7 @@ use crate::keys::{
     VOTERS,
 };
 
-type Paths = &'static [&'static str];
+type PathPatterns = &'static [&'static str];
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Software {
@@ -18,27 +18,27 @@ pub struct Software {
     /// The source code or documentation in which the software's behaviour was looked up.
     pub source: &'static str,
     /// The paths of the maps, lists and strings that hold settings under Kafka's own names.
-    configs: Paths,
+    configs: PathPatterns,
     /// The members of `configs` that are strings.
-    texts: Paths,
+    texts: PathPatterns,
     /// The members of `configs` that are lists of lines.
-    lists: Paths,
+    lists: PathPatterns,
     /// The software's own keys for broker and topic settings.
-    keys: Paths,
+    keys: PathPatterns,
     /// The software's own keys for client settings.
-    client_keys: Paths,
+    client_keys: PathPatterns,
     /// The prefixes under which it passes settings to a Java client by their own names.
-    client_configs: Paths,
+    client_configs: PathPatterns,
     /// The maps that define a topic.
-    topics: Paths,
+    topics: PathPatterns,
     /// The lists of environment variables that become broker settings.
-    variables: Paths,
+    variables: PathPatterns,
     /// The text between `KAFKA_` and the setting's name in those variables, such as `CFG_`.
     infix: &'static str,
     /// The settings whose variables also work without `infix`.
     aliases: &'static [&'static str],
     /// Keys that look like settings and are known to have no effect.
-    ignores: Paths,
+    ignores: PathPatterns,
     /// The defaults in which it differs from Kafka.
     pub defaults: &'static [(&'static str, &'static str)],
     /// Whether Kafka's defaults apply to the remaining broker settings. Otherwise they are unknown.
@@ -64,7 +64,7 @@ pub enum ValueType {
 }
 
 /// The empty base that the entries below extend.
-const BLANK: Software = Software {
+const EMPTY_BASE: Software = Software {
     name: "",
     source: "",
     configs: &[],
@@ -83,7 +83,7 @@ const BLANK: Software = Software {
     markers: &[],
 };
 
-const COMMANDS: Paths = &["command", "entrypoint", "args"];
+const COMMAND_PATHS: PathPatterns = &["command", "entrypoint", "args"];
 
 /// The values in the `server.properties` that Kafka ships as a sample.
 const SAMPLE_DEFAULTS: &[(&str, &str)] = &[
@@ -99,70 +99,70 @@ pub const KAFKA: Software = Software {
     source: "apache/kafka: KafkaConfig, ProducerConfig",
     configs: &[""],
     has_kafka_defaults: true,
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// A container that runs no broker, but may run Kafka's command-line tools.
 pub const TOOLS: Software = Software {
     name: "Kafka's tools",
     source: "apache/kafka: TopicCommand, ConfigCommand",
-    configs: COMMANDS,
-    ..BLANK
+    configs: COMMAND_PATHS,
+    ..EMPTY_BASE
 };
 
 /// A broker's container that starts from the user's `server.properties` instead of from its variables.
 pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     name: "A container with its own server.properties",
     source: "apache/kafka: Kafka.getPropsFromArgs; bitnami/charts: README.md, \"To 24.0.0\"",
-    configs: COMMANDS,
+    configs: COMMAND_PATHS,
     ignores: &["environment.kafka.*", "env.kafka.*"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// A ConfigMap, a Secret, or a container without a known image. It passes files and variables to one of the
 /// [`APPLICATIONS`].
-pub const PLATFORM: Software = BLANK;
+pub const PLATFORM: Software = EMPTY_BASE;
 
 // Images
 
-const IMAGE: Software = Software {
-    configs: COMMANDS,
+const IMAGE_BASE: Software = Software {
+    configs: COMMAND_PATHS,
     variables: &["environment", "env"],
     has_kafka_defaults: true,
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 pub const APACHE_IMAGE: Software = Software {
     name: "apache/kafka",
     source: "apache/kafka: KafkaDockerWrapper",
-    ..IMAGE
+    ..IMAGE_BASE
 };
 
 pub const CONFLUENT_IMAGE: Software = Software {
     name: "confluentinc/cp-kafka, cp-server",
     source: "confluentinc/kafka-images",
-    ..IMAGE
+    ..IMAGE_BASE
 };
 
 pub const CONFLUENT_LOCAL_IMAGE: Software = Software {
     name: "confluentinc/confluent-local",
     source: "confluentinc/kafka-images: configureDefaults",
     defaults: SAMPLE_DEFAULTS,
-    ..IMAGE
+    ..IMAGE_BASE
 };
 
 pub const WURSTMEISTER_IMAGE: Software = Software {
     name: "wurstmeister/kafka",
     source: "wurstmeister/kafka-docker: start-kafka.sh",
     defaults: SAMPLE_DEFAULTS,
-    ..IMAGE
+    ..IMAGE_BASE
 };
 
 pub const DEBEZIUM_IMAGE: Software = Software {
     name: "debezium/kafka",
     source: "debezium/container-images: docker-entrypoint.sh",
     defaults: SAMPLE_DEFAULTS,
-    ..IMAGE
+    ..IMAGE_BASE
 };
 
 pub const BITNAMI_IMAGE_3: Software = Software {
@@ -177,7 +177,7 @@ pub const BITNAMI_IMAGE_3: Software = Software {
         VOTERS,
     ],
     defaults: SAMPLE_DEFAULTS,
-    ..IMAGE
+    ..IMAGE_BASE
 };
 
 pub const BITNAMI_IMAGE_4: Software = Software {
@@ -206,7 +206,7 @@ pub const STRIMZI: Software = Software {
     source: "strimzi/strimzi-kafka-operator: KafkaClusterSpec, KafkaConfiguration, KafkaTopicSpec",
     configs: &["spec.kafka.config"],
     has_kafka_defaults: true,
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 pub const STRIMZI_NODE_POOL: Software = Software {
@@ -231,14 +231,14 @@ pub const STRIMZI_CONNECT: Software = Software {
         "spec.config.producer.override",
         "spec.mirrors.*.connector.config.producer.override",
     ],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 pub const STRIMZI_BRIDGE: Software = Software {
     name: "Strimzi's HTTP bridge",
     source: "strimzi/strimzi-kafka-operator: KafkaBridgeProducerSpec",
     client_configs: &["spec.producer.config"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// Confluent's operator generates settings of its own, so those that a resource omits are unknown.
@@ -249,7 +249,7 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     lists: &["spec.config.overrides.server"],
     keys: &["spec.replicas"],
     topics: &[""],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// The defaults that Confluent's operator applies to a cluster with this many brokers.
@@ -266,7 +266,7 @@ pub fn confluent_operator_defaults(brokers: usize) -> &'static [(&'static str, &
 
 // Helm charts
 
-const BITNAMI_CHART: Software = Software {
+const BITNAMI_CHART_BASE: Software = Software {
     source: "bitnami/charts: kafka/values.yaml, README.md, configmap.yaml",
     keys: &["provisioning.topics.replication.factor"],
     topics: &["provisioning.topics"],
@@ -283,7 +283,7 @@ const BITNAMI_CHART: Software = Software {
         "broker.extra.config.*",
     ],
     has_kafka_defaults: true,
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 pub const BITNAMI_CHART_23: Software = Software {
@@ -300,7 +300,7 @@ pub const BITNAMI_CHART_23: Software = Software {
     variables: &["extra.env.vars"],
     infix: "CFG_",
     defaults: SAMPLE_DEFAULTS,
-    ..BITNAMI_CHART
+    ..BITNAMI_CHART_BASE
 };
 
 pub const BITNAMI_CHART_24: Software = Software {
@@ -319,7 +319,7 @@ pub const BITNAMI_CHART_24: Software = Software {
         "kraft.controller.quorum.voters",
         "provisioning.topics.replication.factor",
     ],
-    ..BITNAMI_CHART
+    ..BITNAMI_CHART_BASE
 };
 
 pub const BITNAMI_CHART_32: Software = Software {
@@ -333,7 +333,7 @@ pub const BITNAMI_CHART_32: Software = Software {
         "broker.override.configuration",
         "provisioning.topics.config",
     ],
-    ..BITNAMI_CHART
+    ..BITNAMI_CHART_BASE
 };
 
 /// Before chart 32, `config` replaces the whole file that the chart would write.
@@ -346,7 +346,7 @@ pub const BITNAMI_CHART_WITH_CONFIG: Software = Software {
         "provisioning.topics.config",
     ],
     texts: &["config", "controller.config", "broker.config"],
-    ..BITNAMI_CHART
+    ..BITNAMI_CHART_BASE
 };
 
 pub const CP_HELM: Software = Software {
@@ -355,7 +355,7 @@ pub const CP_HELM: Software = Software {
     configs: &["configuration.overrides"],
     variables: &["custom.env"],
     has_kafka_defaults: true,
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 // Terraform and CloudFormation
@@ -366,7 +366,7 @@ pub const MSK: Software = Software {
     source: "AWS: \"Default Amazon MSK configuration\"",
     configs: &["server.properties"],
     texts: &["server.properties"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// MSK's defaults for a cluster in this number of availability zones. Express brokers count as tiered storage.
@@ -386,7 +386,7 @@ pub const TERRAFORM_TOPIC: Software = Software {
     configs: &["config"],
     keys: &["replication.factor"],
     topics: &[""],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 pub const AIVEN_TOPIC: Software = Software {
@@ -398,7 +398,7 @@ pub const AIVEN_TOPIC: Software = Software {
         "config.unclean.leader.election.enable",
     ],
     topics: &[""],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// The defaults are Confluent Cloud's, whose replication factor cannot be changed.
@@ -409,7 +409,7 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
     configs: &["config"],
     topics: &[""],
     defaults: &[(DEFAULT_REPLICATION_FACTOR, "3"), (keys::MIN_ISR, "2")],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 // Clients and frameworks
@@ -445,7 +445,7 @@ const SPRING: Software = Software {
         "spring.kafka.consumer.properties.*",
         "spring.kafka.properties.min.insync.replicas",
     ],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// Cloud Stream's default `acks` was 1 up to 5.0.1 and has been `all` since, and its files do not show the version. A
@@ -466,7 +466,7 @@ const CLOUD_STREAM: Software = Software {
         "spring.cloud.stream.kafka.*.producer.configuration",
     ],
     topics: &["spring.cloud.stream.kafka.*.topic"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 pub const QUARKUS: Software = Software {
@@ -480,7 +480,7 @@ pub const QUARKUS: Software = Software {
     ],
     defaults: &[(keys::ACKS, "1")],
     markers: &["mp.messaging", "MP_MESSAGING", "outgoing:", "quarkus"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// The config of a Connect worker or of a connector. Connect's producers default to `acks=all`.
@@ -489,7 +489,7 @@ const CONNECT: Software = Software {
     source: "apache/kafka: Worker.baseProducerConfigs",
     client_configs: &["producer", "producer.override", "config.producer.override"],
     markers: &[".converter", "offset.storage.", "producer.override."],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 const STREAMS: Software = Software {
@@ -497,7 +497,7 @@ const STREAMS: Software = Software {
     source: "apache/kafka: StreamsConfig",
     client_configs: &["producer"],
     markers: &["application.id"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// MirrorMaker's default replication factor applies to the topics that it copies.
@@ -509,7 +509,7 @@ pub const MIRROR_MAKER: Software = Software {
     client_configs: &["*.producer"],
     defaults: &[(keys::REPLICATION_FACTOR, "2")],
     markers: &["clusters=", "clusters =", "MirrorSourceConnector"],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// The client libraries' defaults are in `highwater_core::clients`.
@@ -522,7 +522,7 @@ pub const LIBRARIES: Software = Software {
         "request.required.acks",
         "enable.idempotence",
     ],
-    ..BLANK
+    ..EMPTY_BASE
 };
 
 /// A key in the input, and the setting that it resembles.
@@ -550,7 +550,7 @@ pub fn join(parent: &str, path: &str) -> String {
     [parent, dot, path].concat()
 }
 
-fn matches_any(patterns: Paths, path: &str) -> bool {
+fn matches_any(patterns: PathPatterns, path: &str) -> bool {
     patterns
         .iter()
         .any(|pattern| match pattern.split_once('*') {
@@ -562,7 +562,7 @@ fn matches_any(patterns: Paths, path: &str) -> bool {
 impl Software {
     pub fn usage(&self, key: &InputKey) -> Usage {
         if is_variable(key.text) && matches_any(self.variables, key.parent) {
-            return if !key.is_for_client && self.maps_variable(key.text, key.setting) {
+            return if !key.is_for_client && self.maps_variable_to_setting(key.text, key.setting) {
                 Usage::Read
             } else {
                 Usage::Ignored
@@ -619,7 +619,7 @@ impl Software {
     }
 
     /// Whether this environment variable becomes the broker setting.
-    fn maps_variable(&self, variable: &str, setting: &str) -> bool {
+    fn maps_variable_to_setting(&self, variable: &str, setting: &str) -> bool {
         let names_setting = |rest: &str| rest.replace('_', ".").eq_ignore_ascii_case(setting);
         variable.strip_prefix("KAFKA_").is_some_and(|rest| {
             rest.strip_prefix(self.infix).is_some_and(names_setting)

@@ -14,7 +14,7 @@ use crate::setting::Origin;
 const MAX_EXAMPLES: usize = 3;
 /// The limit on missing brokers that get a sentence each. Above it they share one sentence, except for a broker that is
 /// missing at least twice as often as the next.
-const MAX_BROKERS: usize = 2;
+const MAX_SEPARATE_BROKERS: usize = 2;
 
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,13 +51,13 @@ pub struct ImportSummary {
 impl ImportSummary {
     /// Summarizes the answer about the shutdown `stop`, or without one, about the crash of any one node.
     pub fn new(report: &ImportReport, stop: Option<&PlannedStop>) -> ImportSummary {
-        let affected = affected(report, stop);
+        let affected = affected_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
-        let mut causes = missing_brokers(report, &findings);
+        let mut causes = missing_broker_causes(report, &findings);
         causes.extend(replication_causes(report, &findings));
         match stop {
             Some(stop) => {
-                causes.extend(stop_causes(stop, &findings));
+                causes.extend(shutdown_causes(stop, &findings));
                 let explains_most = |cause: &CommonCause| match cause {
                     CommonCause::StoppedTogether(count) => 2 * count > findings.len(),
                     _ => false,
@@ -71,7 +71,7 @@ impl ImportSummary {
         }
         ImportSummary {
             causes,
-            examples: examples(report, &affected),
+            examples: example_indexes(report, &affected),
         }
     }
 }
@@ -92,7 +92,7 @@ fn unclean_cause(report: &ImportReport) -> CommonCause {
 }
 
 /// The partitions that are, or may be, at risk, worst first.
-fn affected(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
+fn affected_indexes(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();
         groups
@@ -124,7 +124,7 @@ fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> 
     })
 }
 
-fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
+fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
     #[derive(Default)]
     struct MissingCount {
         affected: usize,
@@ -155,7 +155,7 @@ fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<
     let dominates =
         matches!(&brokers[..], [(_, first), (_, second), ..] if first.all >= 2 * second.all);
     let named = match brokers.len() {
-        count @ ..=MAX_BROKERS => count,
+        count @ ..=MAX_SEPARATE_BROKERS => count,
         _ => usize::from(dominates),
     };
     let others = Vec::from_iter(brokers.drain(named..).map(|(id, _)| id));
@@ -197,7 +197,7 @@ fn replication_causes(
         .chain(names(no_spare).map(CommonCause::NoSpareReplica))
 }
 
-fn stop_causes(
+fn shutdown_causes(
     stop: &PlannedStop,
     affected: &[&PartitionHealth],
 ) -> impl Iterator<Item = CommonCause> {
@@ -217,7 +217,7 @@ fn stop_causes(
         .chain(loses_latest.then_some(CommonCause::AbruptStop))
 }
 
-fn examples(report: &ImportReport, affected: &[usize]) -> Vec<usize> {
+fn example_indexes(report: &ImportReport, affected: &[usize]) -> Vec<usize> {
     // An invented partition is worth showing only if it is known to be at risk.
     let candidates = affected.iter().copied().filter(|index| {
         let finding = &report.findings[*index];

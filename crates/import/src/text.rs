@@ -17,13 +17,13 @@ use crate::profile::Profile;
 use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::setting::Origin;
-pub use answer::{answer, assumptions, choices, headline, how_to_find, premises, question, reason};
-pub use location::location;
+pub use answer::{answer_label, assumptions, choices, headline, how_to_find, premises, question_for_setting, describe_reason};
+pub use location::format_location;
 pub use next_step::{how_to_find_racks, next_step, next_steps};
 pub use problem::{error, problem};
-pub use quorum::quorum;
+pub use quorum::describe_quorum;
 pub use summary::{
-    cause, cause_label, located_reason, scope, some_ids, warnings, warnings_by_kind, zone,
+    describe_cause, cause_label, located_reason, describe_evidence, format_first_ids, warnings, warnings_by_kind, describe_zone_loss,
     zone_coverage,
 };
 
@@ -47,7 +47,7 @@ pub fn status(text: &Text, status: Status) -> (String, String) {
 }
 
 /// Describes the effect of an outage on `n` partitions, including their number.
-pub fn effect(text: &Text, effect: OutageEffect, n: usize) -> String {
+pub fn describe_effect(text: &Text, effect: OutageEffect, n: usize) -> String {
     match effect {
         OutageEffect::LosesCommitted => say!(text, ImpactLosesCommitted, n),
         OutageEffect::Offline => say!(text, ImpactOffline, n),
@@ -61,7 +61,7 @@ pub fn effect(text: &Text, effect: OutageEffect, n: usize) -> String {
 }
 
 /// A partition's state in the notation of `kafka-topics.sh`.
-pub fn state(report: &ImportReport, finding: &PartitionHealth) -> String {
+pub fn format_partition_state(report: &ImportReport, finding: &PartitionHealth) -> String {
     let list = |brokers: &[u32]| match brokers {
         [] => "none".to_owned(),
         _ => ids(brokers),
@@ -123,7 +123,7 @@ pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) ->
 }
 
 /// The settings that distinguish a profile.
-pub fn profile(text: &Text, profile: &Profile) -> String {
+pub fn describe_profile(text: &Text, profile: &Profile) -> String {
     let settings = [
         (keys::REPLICATION_FACTOR, profile.replicas.to_string()),
         (keys::ACKS, profile.query.value(keys::ACKS)),
@@ -147,7 +147,7 @@ pub fn some_names(text: &Text, mut names: impl ExactSizeIterator<Item = String>)
 }
 
 /// The formats that were recognized.
-pub fn formats(text: &Text, report: &ImportReport) -> String {
+pub fn describe_formats(text: &Text, report: &ImportReport) -> String {
     let name = |format: &Format| match format {
         Format::Describe => "kafka-topics.sh --describe".to_owned(),
         Format::Kcat => "kcat -L".to_owned(),
@@ -168,7 +168,7 @@ pub fn formats(text: &Text, report: &ImportReport) -> String {
 }
 
 /// The entries of the checkpoint file, newest first.
-pub fn epochs(text: &Text, report: &ImportReport) -> Option<String> {
+pub fn describe_epochs(text: &Text, report: &ImportReport) -> Option<String> {
     let (at, epochs) = report.epochs.as_ref()?;
     let entries = some_names(
         text,
@@ -180,22 +180,22 @@ pub fn epochs(text: &Text, report: &ImportReport) -> Option<String> {
     Some(say!(
         text,
         ImportEpochs,
-        place = location(text, report, *at),
+        place = format_location(text, report, *at),
         names = entries
     ))
 }
 
 /// Describes where a setting's value comes from.
-pub fn origin(text: &Text, report: &ImportReport, name: &str, origin: Origin) -> String {
+pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: Origin) -> String {
     match origin {
-        Origin::Read(at) => location(text, report, at),
-        Origin::Inferred(at) => say!(text, ImportInferred, place = location(text, report, at)),
+        Origin::Read(at) => format_location(text, report, at),
+        Origin::Inferred(at) => say!(text, ImportInferred, place = format_location(text, report, at)),
         Origin::Default if name == keys::VERSION => say!(text, ImportNewest),
         Origin::Default => say!(text, ImportDefault),
         Origin::SoftwareDefault(at) => say!(
             text,
             ImportSoftwareDefault,
-            place = location(text, report, at)
+            place = format_location(text, report, at)
         ),
         Origin::Typical => say!(text, ImportTypical),
         Origin::Unknown => say!(text, ImportNotShown),
@@ -206,7 +206,7 @@ pub fn origin(text: &Text, report: &ImportReport, name: &str, origin: Origin) ->
 /// Explains why a profile has no failure ladder.
 pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
-        answer::depends_on(text, keys::REPLICATION_FACTOR)
+        answer::describe_unknown_setting(text, keys::REPLICATION_FACTOR)
     } else {
         status(text, Status::NotSimulated).1
     }

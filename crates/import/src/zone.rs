@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::Cluster;
-use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, described};
+use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, described_partitions};
 use crate::impacts::impacts;
 use crate::profile::Profile;
 use crate::quorum::Majority;
@@ -29,7 +29,7 @@ pub struct Zone {
 
 impl Zone {
     /// Whether the zone's loss would or might make a partition unavailable, or cost the quorum its majority.
-    pub fn stops_anything(&self) -> bool {
+    pub fn may_cause_outage(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
     }
 
@@ -43,7 +43,7 @@ impl Zone {
 }
 
 /// Checks every zone, and returns the worst first.
-pub(crate) fn check(
+pub(crate) fn simulate_zone_losses(
     findings: &[PartitionHealth],
     profiles: &[Profile],
     cluster: &Cluster,
@@ -55,7 +55,7 @@ pub(crate) fn check(
     if zones.is_empty() {
         return Vec::new();
     }
-    for (index, finding) in described(findings) {
+    for (index, finding) in described_partitions(findings) {
         let racks = finding.partition.replicas.iter();
         for rack in racks.filter_map(|id| cluster.racks.get(id)) {
             let (_, hosted) = zones.entry(rack).or_default();

@@ -36,14 +36,14 @@ pub struct Advice {
     pub costs: Vec<(RowChange, Incident)>,
 }
 
-pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec<Advice> {
+pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec<Advice> {
     let loss = report.ladder.first_loss().zip(report.ladder.fix.clone());
     let loss = loss.map(|(failure, change)| (failure.into(), AdviceGoal::Loss, change));
     let outage = [Incident::Zone, Incident::Crash]
         .into_iter()
         // No advice about zones is given while some broker's zone is unknown.
         .filter(|incident| {
-            !incident.is_of_zone() || layout::brokers_without_rack(cluster).is_empty()
+            !incident.is_zone_failure() || layout::brokers_without_rack(cluster).is_empty()
         })
         .find_map(|incident| {
             let is_listed = report.rows.iter().any(|row| row.incident == incident);
@@ -77,9 +77,9 @@ pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec
 /// Whether writes resume in every variant of the failure. For the loss of a zone, it also requires that no zone can
 /// acknowledge a record alone.
 fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
-    let resumes = |script: &String| Simulated::of(script).is_some_and(|run| !run.stays_stopped());
+    let resumes = |script: &String| Simulated::of(script).is_some_and(|run| !run.writes_stay_stopped());
     (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())
-        && scripts::variants(incident, cluster).iter().all(resumes)
+        && scripts::variant_scripts(incident, cluster).iter().all(resumes)
 }
 
 /// The changes that the ladder tries against a loss, extended with a broker and a rack for each new replica.
@@ -89,7 +89,7 @@ pub(super) fn loss_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Se
             change.remove("replication.factor");
             change = change.with(&layout::reassignment(cluster, 3, false));
         }
-        let (change, new) = make_explicit(query, cluster, change)?;
+        let (change, new) = normalize_change(query, cluster, change)?;
         Some((change, new.settings().clone()))
     };
     let candidates = fix::candidates(cluster.settings()).into_iter();
@@ -106,7 +106,7 @@ fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec
     let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
         for (change, new) in all.clone() {
             for option in options(&new) {
-                let found = make_explicit(query, cluster, change.with(&option));
+                let found = normalize_change(query, cluster, change.with(&option));
                 let is_new = |(_, new): &(Query, Script)| all.iter().all(|(_, old)| old != new);
                 if let Some(found) = found.filter(is_new) {
                     all.push(found);
@@ -149,7 +149,7 @@ fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec
 
 /// Removes a redundant `brokers` from a change, and adds the main settings that it alters indirectly. Returns it with
 /// the resulting cluster, or `None` if that cluster is invalid.
-fn make_explicit(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
+fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;
     if change.has("brokers") {

@@ -55,7 +55,7 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
             (Some(false), Some(true)) => Some(RowChange::AllowsLoss),
             _ => None,
         };
-        let all = of_data.into_iter().chain(service_changes(old, new));
+        let all = of_data.into_iter().chain(write_and_read_changes(old, new));
         effects.extend(all.map(|effect| (effect, old.incident)));
     }
     effects.sort_by_key(|(effect, _)| *effect);
@@ -69,7 +69,7 @@ fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
         return Some(true);
     }
     let Some(rung) = row.incident.deciding_search(ladder) else {
-        return row.incident.is_of_zone().then_some(false);
+        return row.incident.is_zone_failure().then_some(false);
     };
     match ladder.rung(rung).outcome {
         Some(Outcome::Violated { .. }) => Some(true),
@@ -78,8 +78,8 @@ fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     }
 }
 
-fn service_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
-    let (Some([old_writes, old_reads]), Some([writes, reads])) = (delays(old), delays(new)) else {
+fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
+    let (Some([old_writes, old_reads]), Some([writes, reads])) = (write_and_read_delays(old), write_and_read_delays(new)) else {
         return Vec::new();
     };
     let is_endless = |delay: Millis| delay.0 == u64::MAX;
@@ -99,10 +99,10 @@ fn service_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
 }
 
 /// The times that a row's Writes and Reads cells show.
-fn delays(row: &WhatIfRow) -> Option<[Millis; 2]> {
+fn write_and_read_delays(row: &WhatIfRow) -> Option<[Millis; 2]> {
     let run = Simulated::of(&row.script)?;
     Some([Part::Writes, Part::Reads].map(|part| {
-        let other = row.worst_for(part).and_then(Simulated::of);
+        let other = row.worst_script_for(part).and_then(Simulated::of);
         other.as_ref().unwrap_or(&run).delay(part)
     }))
 }

@@ -62,7 +62,7 @@ impl Incident {
     }
 
     /// Whether this is a failure of a whole zone.
-    pub fn is_of_zone(self) -> bool {
+    pub fn is_zone_failure(self) -> bool {
         matches!(self, Incident::Zone | Incident::Split)
     }
 
@@ -91,7 +91,7 @@ impl Incident {
                 Some(Outcome::Safe) => 3,
                 Some(_) => 2,
             });
-        worst.filter(|rung| !self.is_of_zone() || outcome(rung) != Some(&Outcome::Safe))
+        worst.filter(|rung| !self.is_zone_failure() || outcome(rung) != Some(&Outcome::Safe))
     }
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::incident::Incident;
 use super::scripts::{recovery_time, with_preferred_leader};
 use super::simulated::Simulated;
-use crate::layout::{brokers_without_rack, list, replicas_by_zone};
+use crate::layout::{brokers_without_rack, format_ids, replicas_by_zone};
 
 /// The outcome for a record that is acknowledged while the followers in other zones lag. Each `String` is a script that
 /// shows the outcome.
@@ -87,7 +87,7 @@ fn lagging_script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId])
     let steps = if outside.is_empty() {
         fault
     } else {
-        let outside = list(&outside);
+        let outside = format_ids(&outside);
         format!(
             "then pause-fetch {outside}\nthen produce\nafter {pause} produce\n{fault}after 0ms resume-fetch {outside}\n"
         )

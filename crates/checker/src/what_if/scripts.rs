@@ -10,7 +10,7 @@ use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter, time};
 
 use super::incident::Incident;
-use crate::layout::list;
+use crate::layout::format_ids;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
@@ -19,14 +19,14 @@ pub const RESTART_TIME: Millis = Millis(10_000);
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
-pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
+pub fn variant_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     let scripts = fault_scripts(incident, cluster).into_iter();
     scripts.map(make_failed_voter_active).collect()
 }
 
 /// The scripts in which a zone is blackholed instead of crashing.
-pub fn silent_zones(cluster: &Script) -> Vec<String> {
-    let scripts = zone_failures(cluster, "blackhole").into_iter();
+pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
+    let scripts = zone_failure_scripts(cluster, "blackhole").into_iter();
     scripts.map(make_failed_voter_active).collect()
 }
 
@@ -46,13 +46,13 @@ fn make_failed_voter_active(text: String) -> String {
 
 fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     let of_each = |brokers: &[BrokerId], verb: &str| {
-        let script = |broker| probe_script(cluster, "", &[format!("{verb} {broker}")]);
+        let script = |broker| script_with_sends(cluster, "", &[format!("{verb} {broker}")]);
         Vec::from_iter(brokers.iter().map(script))
     };
     let fail_each_broker = |verb| of_each(&representative_brokers(cluster), verb);
     let replicas = &cluster.settings().replicas;
     match incident {
-        Incident::Restart => vec![rolling_restart(cluster)],
+        Incident::Restart => vec![rolling_restart_script(cluster)],
         Incident::Crash => fail_each_broker("kill"),
         // A machine without power does not respond. The loss of its unflushed records matters only after a restart,
         // which the exhaustive searches cover.
@@ -65,16 +65,16 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
                 .concat()
         }
         Incident::Two => (representative_pairs(cluster).iter())
-            .flat_map(|pair| in_both_orders(cluster, pair, &format!("kill {}", list(pair))))
+            .flat_map(|pair| scripts_for_both_expiry_orders(cluster, pair, &format!("kill {}", format_ids(pair))))
             .collect(),
-        Incident::Zone => zone_failures(cluster, "kill"),
-        Incident::Split => extend_past_metadata_refresh(zone_failures(cluster, "isolate")),
+        Incident::Zone => zone_failure_scripts(cluster, "kill"),
+        Incident::Split => extend_past_metadata_refresh(zone_failure_scripts(cluster, "isolate")),
         Incident::NetworkPartition => extend_past_metadata_refresh(fail_each_broker("isolate")),
         Incident::CrashesAndPowerLoss => {
             let crashed = replicas[1..].iter().take(2);
             let mut faults = Vec::from_iter(crashed.map(|broker| format!("kill {broker}")));
             faults.push(format!("blackhole {}", replicas[0]));
-            vec![probe_script(cluster, "", &faults)]
+            vec![script_with_sends(cluster, "", &faults)]
         }
     }
 }
@@ -82,7 +82,7 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
 /// Fails each zone with `verb`, once with the leader inside it and once with the leader elsewhere.
 ///
 /// A zone's failure may begin with any one of its brokers, so the failures of single brokers are included too.
-fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
+fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     let mut scripts = Vec::new();
     for zone in cluster.placement().zones() {
         let brokers = cluster.placement().brokers_in(zone);
@@ -90,7 +90,7 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
             let mut replicas = cluster.settings().replicas.iter();
             if let Some(&leader) = replicas.find(|broker| brokers.contains(broker) == is_inside) {
                 let fault = format!("{verb} zone:{zone}");
-                scripts.extend(in_both_orders(
+                scripts.extend(scripts_for_both_expiry_orders(
                     &with_preferred_leader(cluster, leader),
                     &brokers,
                     &fault,
@@ -100,8 +100,8 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
     }
     let mut in_zones = brokers_with_roles(cluster);
     in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
-    for broker in unique_by_key(in_zones, |broker| roles(cluster, *broker)) {
-        scripts.push(probe_script(cluster, "", &[format!("{verb} {broker}")]));
+    for broker in unique_by_key(in_zones, |broker| role_flags(cluster, *broker)) {
+        scripts.push(script_with_sends(cluster, "", &[format!("{verb} {broker}")]));
     }
     scripts
 }
@@ -112,7 +112,7 @@ pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     replicas.sort_by_key(|broker| *broker != leader);
     let kept = ["brokers", "broker.rack", "consumer.reads.from", VOTERS]
         .map(|name| (name, cluster.get(name).unwrap_or_default()));
-    let replicas = list(&replicas);
+    let replicas = format_ids(&replicas);
     let pairs = kept.iter().map(|(name, value)| (*name, value.as_str()));
     let mut moved = cluster.clone();
     // Only the order of the replicas changes, which cannot be invalid.
@@ -135,7 +135,7 @@ pub fn recovery_time(settings: &Settings) -> Millis {
 
 /// Returns a script that sends a record before `faults`, one just after them, and one when the cluster should have
 /// recovered. `prelude` has steps to run first.
-pub fn probe_script(cluster: &Script, prelude: &str, faults: &[String]) -> String {
+pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> String {
     // The faults wait until the followers have learned the HW. Otherwise a consumer could be ahead of the new leader's
     // HW, get empty responses at once, and poll until the run reaches its event limit.
     let at = time::print(cluster.settings().replica_fetch_wait_max.plus(Millis(100)));
@@ -148,13 +148,13 @@ pub fn probe_script(cluster: &Script, prelude: &str, faults: &[String]) -> Strin
 
 /// Returns a script for `fault`, in which the session of the lowest id in `brokers` expires first. With several brokers,
 /// adds one that delays that broker's heartbeats, because Kafka expires sessions in no fixed order.
-fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<String> {
+fn scripts_for_both_expiry_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<String> {
     let mut preludes = vec![String::new()];
     if let (Some(lowest), 2..) = (brokers.iter().min(), brokers.len()) {
         let latency = time::print(cluster.settings().link_latency.plus(Millis(1)));
         preludes.push(format!("at 0ms slow {lowest} controller {latency}\n"));
     }
-    let script = |prelude: &String| probe_script(cluster, prelude, &[fault.to_owned()]);
+    let script = |prelude: &String| script_with_sends(cluster, prelude, &[fault.to_owned()]);
     preludes.iter().map(script).collect()
 }
 
@@ -171,9 +171,9 @@ fn extend_past_metadata_refresh(scripts: Vec<String>) -> Vec<String> {
     scripts.into_iter().map(extended).collect()
 }
 
-fn rolling_restart(cluster: &Script) -> String {
+fn rolling_restart_script(cluster: &Script) -> String {
     let replicas = &cluster.settings().replicas;
-    let (down, all) = (time::print(RESTART_TIME), list(replicas));
+    let (down, all) = (time::print(RESTART_TIME), format_ids(replicas));
     let restart = |broker| {
         format!(
             "then stop {broker}\nafter 0ms produce\nafter {down} start {broker}\nafter 0ms await-isr {all}\n"
@@ -185,7 +185,7 @@ fn rolling_restart(cluster: &Script) -> String {
 
 /// Whether a broker is the preferred leader, a replica, a voter and the consumer's read replica. Failing brokers with
 /// the same roles has the same effect.
-fn roles(cluster: &Script, broker: BrokerId) -> [bool; 4] {
+fn role_flags(cluster: &Script, broker: BrokerId) -> [bool; 4] {
     let settings = cluster.settings();
     [
         settings.replicas[0] == broker,
@@ -205,14 +205,14 @@ fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
         .brokers
         .iter()
         .filter(|id| !settings.replicas.contains(id));
-    let spare = spare.filter(|id| roles(cluster, **id).contains(&true));
+    let spare = spare.filter(|id| role_flags(cluster, **id).contains(&true));
     settings.replicas.iter().chain(spare).copied().collect()
 }
 
 /// One broker for each combination of roles.
 fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
     unique_by_key(brokers_with_roles(cluster), |broker| {
-        roles(cluster, *broker)
+        role_flags(cluster, *broker)
     })
 }
 
@@ -228,7 +228,7 @@ fn representative_pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
     };
     let all = (0..brokers.len()).flat_map(with_later).collect();
     unique_by_key(all, |pair: &Vec<BrokerId>| {
-        [roles(cluster, pair[0]), roles(cluster, pair[1])]
+        [role_flags(cluster, pair[0]), role_flags(cluster, pair[1])]
     })
 }
 

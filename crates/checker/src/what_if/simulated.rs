@@ -27,7 +27,7 @@ impl Simulated {
     /// Simulates one fault, such as `kill 1`, with the same sends as the table's rows. Returns `None` if `step` is
     /// invalid.
     pub fn of_fault(cluster: &Script, step: &str) -> Option<Simulated> {
-        Simulated::of(&super::scripts::probe_script(
+        Simulated::of(&super::scripts::script_with_sends(
             cluster,
             "",
             &[step.to_owned()],
@@ -54,7 +54,7 @@ impl Simulated {
             Part::Writes => self.answer.writes.delay(),
             _ if self.hides_new_records() => stop.max(HIDDEN_RECORDS_DELAY),
             // While writes stay stopped, the unacknowledged record is unreadable too, which is not a delay of reads.
-            _ if self.stays_stopped() => stop,
+            _ if self.writes_stay_stopped() => stop,
             _ => reads.delay(),
         }
     }
@@ -62,11 +62,11 @@ impl Simulated {
     /// Whether records are acknowledged, but consumers do not get them.
     pub fn hides_new_records(&self) -> bool {
         let late = self.answer.reads.late();
-        !self.stays_stopped() && !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
+        !self.writes_stay_stopped() && !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
     }
 
     /// Whether writes are still stopped at the end.
-    pub fn stays_stopped(&self) -> bool {
+    pub fn writes_stay_stopped(&self) -> bool {
         self.answer.writes.is_still_stopped()
     }
 
@@ -78,7 +78,7 @@ impl Simulated {
 
 /// Returns the script with the worst answer, ranked by loss, then by the delay of writes, then by that of reads. Also
 /// returns the scripts that are worse than it for writes alone and for reads alone, if there are any.
-pub(super) fn worst(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
+pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
     let measure = |script: &String| {
         let run = Simulated::of(script)?;
         let delays = [Part::Writes, Part::Reads].map(|part| run.delay(part));

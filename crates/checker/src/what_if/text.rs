@@ -9,15 +9,15 @@ use highwater_i18n::arg::list;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, kafka_names, say};
 
-pub use advice::{AdviceText, advice, no_fix};
+pub use advice::{AdviceText, describe_advice, describe_no_fix};
 pub use row::{CellText, NoteText, RowText};
-pub use scope::{caveats, defaults, settings, warnings};
+pub use scope::{caveats, describe_defaults, describe_settings, warnings};
 
 use super::scripts::RESTART_TIME;
 use super::{Incident, RowChange};
 
 /// The translated name of a failure, which labels its row.
-pub fn name(text: &Text, incident: Incident) -> String {
+pub fn incident_name(text: &Text, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestart),
         Incident::Crash => say!(text, WhatIfCrash),
@@ -33,7 +33,7 @@ pub fn name(text: &Text, incident: Incident) -> String {
 }
 
 /// One sentence that defines a failure.
-pub fn help(text: &Text, cluster: &Script, incident: Incident) -> String {
+pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_TIME)),
         Incident::Crash => say!(text, RungOneCrashHelp),
@@ -53,7 +53,7 @@ pub fn help(text: &Text, cluster: &Script, incident: Incident) -> String {
 
 /// Describes which of the settings in `names` differ between two clusters, and the effects on the table. `None` if none
 /// differs.
-pub fn change<'a>(
+pub fn describe_settings_change<'a>(
     text: &Text,
     names: impl Iterator<Item = &'a str>,
     [before, after]: [&Script; 2],
@@ -62,7 +62,7 @@ pub fn change<'a>(
     let changed = Vec::from_iter(names.filter_map(|name| {
         let value = after.get(name);
         // `client` is the only setting that can lack a value, which means the Java client.
-        (before.get(name) != value).then(|| setting(text, name, value.as_deref().unwrap_or("java")))
+        (before.get(name) != value).then(|| format_setting(text, name, value.as_deref().unwrap_or("java")))
     }));
     (!changed.is_empty()).then_some(())?;
     let mut sentences = effect_sentences(text, effects);
@@ -74,7 +74,7 @@ pub fn change<'a>(
 }
 
 /// Formats a setting with Kafka's name for it. For ELR, the text has both "ELR" and the feature flag.
-fn setting(text: &Text, name: &str, value: &str) -> String {
+fn format_setting(text: &Text, name: &str, value: &str) -> String {
     let words = kafka_names::setting(text, name, value);
     match (name, value) {
         ("eligible.leader.replicas", "on") => say!(text, WhatIfElrOn, feature = words),
@@ -87,7 +87,7 @@ fn setting(text: &Text, name: &str, value: &str) -> String {
 fn effect_sentences(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
     let sentence = |rows: &[(RowChange, Incident)]| {
         let quoted =
-            |(_, row): &(RowChange, Incident)| say!(text, WhatIfQuoted, name = name(text, *row));
+            |(_, row): &(RowChange, Incident)| say!(text, WhatIfQuoted, name = incident_name(text, *row));
         let list = list(text, rows.iter().map(quoted).collect());
         match rows[0].0 {
             RowChange::PreventsLoss => say!(text, WhatIfPreventsLoss, list),

@@ -97,11 +97,11 @@ fn row(report: &WhatIfReport, incident: Incident) -> Option<&WhatIfRow> {
 
 /// The time in a Writes or Reads cell.
 fn delay(row: &WhatIfRow, part: Part) -> Millis {
-    let script = row.worst_for(part).unwrap_or(&row.script);
+    let script = row.worst_script_for(part).unwrap_or(&row.script);
     Simulated::of(script).expect("a valid script").delay(part)
 }
 
-fn stays_stopped(row: &WhatIfRow) -> bool {
+fn writes_stay_stopped(row: &WhatIfRow) -> bool {
     delay(row, Part::Writes) == Millis(u64::MAX)
 }
 
@@ -125,7 +125,7 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
         }
         AdviceGoal::Outage => {
-            assert!(!stays_stopped(promised), "{advice:?}");
+            assert!(!writes_stay_stopped(promised), "{advice:?}");
             let is_spread = promised.lagging == Some(Lagging::Spread);
             assert_eq!(is_spread, advice.incident == Incident::Zone, "{advice:?}");
         }
@@ -138,7 +138,7 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
         let is_worse = |part| {
             PartChange::of_durations(delay(old, part), delay(new, part)) == PartChange::Worse
         };
-        let of_writes = match stays_stopped(new) {
+        let of_writes = match writes_stay_stopped(new) {
             true => RowChange::WritesStayStopped,
             false => RowChange::WritesSlower,
         };
@@ -197,7 +197,7 @@ fn assert_named(given: &Query, advice: &Advice) {
     let [before, after] = [given.clone(), given.with(&advice.change)]
         .map(|query| what_if::cluster(&query).expect("valid settings"));
     for language in every_language() {
-        let steps = text::advice(&language, given, advice)
+        let steps = text::describe_advice(&language, given, advice)
             .expect("words")
             .steps
             .join(" ");

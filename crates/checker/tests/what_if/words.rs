@@ -9,7 +9,7 @@ use crate::{cluster, query, table, worded};
 
 #[test]
 fn a_default_that_is_not_the_releases_is_pointed_out() {
-    let defaults = |of| text::defaults(&Text::english(), &query(of), &cluster(of));
+    let defaults = |of| text::describe_defaults(&Text::english(), &query(of), &cluster(of));
     assert!(defaults("version=4.0").contains("ELR off"));
     assert!(defaults("version=2.8").contains("acks=1"));
     for chosen in [
@@ -38,7 +38,7 @@ fn a_loss_states_its_condition_and_a_change_its_effect() {
     let cell = worded(Incident::PowerLoss, "elr=off").data(&english, &without.ladder);
     assert_eq!(cell.note, condition);
 
-    let change = text::change(
+    let change = text::describe_settings_change(
         &english,
         ["eligible.leader.replicas", "acks"].into_iter(),
         [&cluster("elr=off"), &cluster("elr=on")],

@@ -2,12 +2,12 @@
 
 use highwater_i18n::{Text, kafka_names, say};
 
-use super::location::location;
+use super::location::format_location;
 use super::problem::problem;
-use super::summary::{located_reason, some_ids, weak_acks};
+use super::summary::{located_reason, format_first_ids, weak_acks};
 use super::{quorum, some_names};
 use crate::answer::{ImportAnswer, Reason};
-use crate::finding::{Status, described};
+use crate::finding::{Status, described_partitions};
 use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION,
     VOTERS,
@@ -18,7 +18,7 @@ use crate::setting::Origin;
 use crate::summary::has_unclean_election;
 
 /// Returns the label of an answer. `None` for "safe" without partition state, which config files alone cannot prove.
-pub fn answer(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
+pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
         ImportAnswer::Unknown => Some(say!(text, ImportAnswerUnknown)),
@@ -45,7 +45,7 @@ pub fn assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))
 }
 
-pub(super) fn depends_on(text: &Text, name: &str) -> String {
+pub(super) fn describe_unknown_setting(text: &Text, name: &str) -> String {
     match name {
         CONTROLLER => say!(text, ImportDependsOnController),
         _ => say!(text, ImportDependsOn, name = kafka_names::name(text, name)),
@@ -53,7 +53,7 @@ pub(super) fn depends_on(text: &Text, name: &str) -> String {
 }
 
 /// The question that asks the user for the value of an unknown setting.
-pub fn question(text: &Text, name: &str) -> String {
+pub fn question_for_setting(text: &Text, name: &str) -> String {
     match name {
         CONTROLLER => say!(text, ImportAskController),
         _ => say!(text, ImportAsk, name = kafka_names::name(text, name)),
@@ -61,8 +61,8 @@ pub fn question(text: &Text, name: &str) -> String {
 }
 
 /// One reason why the answer is not "safe".
-pub fn reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
-    let total = described(&report.findings).count();
+pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
+    let total = described_partitions(&report.findings).count();
     let names = |status| {
         let findings = Vec::from_iter(report.described_with_status(status));
         some_names(text, findings.iter().map(|it| it.partition.name()))
@@ -70,7 +70,7 @@ pub fn reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
     match reason {
         Reason::StopHarms(n) => say!(text, ImportStopHarms, n),
         Reason::Quorum(trigger, majority) => {
-            quorum::reason(text, &report.cluster.quorum, *trigger, *majority)
+            quorum::describe_majority(text, &report.cluster.quorum, *trigger, *majority)
         }
         Reason::Partitions(status @ Status::Offline, n) => {
             say!(text, ImportHeadOffline, names = names(*status), n, total)
@@ -88,17 +88,17 @@ pub fn reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
         Reason::UnknownSoftware(at) => say!(
             text,
             ImportUnknownSoftware,
-            place = location(text, report, *at)
+            place = format_location(text, report, *at)
         ),
-        Reason::UnknownRacks(ids) => say!(text, ImportUnknownRacks, names = some_ids(text, ids)),
+        Reason::UnknownRacks(ids) => say!(text, ImportUnknownRacks, names = format_first_ids(text, ids)),
         Reason::Hazard(hazard) => problem(text, hazard),
         Reason::UncertainConfig(_, kind) => problem(text, &Problem::UncertainConfig(*kind)),
         Reason::NoPartitions => say!(text, ImportNoPartitions),
         Reason::Damaged => say!(text, ImportDamaged),
-        Reason::Filtered(at) => say!(text, ImportFiltered, place = location(text, report, *at)),
+        Reason::Filtered(at) => say!(text, ImportFiltered, place = format_location(text, report, *at)),
         Reason::OnlyLogs => say!(text, ImportOnlyLogs),
         Reason::AllIgnored => say!(text, ImportAllIgnored),
-        Reason::UnknownSetting(name) => depends_on(text, name),
+        Reason::UnknownSetting(name) => describe_unknown_setting(text, name),
         Reason::NotSimulated(name, n) => say!(text, ImportNotSimulated, name, n),
     }
 }
@@ -145,7 +145,7 @@ pub fn premises(text: &Text, report: &ImportReport) -> String {
             Origin::Inferred(at) => Some(say!(
                 text,
                 ImportLoggedProducer,
-                place = location(text, report, at),
+                place = format_location(text, report, at),
                 value = row.value
             )),
             _ => None,

@@ -6,7 +6,7 @@ use crate::location::Location;
 use crate::report::ImportReport;
 
 /// A line number, with the name of its source if there are several.
-pub fn location(text: &Text, report: &ImportReport, at: Location) -> String {
+pub fn format_location(text: &Text, report: &ImportReport, at: Location) -> String {
     let source = report
         .sources
         .get(at.source)

@@ -13,7 +13,7 @@ use crate::source::{ImportError, MAX_BYTES};
 pub fn error(text: &Text, error: &ImportError) -> String {
     match error {
         ImportError::TooLarge => say!(text, ImportTooLarge, max = MAX_BYTES / 1_000_000),
-        ImportError::Exceeds(exceeded) => limit(text, *exceeded),
+        ImportError::Exceeds(exceeded) => describe_limit(text, *exceeded),
         ImportError::Unrecognized => {
             text.sentences([say!(text, ImportUnrecognized), say!(text, ImportFormats)])
         }
@@ -25,7 +25,7 @@ pub fn error(text: &Text, error: &ImportError) -> String {
     }
 }
 
-fn limit(text: &Text, limit: InputLimit) -> String {
+fn describe_limit(text: &Text, limit: InputLimit) -> String {
     let max = limit.max();
     match limit {
         InputLimit::Lines => say!(text, ImportLimitLines, max),

@@ -3,19 +3,19 @@
 use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::{Text, say};
 
-use super::answer::depends_on;
+use super::answer::describe_unknown_setting;
 use crate::answer::{Assessment, Reason, Trigger};
 use crate::keys::{CONTROLLER, VOTERS};
 use crate::quorum::{Majority, Quorum};
 use crate::report::ImportReport;
 
-fn nodes(ids: &[u32]) -> Vec<BrokerId> {
+fn to_broker_ids(ids: &[u32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
 /// One sentence each for the voters that are down, that are behind, and that may be behind.
 fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
-    let some = |ids: &[u32]| (!ids.is_empty()).then(|| nodes(ids));
+    let some = |ids: &[u32]| (!ids.is_empty()).then(|| to_broker_ids(ids));
     let sentences = [
         some(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
         some(&quorum.behind).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
@@ -25,13 +25,13 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
 }
 
 /// Describes the voters that are missing now, and then the effect of `trigger` on the majority.
-pub(super) fn reason(text: &Text, quorum: &Quorum, trigger: Trigger, majority: Majority) -> String {
+pub(super) fn describe_majority(text: &Text, quorum: &Quorum, trigger: Trigger, majority: Majority) -> String {
     let effect = match (trigger, majority) {
-        (_, Majority::Uncounted | Majority::Kept) => return depends_on(text, VOTERS),
+        (_, Majority::Uncounted | Majority::Kept) => return describe_unknown_setting(text, VOTERS),
         (Trigger::Now, Majority::Lost) => say!(text, ImportQuorumDown),
         (Trigger::Now, Majority::InDoubt) => say!(text, ImportQuorumMayBeDown),
         (Trigger::Stop, Majority::Lost) => {
-            say!(text, ImportQuorumLost, brokers = nodes(&quorum.voters))
+            say!(text, ImportQuorumLost, brokers = to_broker_ids(&quorum.voters))
         }
         (Trigger::Stop, Majority::InDoubt) => say!(text, ImportQuorumMayBeLost),
         (Trigger::Failure, Majority::Lost) => say!(text, ImportQuorumNoSpare),
@@ -43,7 +43,7 @@ pub(super) fn reason(text: &Text, quorum: &Quorum, trigger: Trigger, majority: M
 pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
     let absent = [&quorum.down[..], &quorum.behind].concat();
     if !absent.is_empty() {
-        say!(text, ImportNextVoterCatchUp, brokers = nodes(&absent))
+        say!(text, ImportNextVoterCatchUp, brokers = to_broker_ids(&absent))
     } else if !quorum.suspects.is_empty() {
         say!(text, ImportNextReplication)
     } else {
@@ -53,10 +53,10 @@ pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
 
 /// States how far the quorum was checked, and lists the voters that are down or behind unless a reason already does.
 /// May be empty.
-pub fn quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
+pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);
-    let brokers = nodes(&quorum.voters);
+    let brokers = to_broker_ids(&quorum.voters);
     let voters = match row(VOTERS) {
         None if row(CONTROLLER).and_then(|row| row.known_value()) == Some("zookeeper") => {
             return String::new();

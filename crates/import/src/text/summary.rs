@@ -4,9 +4,9 @@ use std::mem::discriminant;
 
 use highwater_i18n::{Text, say};
 
-use super::answer::{assumptions, depends_on, premises};
-use super::location::location;
-use super::{effect, problem, quorum, reason, some_names};
+use super::answer::{assumptions, describe_unknown_setting, premises};
+use super::location::format_location;
+use super::{describe_effect, problem, describe_quorum, describe_reason, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};
 use crate::finding::Status;
 use crate::keys::{ACKS, VOTERS};
@@ -19,18 +19,18 @@ use crate::zone::Zone;
 
 /// Formats a reason, followed by the location of the warning that it repeats, if there is one.
 pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
-    let sentence = reason(text, report, cause);
+    let sentence = describe_reason(text, report, cause);
     match report
         .problems
         .iter()
-        .find(|(_, problem)| states_problem(cause, problem))
+        .find(|(_, problem)| is_reason_for_problem(cause, problem))
     {
-        Some((at, _)) => format!("{sentence} ({})", location(text, report, *at)),
+        Some((at, _)) => format!("{sentence} ({})", format_location(text, report, *at)),
         None => sentence,
     }
 }
 
-fn states_problem(reason: &Reason, problem: &Problem) -> bool {
+fn is_reason_for_problem(reason: &Reason, problem: &Problem) -> bool {
     match reason {
         Reason::Hazard(hazard) => hazard == problem,
         Reason::UncertainConfig(_, kind) => Problem::UncertainConfig(*kind) == *problem,
@@ -48,18 +48,18 @@ pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
 }
 
 /// Describes a cause that several findings share.
-pub fn cause(text: &Text, cause: &CommonCause) -> String {
+pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
     match cause {
         CommonCause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
         CommonCause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
         CommonCause::ManyBehind(ids) => {
-            say!(text, ImportCauseManyBehind, names = some_ids(text, ids))
+            say!(text, ImportCauseManyBehind, names = format_first_ids(text, ids))
         }
         CommonCause::SingleReplica(names) => {
-            say!(text, ImportCauseSingle, names = topics(text, names))
+            say!(text, ImportCauseSingle, names = format_topics(text, names))
         }
         CommonCause::NoSpareReplica(names) => {
-            say!(text, ImportCauseNoSpare, names = topics(text, names))
+            say!(text, ImportCauseNoSpare, names = format_topics(text, names))
         }
         CommonCause::StoppedTogether(n) => say!(text, ImportCauseTogether, n),
         CommonCause::AbruptStop => say!(text, ImportCauseAbrupt),
@@ -81,7 +81,7 @@ pub fn warnings<'a>(
 ) -> impl Iterator<Item = &'a (Location, Problem)> {
     let is_reason = |problem: &Problem| {
         let mut reasons = assessment.reasons.iter();
-        reasons.any(|reason| states_problem(reason, problem))
+        reasons.any(|reason| is_reason_for_problem(reason, problem))
     };
     report
         .problems
@@ -110,14 +110,14 @@ pub fn warnings_by_kind(
     let line = |((at, first), others): (&(Location, Problem), usize)| {
         let similar = (others > 0).then(|| say!(text, ImportSimilarWarnings, n = others));
         let message = text.sentences([problem(text, first)].into_iter().chain(similar));
-        format!("{}: {message}", location(text, report, *at))
+        format!("{}: {message}", format_location(text, report, *at))
     };
     kinds.into_iter().map(line).collect()
 }
 
 /// States whether the answer rests on a cluster or on files, the assumed producer and topic unless [`assumptions`] states
 /// them, and how far the quorum was checked.
-pub fn scope(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
+pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),
         Basis::Files => say!(text, ImportBasisFiles),
@@ -127,12 +127,12 @@ pub fn scope(text: &Text, report: &ImportReport, assessment: &Assessment) -> Str
         Some(_) => String::new(),
         None => premises(text, report),
     };
-    let parts = [basis, premises, quorum(text, report, assessment)];
+    let parts = [basis, premises, describe_quorum(text, report, assessment)];
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
 /// Describes the effect of losing a zone on the partitions and on the controller quorum.
-pub fn zone(text: &Text, report: &ImportReport, zone: &Zone) -> String {
+pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &Zone) -> String {
     let outages = zone.outages().map(|impact| {
         let describe = |index: &usize| {
             let partition = &report.findings[*index].partition;
@@ -148,7 +148,7 @@ pub fn zone(text: &Text, report: &ImportReport, zone: &Zone) -> String {
         say!(
             text,
             ImportZoneImpact,
-            effect = effect(text, impact.effect, impact.partitions.len()),
+            effect = describe_effect(text, impact.effect, impact.partitions.len()),
             names = some_names(text, impact.partitions.iter().map(describe))
         )
     });
@@ -157,10 +157,10 @@ pub fn zone(text: &Text, report: &ImportReport, zone: &Zone) -> String {
         Majority::Lost => Some(say!(
             text,
             ImportZoneQuorum,
-            names = some_ids(text, &zone.voters)
+            names = format_first_ids(text, &zone.voters)
         )),
         Majority::InDoubt => Some(say!(text, ImportZoneQuorumInDoubt)),
-        Majority::Uncounted => Some(depends_on(text, VOTERS)),
+        Majority::Uncounted => Some(describe_unknown_setting(text, VOTERS)),
         Majority::Kept => None,
     };
     let effects = text.sentences(outages.chain(quorum));
@@ -173,7 +173,7 @@ pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
         return say!(text, ImportZonesUnchecked);
     }
     let without_rack = &report.cluster.without_rack;
-    let spared = report.zones.iter().filter(|zone| !zone.stops_anything());
+    let spared = report.zones.iter().filter(|zone| !zone.may_cause_outage());
     let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
     // While a partition is already unavailable, no zone is reported as safe to lose.
     let mut findings = report.findings.iter();
@@ -182,7 +182,7 @@ pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
         say!(
             text,
             ImportZonesPartial,
-            names = some_ids(text, without_rack)
+            names = format_first_ids(text, without_rack)
         )
     } else if !report.has_partitions() {
         say!(text, ImportZonesNoPartitions)
@@ -198,11 +198,11 @@ pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
 }
 
 /// The first few ids, and how many more there are.
-pub fn some_ids(text: &Text, ids: &[u32]) -> String {
+pub fn format_first_ids(text: &Text, ids: &[u32]) -> String {
     some_names(text, ids.iter().map(u32::to_string))
 }
 
-fn topics(text: &Text, names: &[String]) -> String {
+fn format_topics(text: &Text, names: &[String]) -> String {
     let name = |name: &String| match name.as_str() {
         "" => say!(text, ImportNewTopics),
         _ => name.clone(),

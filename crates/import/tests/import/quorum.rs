@@ -190,7 +190,7 @@ proptest! {
                 _ => None,
             });
             prop_assert_eq!(zone.majority, majorities.min().unwrap_or(Majority::Kept), "{}: {}", zone.name, text);
-            prop_assert_eq!(zone.stops_anything(), stop.answer() != ImportAnswer::Safe, "{}: {}", zone.name, text);
+            prop_assert_eq!(zone.may_cause_outage(), stop.answer() != ImportAnswer::Safe, "{}: {}", zone.name, text);
         }
     }
 }

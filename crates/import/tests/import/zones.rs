@@ -100,7 +100,7 @@ proptest! {
             let elsewhere = |replicas: &Vec<u32>| replicas.iter().filter(|id| !zone.nodes.contains(id)).count();
             let is_spared = partitions.iter().all(|replicas| elsewhere(replicas) >= 2);
             let stop = stop_zones(&report, std::slice::from_ref(&zone.name), &[]);
-            prop_assert_eq!(zone.stops_anything(), !is_spared);
+            prop_assert_eq!(zone.may_cause_outage(), !is_spared);
             prop_assert_eq!(stop.assessment.answer() == ImportAnswer::Safe, is_spared);
         }
     }

@@ -6,7 +6,7 @@ use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::arg::list;
 use highwater_i18n::{Key, Text, kafka_names, say};
 
-use super::{effect_sentences, name};
+use super::{effect_sentences, incident_name};
 use crate::layout::broker_zones;
 use crate::query::Query;
 use crate::what_if::{Advice, AdviceGoal, Incident, WhatIfReport, cluster};
@@ -34,10 +34,10 @@ impl AdviceText {
 }
 
 /// Formats a piece of advice for the table of `query`. Returns `None` if the settings are invalid with or without it.
-pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
+pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
-    let failure = name(text, advice.incident);
+    let failure = incident_name(text, advice.incident);
     let mut costs = general_costs(text, &advice.change, &before, &after);
     costs.extend(effect_sentences(text, &advice.costs));
     if advice.costs.is_empty() {
@@ -49,22 +49,22 @@ pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText>
             (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
             (AdviceGoal::Outage, _) => say!(text, WhatIfFixOutage, failure),
         },
-        steps: steps(text, &advice.change, &before, &after),
+        steps: describe_steps(text, &advice.change, &before, &after),
         costs: text.sentences(costs),
     })
 }
 
 /// States that no candidate change prevents the first loss. `None` unless the finished searches show that.
-pub fn no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
+pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder
         .first_loss()
         .filter(|_| ladder.done && ladder.fix.is_none() && !ladder.fix_unfinished)?;
-    let failure = name(text, failure.into());
+    let failure = incident_name(text, failure.into());
     Some(say!(text, LadderNoFix, failure))
 }
 
-fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn describe_steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let setting =
         |name: &str| kafka_names::setting(text, name, &after.get(name).unwrap_or_default());
@@ -91,7 +91,7 @@ fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<St
         steps.push(say!(text, WhatIfStepReassign, list = new.replicas, n));
     }
     if change.has(VOTERS) {
-        steps.push(voters(text, after));
+        steps.push(describe_voters_step(text, after));
     }
     for name in [MIN_ISR, UNCLEAN] {
         if change.has(name) {
@@ -113,7 +113,7 @@ fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<St
     steps
 }
 
-fn voters(text: &Text, cluster: &Script) -> String {
+fn describe_voters_step(text: &Text, cluster: &Script) -> String {
     let (mut brokers, mut zones) = (Vec::new(), Vec::new());
     for voter in cluster.placement().voters() {
         match voter {

@@ -84,9 +84,9 @@ impl RowText {
         let (run, client) = (Simulated::of(&row.script)?, cluster.client());
         let [(writes, write_timeout), (reads, read_timeout)] =
             [Part::Writes, Part::Reads].map(|part| {
-                let other = row.worst_for(part).and_then(Simulated::of);
+                let other = row.worst_script_for(part).and_then(Simulated::of);
                 let (mut cell, timeout) =
-                    service_cell(text, client, other.as_ref().unwrap_or(&run), part);
+                    availability_cell(text, client, other.as_ref().unwrap_or(&run), part);
                 cell.script = other.map(|run| run.script);
                 let awaits_broker =
                     row.incident == Incident::Restart && run.delay(part) >= LONG_WAIT;
@@ -110,15 +110,15 @@ impl RowText {
             reads,
             timeouts,
             client: client.map(differences).unwrap_or_default(),
-            data: data(text, row, &run),
-            notes: notes(text, cluster, row, &run),
+            data: simulated_data_cell(text, row, &run),
+            notes: simulated_notes(text, cluster, row, &run),
             has_copies_in_two_zones: row.lagging == Some(Lagging::Spread),
         })
     }
 
     /// Returns the Data cell, which combines the simulated runs with the searches so far.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
-        let shows_zone_loss = self.incident.is_of_zone() && self.data.script.is_some();
+        let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
         let Some(rung) = (self.incident.deciding_search(ladder)).filter(|_| !shows_zone_loss)
         else {
             return self.data.clone();
@@ -154,7 +154,7 @@ impl RowText {
 }
 
 /// Builds the Data cell from a run. It names no records, because the table never shows them.
-fn data(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
+fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
         ..CellText::new(say!(text, WhatIfCanLose), note, Severity::Loss)
@@ -177,7 +177,7 @@ fn data(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
 }
 
 /// Returns the Writes or Reads cell, and a description of the timeout that decides its duration.
-fn service_cell(
+fn availability_cell(
     text: &Text,
     client: Option<Client>,
     run: &Simulated,
@@ -208,7 +208,7 @@ fn service_cell(
     let limit = of.limit;
     let is_client_timeout = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
-    if run.stays_stopped() {
+    if run.writes_stay_stopped() {
         // While writes are stopped, the record that the consumer waits for was never acknowledged, so its wait is not
         // reported as a delay of reads.
         answer.reads.longest_wait = None;
@@ -227,12 +227,12 @@ fn service_cell(
         (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
     }
     let limit = limit.filter(|_| !(is_client_timeout && cell.depends_on_client));
-    (cell, limit.map(|limit| timeout(text, run, limit)))
+    (cell, limit.map(|limit| describe_timeout(text, run, limit)))
 }
 
 /// Describes a timeout. A new active controller restarts every session, so after a controller failover the text puts
 /// the election time before the session timeout.
-fn timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
+fn describe_timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     let words = headline::limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
@@ -247,7 +247,7 @@ fn timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     }
 }
 
-fn notes(text: &Text, cluster: &Script, row: &WhatIfRow, run: &Simulated) -> Vec<NoteText> {
+fn simulated_notes(text: &Text, cluster: &Script, row: &WhatIfRow, run: &Simulated) -> Vec<NoteText> {
     let mut notes = Vec::new();
     let mut add = |text, script: Option<&str>| {
         notes.push(NoteText {
@@ -270,7 +270,7 @@ fn notes(text: &Text, cluster: &Script, row: &WhatIfRow, run: &Simulated) -> Vec
         };
         if parts.into_iter().any(is_worse) {
             let [writes, reads] = parts.map(|part| {
-                let (cell, timeout) = service_cell(text, cluster.client(), &silent, part);
+                let (cell, timeout) = availability_cell(text, cluster.client(), &silent, part);
                 match timeout {
                     Some(note) => say!(text, AnswerWithNote, value = cell.value, note),
                     None => cell.value,

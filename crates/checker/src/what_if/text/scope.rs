@@ -8,14 +8,14 @@ use highwater_i18n::arg::list;
 use highwater_i18n::warnings::{self, WarningSeverity};
 use highwater_i18n::{Text, other_clients, say};
 
-use super::{RowText, setting};
+use super::{RowText, format_setting};
 use crate::ladder::LadderReport;
 use crate::layout;
 use crate::query::Query;
 use crate::what_if::defaults::{MAIN_SETTINGS, overridden_defaults};
 
 /// Lists the release, the main settings and every other setting that the user gave.
-pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
+pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String {
     let names = (["kafka.version", "rule.controller"].into_iter())
         .chain(MAIN_SETTINGS)
         .chain(query.setting_pairs().map(|(name, _)| name));
@@ -25,7 +25,7 @@ pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
             _ if name == "eligible.leader.replicas" && !cluster.settings().rules.elr_available => {
                 say!(text, WhatIfElrAbsent)
             }
-            value => setting(text, name, &value.unwrap_or_default()),
+            value => format_setting(text, name, &value.unwrap_or_default()),
         };
         if !all.contains(&words) {
             all.push(words);
@@ -35,7 +35,7 @@ pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
 }
 
 /// Names the source of the default values, and lists the release's defaults that the table overrides.
-pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
+pub fn describe_defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     let version = cluster.settings().release_name();
     let others = match (cluster.settings().defaults, cluster.client()) {
         (Defaults::Lab, _) => say!(text, WhatIfLabDefaults),
@@ -46,7 +46,7 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     let overridden = Vec::from_iter(
         overridden
             .pairs()
-            .map(|(name, value)| setting(text, name, value)),
+            .map(|(name, value)| format_setting(text, name, value)),
     );
     let overridden = (!overridden.is_empty()).then(|| {
         say!(
