@@ -15,7 +15,7 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source, TimelineOptions};
 pub use draw::{ChartDrawing, LEFT, RIGHT};
-use incidents::{LabelledBar, incidents};
+use incidents::{LabelledBar, incident_bars};
 use series::Chart;
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
@@ -51,7 +51,7 @@ impl Charts {
                 .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
-                incidents: incidents(source, range, text),
+                incidents: incident_bars(source, range, text),
                 charts: panels
                     .map(|panel| Chart::new(panel, source.timeline, range, text))
                     .collect(),
@@ -105,12 +105,12 @@ pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
 pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
     let mut parts = Vec::new();
     if let Some(send) = send_at(timeline, at) {
-        let missing_label = |why| series::missing_label(text, why);
+        let missing_latency_label = |why| series::missing_latency_label(text, why);
         let mut values = vec![
-            send.ack.map_or_else(missing_label, |wait| {
+            send.ack.map_or_else(missing_latency_label, |wait| {
                 say!(text, ChartAckValue, wait = duration(wait))
             }),
-            send.readable.map_or_else(missing_label, |wait| {
+            send.readable.map_or_else(missing_latency_label, |wait| {
                 say!(text, ChartReadValue, wait = duration(wait))
             }),
         ];

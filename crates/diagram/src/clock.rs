@@ -20,15 +20,15 @@ use crate::svg::{Tenths, px};
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_HEIGHT: Tenths = px(12_000);
 /// An idle period of up to this many ms is never collapsed.
-const MAX_UNFOLDED_PAUSE: u64 = 20;
+const MAX_UNFOLDED_PAUSE_MS: u64 = 20;
 /// The margin before the first event of an uncollapsed part of the time axis, in ms.
-const MARGIN_BEFORE: u64 = 2;
+const MARGIN_BEFORE_MS: u64 = 2;
 /// The margin after the last event of an uncollapsed part of the time axis, in ms.
-const MARGIN_AFTER: u64 = 3;
+const MARGIN_AFTER_MS: u64 = 3;
 /// The height of a collapsed idle period on the time axis.
-const FOLDED_HEIGHT: Tenths = px(30);
+const FOLDED_PAUSE_HEIGHT: Tenths = px(30);
 /// The height on the time axis of an idle period that the user has expanded.
-const OPENED_HEIGHT: Tenths = px(240);
+const EXPANDED_PAUSE_HEIGHT: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
@@ -111,7 +111,7 @@ impl Clock {
     }
 
     /// The time at `y`, rounded to the nearest ms. A `y` outside the axis is clamped to the nearer end.
-    pub fn time(&self, y: Tenths) -> Millis {
+    pub fn time_at(&self, y: Tenths) -> Millis {
         let index = self.segments.partition_point(|s| s.bottom < y);
         self.segments.get(index).map_or(self.end(), |s| s.at(y))
     }
@@ -146,7 +146,7 @@ impl Segment {
 
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
     let longest =
-        MAX_UNFOLDED_PAUSE.max(u64::from((2 * FOLDED_HEIGHT / rate.max(1)).unsigned_abs()));
+        MAX_UNFOLDED_PAUSE_MS.max(u64::from((2 * FOLDED_PAUSE_HEIGHT / rate.max(1)).unsigned_abs()));
     let mut list: Vec<Segment> = Vec::new();
     let mut y = 0_i64;
     let mut add = |list: &mut Vec<Segment>, from: u64, to: u64, height: i64, kind| {
@@ -168,17 +168,17 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
             continue;
         }
         let (rest, lead) = (
-            before.saturating_add(MARGIN_AFTER),
-            after.saturating_sub(MARGIN_BEFORE),
+            before.saturating_add(MARGIN_AFTER_MS),
+            after.saturating_sub(MARGIN_BEFORE_MS),
         );
         let span =
             i64::from(rate).saturating_mul(saturating_i64(Millis(rest.saturating_sub(start))));
         add(&mut list, start, rest, span, SegmentKind::Span);
         let open = unfolded.contains(&Millis(rest));
         let (height, kind) = if open {
-            (OPENED_HEIGHT, SegmentKind::Opened)
+            (EXPANDED_PAUSE_HEIGHT, SegmentKind::Opened)
         } else {
-            (FOLDED_HEIGHT, SegmentKind::Folded)
+            (FOLDED_PAUSE_HEIGHT, SegmentKind::Folded)
         };
         add(&mut list, rest, lead, i64::from(height), kind);
         start = lead;
@@ -187,7 +187,7 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
         .last()
         .copied()
         .unwrap_or(0)
-        .saturating_add(MARGIN_AFTER);
+        .saturating_add(MARGIN_AFTER_MS);
     let span = i64::from(rate).saturating_mul(saturating_i64(Millis(end.saturating_sub(start))));
     add(&mut list, start, end, span, SegmentKind::Span);
     list

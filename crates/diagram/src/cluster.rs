@@ -1,7 +1,7 @@
 //! The cluster view: the producer, the replicas' logs, the consumer and the controller at one instant of a run.
 //!
-//! [`ClusterSnapshot`] holds the values and [`labels`] turns them into text. The page's components and [`figure`] both render
-//! from these two.
+//! [`ClusterSnapshot`] holds the values and [`labels`] turns them into text. The page's components and [`draw_cluster`]
+//! both render from these two.
 
 mod clients;
 mod drawing;
@@ -15,10 +15,10 @@ mod tree;
 mod zones;
 
 pub use clients::{Consumer, Records, SendState, Sent};
-pub use drawing::figure;
+pub use drawing::draw_cluster;
 pub use log::Cell;
 pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 pub use timer::{Timer, TimerKind};
-pub use tree::{Branch, tree};
+pub use tree::{TreeBox, tree_levels};
 pub use zones::{Zone, Zones};

@@ -10,13 +10,13 @@ mod wrap;
 
 use std::fmt::Write;
 
-pub use answer::answer;
+pub use answer::draw_answer;
 use flow::TextFlow;
 pub use flow::TextStyle;
-pub use legend::legend;
-pub use outcomes::outcomes;
-pub use steps::{Highlight, steps};
-pub use story::story;
+pub use legend::draw_legend;
+pub use outcomes::draw_outcomes;
+pub use steps::{Highlight, draw_steps};
+pub use story::draw_story;
 pub use wrap::{Font, wrap};
 
 /// SVG elements that fill a rectangle whose top left corner is the origin.

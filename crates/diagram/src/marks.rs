@@ -45,14 +45,15 @@ impl RecordMark {
         }
     }
 
-    /// Refines the state of a batch whose transaction is open or aborted in `log`.
-    pub fn with_transaction(self, log: &Log, batch: &Batch) -> RecordMark {
+    /// Returns `Aborted` for a batch that `log` has aborted, and `Undecided` for a committed one whose transaction is open.
+    /// Otherwise, or if the broker is down, returns `self`.
+    pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
         match self {
             RecordMark::Offline => self,
             _ if !is_marker && log.producers().is_aborted(batch) => RecordMark::Aborted,
             RecordMark::Committed | RecordMark::CommittedElsewhere
-                if in_open_transaction(log, batch) =>
+                if is_in_open_transaction(log, batch) =>
             {
                 RecordMark::Undecided
             }
@@ -93,27 +94,27 @@ impl RecordMark {
 }
 
 /// Whether a batch is in a transaction that has no marker in `log` yet.
-pub(crate) fn in_open_transaction(log: &Log, batch: &Batch) -> bool {
+pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
     let stamp = batch.producer.filter(|stamp| stamp.transactional);
     let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
     since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
-/// The offset below which a broker's records are committed: each matches a record below some broker's HW.
+/// The offset below which a broker's records are committed: some broker has the same records below its HW.
 pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
-    let ends = (cluster.brokers.iter()).map(|other| other.hw().min(shared_end(broker, other)));
+    let ends = (cluster.brokers.iter()).map(|other| other.hw().min(common_prefix_end(broker, other)));
     ends.max().unwrap_or_default()
 }
 
-/// The offset up to which `broker`'s log agrees with `other`'s.
-pub(crate) fn shared_end(broker: &Broker, other: &Broker) -> Offset {
+/// The first offset at which the two brokers' logs differ, or `other`'s LEO if they do not.
+pub(crate) fn common_prefix_end(broker: &Broker, other: &Broker) -> Offset {
     let difference = broker.log.first_difference(&other.log);
     difference.unwrap_or(other.leo())
 }
 
 /// The symbol that a legend entry explains. A legend lists its entries in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sample {
+pub enum LegendSample {
     /// The box of a record in a given state.
     Record(RecordMark),
     /// The line at the edge of a table cell.
@@ -132,7 +133,7 @@ pub enum Sample {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendEntry {
     /// The symbol shown before the explanation.
-    pub sample: Sample,
+    pub sample: LegendSample,
     /// The explanation, in the reader's language.
     pub meaning: String,
     /// The id of the glossary term whose tooltip the entry opens.
@@ -141,13 +142,13 @@ pub struct LegendEntry {
 
 impl LegendEntry {
     /// Builds an entry without a glossary term for each `(is_drawn, sample, meaning)` that is drawn.
-    pub(crate) fn drawn(text: &Text, candidates: &[(bool, Sample, Key)]) -> Vec<LegendEntry> {
+    pub(crate) fn for_drawn_samples(text: &Text, candidates: &[(bool, LegendSample, Key)]) -> Vec<LegendEntry> {
         let drawn = candidates.iter().filter(|(is_drawn, ..)| *is_drawn);
         Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
     }
 
     /// Creates an entry that opens no glossary tooltip.
-    pub fn new(sample: Sample, meaning: String) -> LegendEntry {
+    pub fn new(sample: LegendSample, meaning: String) -> LegendEntry {
         LegendEntry {
             sample,
             meaning,
@@ -156,11 +157,11 @@ impl LegendEntry {
     }
 
     /// Returns an entry for each record state in `drawn`, except `Stored`, which needs no explanation.
-    pub fn records(text: &Text, drawn: impl IntoIterator<Item = RecordMark>) -> Vec<LegendEntry> {
+    pub fn for_record_marks(text: &Text, drawn: impl IntoIterator<Item = RecordMark>) -> Vec<LegendEntry> {
         let mut marks = Set::new();
         marks.extend(drawn.into_iter().filter(|mark| *mark != RecordMark::Stored));
         let entry = |mark: RecordMark| LegendEntry {
-            sample: Sample::Record(mark),
+            sample: LegendSample::Record(mark),
             meaning: mark.meaning(text),
             term: (mark == RecordMark::Committed).then_some("hw"),
         };

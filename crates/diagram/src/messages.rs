@@ -11,6 +11,6 @@ mod rows;
 mod tests;
 mod write;
 
-pub use changes::Roles;
+pub use changes::BrokerRoles;
 pub use layout::{Diagram, Layout};
 pub use rows::{Arrow, ArrowEnd, MessageRow, RowKind};

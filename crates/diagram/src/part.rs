@@ -27,9 +27,9 @@ pub enum PartView {
 
 impl PartView {
     /// The views whose parts the `show` attribute lists.
-    pub const IN_SHOW: &[Self] = &[Self::Timelines, Self::Diagrams];
+    pub const IN_SHOW_ATTRIBUTE: &[Self] = &[Self::Timelines, Self::Diagrams];
     /// The views whose parts the `hide` attribute lists.
-    pub const IN_HIDE: &[Self] = &[
+    pub const IN_HIDE_ATTRIBUTE: &[Self] = &[
         Self::Nodes,
         Self::Cluster,
         Self::Story,
@@ -37,7 +37,7 @@ impl PartView {
         Self::Heading,
     ];
     /// The views whose parts the cluster view draws.
-    pub const IN_CLUSTER: &[Self] = &[Self::Nodes, Self::Cluster];
+    pub const IN_CLUSTER_VIEW: &[Self] = &[Self::Nodes, Self::Cluster];
 }
 
 /// Declares [`FigurePart`] from one line for each part: its variant, view, name and label.
@@ -137,7 +137,7 @@ impl From<Panel> for FigurePart {
 pub struct Parts {
     /// A bit for each part that is left out.
     hidden: u32,
-    /// Whether the cluster's nodes form a [tree](crate::cluster::tree()) instead of rows.
+    /// Whether the cluster's nodes form a [tree](crate::cluster::tree_levels) instead of rows.
     pub tree: bool,
 }
 
@@ -151,7 +151,7 @@ impl Parts {
     /// The parts that a lesson shows at first: the leader's log, and nothing else of the cluster view.
     pub fn leader_only() -> Parts {
         Parts::ALL.only(
-            PartView::IN_CLUSTER,
+            PartView::IN_CLUSTER_VIEW,
             &[FigurePart::Slots, FigurePart::Names],
         )
     }
@@ -198,17 +198,17 @@ impl Parts {
         self
     }
 
-    /// Arranges the cluster as a tree and hides [`NOT_IN_TREE`] if there are at most three replicas, whose followers
+    /// Arranges the cluster as a tree and hides [`HIDDEN_IN_TREE`] if there are at most three replicas, whose followers
     /// fit side by side on a phone. Otherwise arranges it in rows.
-    pub fn as_tree(self, replicas: usize) -> Parts {
+    pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
-        let crowded_out = NOT_IN_TREE.into_iter().filter(|_| tree);
+        let crowded_out = HIDDEN_IN_TREE.into_iter().filter(|_| tree);
         Parts { tree, ..self }.without(crowded_out)
     }
 }
 
 /// The parts that are hidden when the cluster view is arranged as a tree.
-pub const NOT_IN_TREE: [FigurePart; 3] = [
+pub const HIDDEN_IN_TREE: [FigurePart; 3] = [
     FigurePart::Consumer,
     FigurePart::Controller,
     FigurePart::Messages,

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Key, Text};
 
-use crate::marks::{LegendEntry, RecordMark, Sample};
+use crate::marks::{LegendEntry, RecordMark, LegendSample};
 use crate::timeline::{Lane, RecordRange};
 use crate::view::Panel;
 
@@ -221,18 +221,18 @@ impl Steps {
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
         let cells = || (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
         let has = |line| cells().any(|cell| cell.line == Some(line));
-        let line = |line, key| (has(line), Sample::Line(line), key);
+        let line = |line, key| (has(line), LegendSample::Line(line), key);
         let has_wait = has(Line::WaitStart) || has(Line::Wait);
         let has_lag = cells().any(|cell| matches!(cell.fill, Some(Fill::Lag | Fill::StalledLag)));
         let entries = [
             line(Line::Leader, Key::TimelineLeader),
             line(Line::InSync, Key::StoryInSync),
             line(Line::OutOfSync, Key::StoryOutOfSync),
-            (has_wait, Sample::Line(Line::Wait), Key::TimelineKeyWait),
-            (has_lag, Sample::Fill(Fill::Lag), Key::TimelineKeyLag),
-            (true, Sample::Notation, Key::TimelineNotToScale),
+            (has_wait, LegendSample::Line(Line::Wait), Key::TimelineKeyWait),
+            (has_lag, LegendSample::Fill(Fill::Lag), Key::TimelineKeyLag),
+            (true, LegendSample::Notation, Key::TimelineNotToScale),
         ];
-        LegendEntry::drawn(text, &entries)
+        LegendEntry::for_drawn_samples(text, &entries)
     }
 
     /// The rows of all sections, in order of time.

@@ -23,14 +23,14 @@ use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Scenes;
 
-use crate::marks::{LegendEntry, RecordMark, Sample};
+use crate::marks::{LegendEntry, RecordMark, LegendSample};
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
 use crate::view::Source;
 
-pub use consequences::consequences;
+pub use consequences::describe_consequences;
 pub use highwater_summary::scenes::Role;
-pub use title::title;
+pub use title::scene_title;
 
 /// A run and the analyses that its Story view is built from.
 pub struct StorySource<'a> {
@@ -132,18 +132,18 @@ pub struct ReplicaCell {
     pub fill: Option<Fill>,
     /// The broker's log, followed by the records that it dropped in this scene.
     pub blocks: Vec<LogBlock>,
-    /// The broker's role or fault, if that changed in this scene. A story with offsets also repeats an unchanged one,
-    /// except "in sync".
+    /// The broker's role or fault, if that changed in this scene. The last row always names the leader, and a story that
+    /// shows LEO and HW names every role except "in sync".
     pub role: String,
     /// The broker's LEO and HW as text. Empty if it is down or the story shows no offsets.
     pub offsets: String,
     /// How long the follower's HW was behind the leader's in this scene.
-    pub lag: Option<Lag>,
+    pub lag: Option<HwLagBar>,
 }
 
 /// The longest time in a scene for which a follower's HW was behind the leader's.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lag {
+pub struct HwLagBar {
     /// The label below the bar, such as "HW 5 ms late".
     pub text: String,
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
@@ -177,15 +177,15 @@ impl Story {
             cells().any(|cell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty());
         let has_lag = cells().any(|cell| cell.lag.is_some());
         let has_cause = headings().any(|heading| heading.is_cause);
-        let note = |is_used, key| (is_used, Sample::Notation, key);
+        let note = |is_used, key| (is_used, LegendSample::Notation, key);
         let others = [
             (
                 has_unlabelled_stall,
-                Sample::Fill(Fill::Stalled),
+                LegendSample::Fill(Fill::Stalled),
                 Key::StoryKeyStalled,
             ),
-            (has_lag, Sample::LagBar, Key::StoryKeyLag),
-            (has_cause, Sample::Cause, Key::StoryKeyCause),
+            (has_lag, LegendSample::LagBar, Key::StoryKeyLag),
+            (has_cause, LegendSample::Cause, Key::StoryKeyCause),
             note(blocks().any(|block| block.is_initial), Key::StoryKeyOffsets),
             note(
                 blocks().any(|block| block.epoch.is_some()),
@@ -202,8 +202,8 @@ impl Story {
         let marks = blocks()
             .filter_map(|block| block.mark)
             .filter(|mark| *mark != RecordMark::Offline);
-        let mut entries = LegendEntry::records(text, marks);
-        entries.extend(LegendEntry::drawn(text, &others));
+        let mut entries = LegendEntry::for_record_marks(text, marks);
+        entries.extend(LegendEntry::for_drawn_samples(text, &others));
         entries
     }
 

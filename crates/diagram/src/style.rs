@@ -8,7 +8,7 @@ use highwater_core::kafka::map::Map;
 /// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
 /// The style sheets for everything that an exported picture can contain.
-const SHEETS: [&str; 5] = [
+const STYLE_SHEETS: [&str; 5] = [
     include_str!("../../../style/marks.css"),
     include_str!("../../../style/export.css"),
     include_str!("../../../style/arrows.css"),
@@ -50,9 +50,9 @@ impl Theme {
 /// Builds a picture's style sheet. `chinese` puts Chinese fonts first, because Korean fonts draw Han characters
 /// differently.
 pub(crate) fn style_sheet(theme: Theme, chinese: bool) -> String {
-    let rules = rules(&SHEETS.concat());
+    let rules = rules(&STYLE_SHEETS.concat());
     let resolved = |dark: bool| -> Vec<(String, String)> {
-        let tokens = Tokens::read(dark, chinese);
+        let tokens = CssVariables::read(dark, chinese);
         let own = rules
             .iter()
             .filter(|(selector, _)| !selector.starts_with('@'));
@@ -89,10 +89,10 @@ fn scoped(selector: &str) -> String {
 }
 
 /// The CSS variables of one theme, by name without the leading `--`.
-struct Tokens(Map<String, String>);
+struct CssVariables(Map<String, String>);
 
-impl Tokens {
-    fn read(dark: bool, chinese: bool) -> Tokens {
+impl CssVariables {
+    fn read(dark: bool, chinese: bool) -> CssVariables {
         let mut values = Map::default();
         for (selector, body) in rules(TOKENS) {
             let applies = selector == ":root" || (dark && selector == ":root[data-theme=\"dark\"]");
@@ -107,7 +107,7 @@ impl Tokens {
                 values.insert(name.to_owned(), value);
             }
         }
-        Tokens(values)
+        CssVariables(values)
     }
 
     fn value(&self, name: &str) -> &str {
@@ -224,7 +224,7 @@ mod tests {
         let light = style_sheet(Theme::Light, false);
         let dark = style_sheet(Theme::Dark, false);
         for (sheet, is_dark) in [(&light, false), (&dark, true)] {
-            let tokens = Tokens::read(is_dark, false);
+            let tokens = CssVariables::read(is_dark, false);
             let paper = tokens.value("paper");
             assert!(paper.starts_with('#'), "{paper}");
             assert!(

@@ -284,12 +284,12 @@ impl Timeline {
             end: until.map_or(run.end, |until| until.at.min(run.end)),
             ..Timeline::default()
         };
-        events::add(&mut timeline, &visible_run);
-        let acks = producer::add(&mut timeline, &visible_run);
-        consumer::add(&mut timeline, &visible_run, &acks);
-        replicas::add(&mut timeline, &visible_run);
+        events::add_steps_and_events(&mut timeline, &visible_run);
+        let acks = producer::add_sends(&mut timeline, &visible_run);
+        consumer::add_record_visibility(&mut timeline, &visible_run, &acks);
+        replicas::add_replica_lanes(&mut timeline, &visible_run);
         timeline.add_outages(&visible_run);
-        stalls::add(&mut timeline, &visible_run);
+        stalls::add_hw_stalls(&mut timeline, &visible_run);
         timeline.marks.sort_by_key(|mark| {
             // Among events with the same timestamp, sort only those of the `Story` column by event id. The others keep
             // their insertion order.
@@ -314,7 +314,7 @@ impl Timeline {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
-    /// Whether a wait lasts at most 10 ms, which is a few round trips. Time after the timeline's end does not count.
+    /// Whether one reason for a wait lasts at most 10 ms (a few round trips). Time after the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)
@@ -361,7 +361,7 @@ impl Mark {
         }
     }
 
-    fn of(lane: Lane, event: &Event, kind: MarkKind, records: Option<RecordRange>) -> Mark {
+    fn from_event(lane: Lane, event: &Event, kind: MarkKind, records: Option<RecordRange>) -> Mark {
         Mark {
             event: Some(event.id),
             ..Mark::new(lane, event.at, kind, records)

@@ -62,8 +62,8 @@ pub struct Source<'a> {
     pub name: String,
 }
 
-/// The brokers that have a column in any of the compared runs, in the order of run A's.
-pub(crate) fn brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> Vec<BrokerId> {
+/// The brokers that have a column in any of the compared runs, without repeats and with run A's first.
+pub(crate) fn all_brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> Vec<BrokerId> {
     let mut seen = Set::new();
     let all = timelines.flat_map(|timeline| &timeline.brokers).copied();
     all.filter(|broker| seen.insert(*broker)).collect()

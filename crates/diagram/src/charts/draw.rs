@@ -28,6 +28,7 @@ const PLOT_SIZES: [(i32, u64); 2] = [(88, 4), (54, 3)];
 const COMPACT_PLOTS_HEIGHT: i32 = 90;
 /// The most sends that compact mode has room to show as rows.
 const MAX_COMPACT_ROWS: usize = 3;
+/// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 /// The radius of the dot that replaces a bar too short to see.
@@ -76,9 +77,9 @@ impl Charts {
             .zip(writer.place_incidents(&own.incidents))
         {
             let top = 2 + row * ROW_HEIGHT;
-            writer.text("", x, top + 12, &incident.label);
+            writer.write_text("", x, top + 12, &incident.label);
             let path = writer.rectangles_path(&incident.intervals, top + LINE_HEIGHT, 4);
-            writer.path("chart-bar", incident.class, &path);
+            writer.write_path("chart-bar", incident.class, &path);
         }
         let positions = self
             .sides
@@ -145,7 +146,7 @@ impl ChartWriter<'_> {
         LEFT + (self.charts.fraction(at) * f64::from(self.width - LEFT - RIGHT)).round() as i32
     }
 
-    fn text(&mut self, class: &str, x: i32, y: i32, text: &str) {
+    fn write_text(&mut self, class: &str, x: i32, y: i32, text: &str) {
         let _ = write!(
             self.out,
             r#"<text class="chart-text {class}" x="{x}" y="{y}">"#
@@ -154,7 +155,7 @@ impl ChartWriter<'_> {
         self.out.push_str("</text>");
     }
 
-    fn path(&mut self, base_class: &str, class: &str, path: &str) {
+    fn write_path(&mut self, base_class: &str, class: &str, path: &str) {
         let _ = write!(
             self.out,
             r#"<path class="{base_class} {class}" d="{path}"/>"#
@@ -205,9 +206,9 @@ impl ChartWriter<'_> {
         incidents: &[LabelledBar],
         top: i32,
     ) -> i32 {
-        self.text("chart-title", 0, top + 13, &chart.title);
+        self.write_text("chart-title", 0, top + 13, &chart.title);
         let (x, line, unit, _) = self.layout_legend(chart)[0];
-        self.text("", x, top + line * LINE_HEIGHT + 13, unit);
+        self.write_text("", x, top + line * LINE_HEIGHT + 13, unit);
         let top = top + (line + 1) * LINE_HEIGHT + 4;
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
         let bottom = top + count as i32 * ROW_HEIGHT + DOT_RADIUS + 2;
@@ -218,7 +219,7 @@ impl ChartWriter<'_> {
                 .min(self.width - text_width(&row.label))
                 .max(0);
             let y = top + index * ROW_HEIGHT;
-            self.text("chart-row", x, y + 13, &row.label);
+            self.write_text("chart-row", x, y + 13, &row.label);
             let mut path = self.rectangles_path(&row.intervals, y + LINE_HEIGHT + 1, 4);
             for &(from, to) in &row.intervals {
                 if self.x(to) - self.x(from) < 2 * DOT_RADIUS {
@@ -226,7 +227,7 @@ impl ChartWriter<'_> {
                     let _ = write!(path, "M{x} {y}a{DOT_RADIUS} {DOT_RADIUS} 0 1 1-.1 0z");
                 }
             }
-            self.path("chart-bar", row.class, &path);
+            self.write_path("chart-bar", row.class, &path);
         }
         self.draw_time_axis(bottom);
         bottom + self.time_axis_height()
@@ -241,7 +242,7 @@ impl ChartWriter<'_> {
         let path: String = waits
             .map(|wait| self.rectangles_path(&wait.intervals, plot.start, plot.end - plot.start))
             .collect();
-        self.path("chart-band", WARNING_CLASS, &path);
+        self.write_path("chart-band", WARNING_CLASS, &path);
         self.plots.push(plot);
     }
 
@@ -254,17 +255,17 @@ impl ChartWriter<'_> {
         incidents: &[LabelledBar],
         top: i32,
     ) -> i32 {
-        self.text("chart-title", 0, top + 13, &chart.title);
+        self.write_text("chart-title", 0, top + 13, &chart.title);
         for (x, line, name, series) in self.layout_legend(chart) {
             let y = top + line * LINE_HEIGHT + 13;
-            self.text("", x + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH), y, name);
+            self.write_text("", x + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH), y, name);
             if let Some(series) = series {
                 let shape = if let SeriesStyle::Symbol(symbol) = series.style {
                     symbol
                 } else {
                     "m-8 0h14"
                 };
-                self.path(
+                self.write_path(
                     "chart-line",
                     &series.class,
                     &format!("M{} {}{shape}", x + 10, y - 4),
@@ -300,7 +301,7 @@ impl ChartWriter<'_> {
         };
         let step = tick_step(maximum, intervals);
         for value in (0..=maximum / step).map(|index| index * step) {
-            self.path(
+            self.write_path(
                 "chart-grid",
                 "",
                 &format!("M{LEFT} {}H{}", y(value), self.width - RIGHT),
@@ -310,7 +311,7 @@ impl ChartWriter<'_> {
             } else {
                 time_tick(value)
             };
-            self.text("chart-value", LEFT - 6, y(value) + 3, &label);
+            self.write_text("chart-value", LEFT - 6, y(value) + 3, &label);
         }
         self.draw_time_axis(bottom);
         let mut strip = top + SYMBOL_STRIP_HEIGHT / 2;
@@ -365,14 +366,14 @@ impl ChartWriter<'_> {
             if !self.has_time_labels {
                 continue;
             }
-            self.text(
+            self.write_text(
                 "chart-time",
                 x.min(self.width - text_width(&label) / 2),
                 y + LINE_HEIGHT + 1,
                 &label,
             );
         }
-        self.path("chart-axis", "", &path);
+        self.write_path("chart-axis", "", &path);
     }
 
     fn draw_series(&mut self, series: &Series, y: &dyn Fn(u64) -> i32, strip: i32) {
@@ -393,10 +394,10 @@ impl ChartWriter<'_> {
             previous_end = Some(point.to);
         }
         if series.style == SeriesStyle::Stems {
-            self.path("chart-stems", &series.class, &path);
-            self.path("chart-dots", &series.class, &dots);
+            self.write_path("chart-stems", &series.class, &path);
+            self.write_path("chart-dots", &series.class, &dots);
         } else {
-            self.path("chart-line", &series.class, &path);
+            self.write_path("chart-line", &series.class, &path);
         }
     }
 
@@ -419,7 +420,7 @@ impl ChartWriter<'_> {
             else {
                 break;
             };
-            self.text("chart-peak", (left + right) / 2, y(value) - 6, label);
+            self.write_text("chart-peak", (left + right) / 2, y(value) - 6, label);
             candidates.retain(|(other, name, (from, to))| {
                 *other > value / 10 && *name != label && (*to < left || *from > right)
             });

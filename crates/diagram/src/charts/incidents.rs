@@ -65,7 +65,7 @@ impl IncidentGroup {
 }
 
 /// Returns a labelled bar for each fault, outage or ISR change between `from` and `to`.
-pub fn incidents(
+pub fn incident_bars(
     source: &Source<'_>,
     (from, to): (Millis, Millis),
     text: &Text,
@@ -85,7 +85,7 @@ pub fn incidents(
     };
     let marks = source.timeline.marks.iter();
     for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
-        if let Some(name) = point_label(text, source.run, mark) {
+        if let Some(name) = point_event_label(text, source.run, mark) {
             add(None, name, "chart-instant", ((mark.at, mark.at), None));
         }
     }
@@ -132,7 +132,7 @@ pub fn incidents(
 
 /// Labels a point event that helps to explain the charts: a follower that leaves or rejoins the ISR, or a duplicated
 /// record. Returns `None` for other events.
-fn point_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
+fn point_event_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));
     }

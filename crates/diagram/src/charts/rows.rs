@@ -5,14 +5,14 @@ use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
 use super::incidents::{LabelledBar, WARNING_CLASS};
-use super::series::missing_label;
+use super::series::missing_latency_label;
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
 /// Returns a row for each send, with a bar from the send to the end of its `latency`. `class` colours a send that
 /// succeeded.
-pub fn sends(
+pub fn send_rows(
     sends: &[&SendLatency],
     latency: fn(&SendLatency) -> Result<Millis, Missing>,
     class: &'static str,
@@ -20,7 +20,7 @@ pub fn sends(
 ) -> Vec<LabelledBar> {
     let row = |send: &&SendLatency| {
         let records = record_range(send.records.first, send.records.count);
-        let value = latency(send).map_or_else(|why| missing_label(text, why), duration);
+        let value = latency(send).map_or_else(|why| missing_latency_label(text, why), duration);
         let label = say!(text, TimelineDetail, a = records, b = value);
         let (label, class) = match latency(send) {
             _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-loss"),
@@ -39,7 +39,7 @@ pub fn sends(
 
 /// Returns a row for each broker whose HW lagged the leader's between `from` and `to`, with a bar for each period of
 /// lag.
-pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<LabelledBar> {
+pub fn lag_rows(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<LabelledBar> {
     let row = |&broker| {
         let (mut intervals, mut peak) = (Vec::new(), 0);
         for span in timeline.spans_of(broker) {
@@ -66,7 +66,7 @@ pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> V
 }
 
 /// Returns the placeholder row of a chart without data, such as "no record sent".
-pub fn placeholder(panel: Panel, text: &Text) -> LabelledBar {
+pub fn placeholder_row(panel: Panel, text: &Text) -> LabelledBar {
     LabelledBar {
         label: match panel {
             Panel::Lag => say!(text, ChartNoLag),

@@ -10,7 +10,7 @@ use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
 /// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
-const BROKER_COLOURS: usize = 6;
+const BROKER_COLOUR_COUNT: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
 /// The most sends for which a chart shows labelled bars instead of a plot.
@@ -77,7 +77,7 @@ const DIAMOND: &str = "m0-3l3 3l-3 3l-3-3z";
 const TICK: &str = "m0-3v6";
 
 /// Returns a short label that says why a latency could not be measured.
-pub fn missing_label(text: &Text, why: Missing) -> String {
+pub fn missing_latency_label(text: &Text, why: Missing) -> String {
     match why {
         Missing::Pending => say!(text, ChartPending),
         Missing::NotRequested => say!(text, TimelineNoAck),
@@ -119,14 +119,14 @@ impl Chart {
         chart.send_count = sends.len();
         if sends.len() <= MAX_SENDS_AS_ROWS {
             chart.rows = match panel {
-                Panel::Acks => rows::sends(&sends, |send| send.ack, "chart-acked", text),
-                Panel::Lag => rows::lags(timeline, range, text),
+                Panel::Acks => rows::send_rows(&sends, |send| send.ack, "chart-acked", text),
+                Panel::Lag => rows::lag_rows(timeline, range, text),
                 Panel::Visibility => {
-                    rows::sends(&sends, |send| send.readable, "chart-readable", text)
+                    rows::send_rows(&sends, |send| send.readable, "chart-readable", text)
                 }
             };
             if chart.rows.is_empty() {
-                chart.rows.push(rows::placeholder(panel, text));
+                chart.rows.push(rows::placeholder_row(panel, text));
             }
         }
         let highest = chart.peaks.iter().max_by_key(|(point, _)| point.value);
@@ -198,7 +198,7 @@ impl Chart {
             let count = failed.clone().map(|send| send.records.count).sum();
             if count > 0 {
                 let name =
-                    why.map_or_else(|| say!(text, ChartLost), |why| missing_label(text, why));
+                    why.map_or_else(|| say!(text, ChartLost), |why| missing_latency_label(text, why));
                 self.series.push(Series {
                     style: SeriesStyle::Symbol(symbol),
                     class: class.to_owned(),
@@ -238,7 +238,7 @@ impl Chart {
                 continue;
             }
             lag_peaks.extend(peaks(&hw).map(|peak| (broker, peak)));
-            let colour = format!("chart-broker-{}", index % BROKER_COLOURS + 1);
+            let colour = format!("chart-broker-{}", index % BROKER_COLOUR_COUNT + 1);
             self.series
                 .push(line(format!("chart-thin {colour}"), String::new(), leo));
             self.series

@@ -23,7 +23,7 @@ fn segments_join_and_busy_times_map_back_exactly() {
         .filter(|segment| segment.kind == SegmentKind::Span)
     {
         for at in (segment.from.0 + 1..segment.to.0).map(Millis) {
-            assert_eq!(clock.time(clock.y(at)), at);
+            assert_eq!(clock.time_at(clock.y(at)), at);
         }
     }
 }
@@ -35,7 +35,7 @@ fn expanding_a_pause_moves_everything_below_it() {
     unfolded.insert(closed.folds().next().expect("a pause").from);
     assert_eq!(
         clock(LOSS, &unfolded).bottom() - closed.bottom(),
-        OPENED_HEIGHT - FOLDED_HEIGHT
+        EXPANDED_PAUSE_HEIGHT - FOLDED_PAUSE_HEIGHT
     );
 }
 

@@ -13,7 +13,7 @@ use highwater_i18n::{Text, say};
 use super::labels::{self, Label};
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 use super::zones::Zone;
-use crate::figure::{Figure, Font, legend};
+use crate::figure::{Figure, Font, draw_legend};
 use crate::part::{FigurePart, Parts};
 use crate::svg::escape;
 
@@ -23,17 +23,17 @@ const CELL_HEIGHT: i32 = 36;
 /// The line height of the "HW 2" and "LEO 3" labels beside a log.
 const MARK_LINE_HEIGHT: i32 = 14;
 /// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
-const GUTTER: i32 = 72;
+const GUTTER_WIDTH: i32 = 72;
 /// The maximum width of a log cell, including its margins.
-const MAX_PITCH: i32 = 58;
+const MAX_CELL_PITCH: i32 = 58;
 /// The space between a zone's box and its brokers.
 const ZONE_INSET: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
-const PORT_OFFSET: i32 = 18;
+const CONNECTION_Y_OFFSET: i32 = 18;
 
 /// Draws the cluster at `instant`. Without `shows_messages`, only messages that a fault holds back are drawn. Returns the
 /// figure and its description for screen readers.
-pub fn figure(
+pub fn draw_cluster(
     text: &Text,
     script: &Script,
     run: &Run,
@@ -44,7 +44,7 @@ pub fn figure(
 ) -> (Figure, String) {
     let width = width.clamp(280, 4000) as i32;
     let left = if parts.has(FigurePart::Messages) {
-        GUTTER.min(width / 4)
+        GUTTER_WIDTH.min(width / 4)
     } else {
         0
     };
@@ -66,8 +66,8 @@ pub fn figure(
         out: String::new(),
     };
     let y = match parts.tree {
-        true => canvas.tree(1),
-        false => canvas.rows(1),
+        true => canvas.draw_tree(1),
+        false => canvas.draw_rows(1),
     };
     let mut figure = Figure {
         markup: canvas.out,
@@ -75,10 +75,10 @@ pub fn figure(
         height: y.unsigned_abs(),
     };
     if parts.has(FigurePart::Legend) {
-        let entries = labels::legend(text, &snapshot, parts);
-        figure.place(&legend(&entries, figure.width), 0, figure.height);
+        let entries = labels::legend_entries(text, &snapshot, parts);
+        figure.place(&draw_legend(&entries, figure.width), 0, figure.height);
     }
-    (figure, labels::describe(text, &snapshot, parts))
+    (figure, labels::describe_cluster(text, &snapshot, parts))
 }
 
 fn text_width(size: u32, words: &str) -> i32 {
@@ -101,7 +101,7 @@ struct Canvas<'a> {
 
 impl Canvas<'_> {
     /// Draws a row for each node, with the connections beside them. Returns the bottom edge.
-    fn rows(&mut self, mut y: i32) -> i32 {
+    fn draw_rows(&mut self, mut y: i32) -> i32 {
         let (snapshot, mut ports) = (self.snapshot, Vec::new());
         let zone_of = |row: &Row| match *row {
             Row::Zone(index) => Some(index),
@@ -114,10 +114,10 @@ impl Canvas<'_> {
             (self.left, self.width) = (self.left + inset, self.width - inset);
             for row in group {
                 y = match *row {
-                    Row::Zone(index) => self.zone_heading(&snapshot.zones.all[index], y + inset),
+                    Row::Zone(index) => self.draw_zone_heading(&snapshot.zones.all[index], y + inset),
                     Row::Node(node) => {
-                        ports.push((node, y + PORT_OFFSET));
-                        self.card(node, y) + ZONE_INSET
+                        ports.push((node, y + CONNECTION_Y_OFFSET));
+                        self.draw_card(node, y) + ZONE_INSET
                     }
                 };
             }
@@ -128,34 +128,34 @@ impl Canvas<'_> {
             }
         }
         if self.parts.has(FigurePart::Messages) {
-            self.network(&ports);
+            self.draw_network(&ports);
         }
         y
     }
 
     /// Draws the heading of a zone and returns its bottom edge.
-    fn zone_heading(&mut self, zone: &Zone, top: i32) -> i32 {
+    fn draw_zone_heading(&mut self, zone: &Zone, top: i32) -> i32 {
         let name = say!(self.text, ClusterZone, name = zone.name);
         self.write_text("cl-name", self.left + 4, top + 14, &name);
         let after_name = self.left + PADDING + text_width(14, &name);
         let voters =
-            (self.parts.has(FigurePart::Controller)).then(|| labels::zone_voters(self.text, zone));
-        self.pills(&voters.unwrap_or_default(), after_name, top)
+            (self.parts.has(FigurePart::Controller)).then(|| labels::zone_voter_labels(self.text, zone));
+        self.draw_pills(&voters.unwrap_or_default(), after_name, top)
     }
 
     /// Draws a node's box, with its labels and log, and returns its bottom edge.
-    fn card(&mut self, node: Node, top: i32) -> i32 {
+    fn draw_card(&mut self, node: Node, top: i32) -> i32 {
         let (text, snapshot, parts, left) = (self.text, self.snapshot, self.parts, self.left);
         let start = self.out.len();
         let name = labels::name(text, node);
-        self.write_text("cl-name", left + PADDING, top + PORT_OFFSET + 4, &name);
+        self.write_text("cl-name", left + PADDING, top + CONNECTION_Y_OFFSET + 4, &name);
         let after_name = left + 2 * PADDING + text_width(14, &name);
-        let roles = labels::roles(text, snapshot, node, parts);
-        let status = labels::status_and_timer(text, snapshot, node, parts);
-        let mut bottom = self.pills(&[roles, status].concat(), after_name, top + 8) + 4;
+        let roles = labels::role_labels(text, snapshot, node, parts);
+        let status = labels::status_and_timer_labels(text, snapshot, node, parts);
+        let mut bottom = self.draw_pills(&[roles, status].concat(), after_name, top + 8) + 4;
         let replica = snapshot.replica(node);
         if let Some(replica) = replica {
-            bottom = self.log(replica, bottom) + 4;
+            bottom = self.draw_log(replica, bottom) + 4;
         }
         let class = match replica {
             Some(replica) if !replica.is_up() => "cl-card cl-down",
@@ -179,16 +179,16 @@ impl Canvas<'_> {
     }
 
     /// Draws a log with lines at its LSO, HW and LEO, and their values beside it. Returns its bottom edge.
-    fn log(&mut self, replica: &Replica, top: i32) -> i32 {
-        let (left, marks) = (self.left + PADDING, labels::marks(replica, self.parts));
+    fn draw_log(&mut self, replica: &Replica, top: i32) -> i32 {
+        let (left, marks) = (self.left + PADDING, labels::offset_marks(replica, self.parts));
         let longest = self.snapshot.brokers.iter().map(|other| other.leo).max();
         let marks_width = match marks.is_empty() {
             true => 0,
             false => text_width(12, &format!("LEO {}", longest.unwrap_or_default())) + PADDING,
         };
         let columns = replica.cells.len().max(1) as i32;
-        let pitch = ((self.width - PADDING - marks_width - left) / columns).min(MAX_PITCH);
-        let cells = labels::cells(self.text, self.snapshot, replica, self.parts);
+        let pitch = ((self.width - PADDING - marks_width - left) / columns).min(MAX_CELL_PITCH);
+        let cells = labels::cell_labels(self.text, self.snapshot, replica, self.parts);
         for (column, cell) in (0..).zip(cells) {
             let (x, middle) = (left + column * pitch, left + column * pitch + pitch / 2);
             let detail = format!("{} {}", cell.offset, cell.epoch.unwrap_or_default());
@@ -217,31 +217,31 @@ impl Canvas<'_> {
     }
 
     /// Draws the connections and in-flight messages. `ports` holds the y at which lines attach to each node.
-    fn network(&mut self, ports: &[(Node, i32)]) {
+    fn draw_network(&mut self, ports: &[(Node, i32)]) {
         let (text, snapshot, left) = (self.text, self.snapshot, self.left);
         let port = |node| Some(ports.iter().find(|(other, _)| *other == node)?.1);
         for link in &snapshot.links {
             if let Some((from, to)) = port(link.from).zip(port(link.to)) {
-                self.wire(labels::link_class(link.state), from, to);
+                self.draw_connection(labels::link_class(link.state), from, to);
                 let arrow = format!(r#"<path class="cl-arrow" d="M{left} {to}l-8 -5v10z"/>"#);
                 self.out.push_str(&arrow);
                 let y = if from < to { from - 5 } else { from + 14 };
-                self.write_text("cl-flow", left / 2 + 5, y, &labels::link(text, link));
+                self.write_text("cl-flow", left / 2 + 5, y, &labels::link_label(text, link));
             }
         }
         for flight in &snapshot.flights {
             if let Some((from, to)) = port(flight.message.from).zip(port(flight.message.to)) {
-                self.wire("cl-open", from, to);
-                let mut label = labels::flight(text, flight, self.parts);
+                self.draw_connection("cl-open", from, to);
+                let mut label = labels::flight_label(text, flight, self.parts);
                 label.text = format!("{} {}", if from < to { '↓' } else { '↑' }, label.text);
                 let y = from + (f64::from(to - from) * flight.progress(snapshot.at, None)) as i32;
                 self.rect("cl-card", [0, y - 9, pill_width(&label), 18], 9);
-                self.pill(&label, 0, y - 9);
+                self.draw_pill(&label, 0, y - 9);
             }
         }
     }
 
-    fn wire(&mut self, class: &str, from: i32, to: i32) {
+    fn draw_connection(&mut self, class: &str, from: i32, to: i32) {
         let (top, bottom, left) = (from.min(to), from.max(to), self.left);
         let _ = write!(
             self.out,
@@ -251,18 +251,18 @@ impl Canvas<'_> {
     }
 
     /// Draws labels in a row that wraps, and returns its bottom edge.
-    fn pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> i32 {
+    fn draw_pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> i32 {
         for label in labels {
             if x > self.left + PADDING && x + pill_width(label) > self.width - PADDING {
                 (x, y) = (self.left + PADDING, y + LINE_HEIGHT);
             }
-            self.pill(label, x, y);
+            self.draw_pill(label, x, y);
             x += pill_width(label) + 4;
         }
         y + LINE_HEIGHT
     }
 
-    fn pill(&mut self, label: &Label, x: i32, y: i32) {
+    fn draw_pill(&mut self, label: &Label, x: i32, y: i32) {
         let width = pill_width(label);
         let class = label.tone.class();
         self.rect(class, [x, y, width, 18], 9);

@@ -15,9 +15,9 @@ use super::snapshot::ClusterSnapshot;
 use super::timer::{Timer, TimerKind};
 use crate::part::Parts;
 
-pub use log::{CellLabel, OffsetMark, cells, describe_log, legend, marks};
-pub use message::flight;
-pub use status::{roles, status, topic, zone_voters};
+pub use log::{CellLabel, OffsetMark, cell_labels, describe_log, legend_entries, offset_marks};
+pub use message::flight_label;
+pub use status::{role_labels, status_labels, topic_labels, zone_voter_labels};
 
 /// The colour of a label, by meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -101,7 +101,7 @@ pub fn link_class(state: LinkState) -> &'static str {
 }
 
 /// The label of a connection: its request type, prefixed with ✕ if it is broken, or a note that fetching is paused.
-pub fn link(text: &Text, link: &Link) -> String {
+pub fn link_label(text: &Text, link: &Link) -> String {
     let request = match link.from {
         Node::Producer => say!(text, ClusterWrite),
         Node::Consumer => say!(text, ClusterReadFlow),
@@ -115,7 +115,7 @@ pub fn link(text: &Text, link: &Link) -> String {
 }
 
 /// The countdown label of a timer at time `now`. If `node` is the controller, the label also names the broker.
-pub fn timer(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
+pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
     // A fixed number of digits keeps the label from jumping while it counts.
     let tenths = timer.deadline.since(now).0.div_ceil(100);
     let time = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
@@ -131,21 +131,21 @@ pub fn timer(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
     })
 }
 
-/// A node's [`status`] labels, followed by the countdown of its timer, if it has one.
-pub fn status_and_timer(
+/// A node's [`status_labels`], followed by the countdown of its timer, if it has one.
+pub fn status_and_timer_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
     node: Node,
     parts: Parts,
 ) -> Vec<Label> {
-    let mut labels = status(text, snapshot, node, parts);
+    let mut labels = status_labels(text, snapshot, node, parts);
     let running = snapshot.timer_on(node, parts);
-    labels.extend(running.map(|running| timer(text, running, node, snapshot.at)));
+    labels.extend(running.map(|running| timer_label(text, running, node, snapshot.at)));
     labels
 }
 
 /// Describes the whole cluster view for screen readers.
-pub fn describe(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String {
+pub fn describe_cluster(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String {
     let sentence = |name: String, labels: Vec<Label>, log: Option<String>| {
         let facts: Vec<_> = labels
             .into_iter()
@@ -160,9 +160,9 @@ pub fn describe(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String
     };
     let of_topic = parts
         .tree
-        .then(|| sentence(say!(text, ClusterTopic), topic(text, snapshot), None));
+        .then(|| sentence(say!(text, ClusterTopic), topic_labels(text, snapshot), None));
     let of_nodes = snapshot.rows(parts).into_iter().map(|node| {
-        let labels = [roles, status_and_timer].map(|labels| labels(text, snapshot, node, parts));
+        let labels = [role_labels, status_and_timer_labels].map(|labels| labels(text, snapshot, node, parts));
         let log = snapshot
             .replica(node)
             .map(|replica| describe_log(text, replica, parts));

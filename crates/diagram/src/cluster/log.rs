@@ -11,10 +11,10 @@ use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-use crate::marks::{RecordMark, committed_end, in_open_transaction};
+use crate::marks::{RecordMark, committed_end, is_in_open_transaction};
 
 /// Logs with up to this many offsets get one column for each offset.
-const MAX_UNFOLDED: u64 = 8;
+const MAX_UNCONDENSED_OFFSETS: u64 = 8;
 /// The most columns that epoch boundaries may create. Beyond it, the oldest epochs share a column.
 const MAX_EPOCH_COLUMNS: u64 = 10;
 
@@ -58,7 +58,7 @@ impl Cell {
             && !matches!(first.payload, Payload::Marker { .. })
             && log.producers().is_aborted(&first);
         let is_undecided = last.is_some_and(|last| {
-            in_open_transaction(log, &first) && in_open_transaction(log, &last)
+            is_in_open_transaction(log, &first) && is_in_open_transaction(log, &last)
         });
         let mark = match RecordMark::of(broker, committed_end(cluster, broker), offsets.start) {
             _ if offsets.start >= log.leo() => RecordMark::Dropped,
@@ -98,7 +98,7 @@ impl Cell {
 ///
 /// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start, and
 /// the start of each recent epoch, on a column boundary.
-pub(super) fn columns(
+pub(super) fn column_ranges(
     cluster: &Cluster,
     logs: &[(&Broker, Vec<Batch>)],
     wanted: u64,
@@ -134,7 +134,7 @@ pub(super) fn columns(
         }
     };
     let wanted = match end.since(start) {
-        ..=MAX_UNFOLDED => MAX_UNFOLDED + 1,
+        ..=MAX_UNCONDENSED_OFFSETS => MAX_UNCONDENSED_OFFSETS + 1,
         _ => wanted,
     };
     let divergences = logs

@@ -78,7 +78,7 @@ pub struct Motion {
 
 impl Motion {
     /// The simulated ms by which the animation is ahead of the playhead at `now`.
-    pub fn lead(self, now: Millis) -> f64 {
+    pub fn ms_ahead_of(self, now: Millis) -> f64 {
         self.until.since(now).0 as f64 * self.fraction
     }
 }
@@ -132,7 +132,7 @@ impl Flight {
             return resting;
         };
         let still = resting.min(arrival.since(now).0 as f64);
-        let ahead = motion.map_or(still, |motion| motion.lead(now));
+        let ahead = motion.map_or(still, |motion| motion.ms_ahead_of(now));
         (now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64
     }
 }
@@ -236,7 +236,7 @@ fn is_still_pending(simulation: &Simulation, record: &MessageRecord) -> bool {
 }
 
 /// Whether the message is a metadata update that the view omits. Every broker gets an update after every change, so
-/// only those that tell a running broker of a new leader are drawn.
+/// only those that change the leader in a running broker's metadata are drawn.
 fn is_routine_metadata(simulation: &Simulation, message: &Message) -> bool {
     let (Body::Metadata(image), Node::Broker(id)) = (&message.body, message.to) else {
         return false;

@@ -206,7 +206,7 @@ impl ClusterSnapshot {
             .zip(history::batches(run, events, &ids))
             .filter_map(|(id, history)| Some((cluster.broker(*id)?, history)))
             .collect();
-        let columns = log::columns(cluster, &replicas, columns);
+        let columns = log::column_ranges(cluster, &replicas, columns);
         let brokers = Vec::from_iter(replicas.iter().map(|(broker, history)| {
             let cell = |column| Cell::new(cluster, broker, history, column);
             Replica::new(
@@ -215,7 +215,7 @@ impl ClusterSnapshot {
                 columns.iter().cloned().map(cell).collect(),
             )
         }));
-        let running = |replica| timer::running(simulation, replica, instant.at);
+        let running = |replica| timer::running_timers(simulation, replica, instant.at);
         // In a comparison the playhead can pass the end of the shorter run, which has no heartbeats from then on.
         let simulated = brokers.iter().filter(|_| instant.at <= run.end);
         let mut timers = Vec::from_iter(simulated.flat_map(running));
@@ -360,7 +360,7 @@ impl ClusterSnapshot {
         rows
     }
 
-    /// Whether epochs are worth showing: the logs span several epochs, and they diverge, were truncated or hold records
+    /// Whether to show leader epochs: the logs hold more than one epoch, and also diverge, were truncated or hold records
     /// from before the run.
     pub fn are_epochs_relevant(&self) -> bool {
         let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);

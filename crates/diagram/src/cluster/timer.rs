@@ -17,7 +17,7 @@ pub enum TimerKind {
     Lag,
 }
 
-/// A running timeout. Kafka checks it periodically, so the effect comes a little after the deadline.
+/// A running timeout. Kafka checks it periodically, so it takes effect shortly after the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
     /// Which timeout is counting down.
@@ -36,9 +36,9 @@ impl Timer {
     }
 }
 
-/// Returns the broker's timers that are worth showing: a fault keeps it from resetting them, or half of the timeout has
-/// passed.
-pub(super) fn running(simulation: &Simulation, replica: &Replica, now: Millis) -> Vec<Timer> {
+/// Returns the broker's session and lag timers. Each is included only if a fault keeps the broker from resetting it, or at
+/// least half of its timeout has passed.
+pub(super) fn running_timers(simulation: &Simulation, replica: &Replica, now: Millis) -> Vec<Timer> {
     let (cluster, network) = (&simulation.cluster, &simulation.network);
     let (settings, node) = (&cluster.settings, Node::Broker(replica.id));
     let is_silent_to = |other: Node| {

@@ -8,7 +8,7 @@ use crate::part::{FigurePart, Parts};
 
 /// A box of the tree, with the arrow that connects it to the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Branch {
+pub struct TreeBox {
     /// The node in the box, or `None` for the box of the topic's settings.
     pub node: Option<Node>,
     /// The state and label of the arrow from this box to the leader. `None` if there is no such connection.
@@ -17,17 +17,17 @@ pub struct Branch {
 
 /// Returns the tree's three levels: the boxes above the leader, the leader, and the followers. Without a leader, the
 /// first replica takes the middle level and there are no arrows.
-pub fn tree(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<Branch>; 3] {
+pub fn tree_levels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<TreeBox>; 3] {
     let leader = snapshot.partition.leader.map(Node::Broker);
     let branch = |node: Node| {
         let mut links = snapshot.links.iter();
         let link = links.find(|link| link.from == node && Some(link.to) == leader);
-        Branch {
+        TreeBox {
             node: Some(node),
-            arrow: link.map(|link| (link.state, labels::link(text, link))),
+            arrow: link.map(|link| (link.state, labels::link_label(text, link))),
         }
     };
-    let topic = Branch {
+    let topic = TreeBox {
         node: None,
         arrow: leader.map(|_| (LinkState::Open, say!(text, ClusterApplies))),
     };

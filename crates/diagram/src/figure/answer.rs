@@ -10,7 +10,7 @@ const PADDING: u32 = 8;
 const MIN_WIDTH_FOR_ONE_LINE: u32 = 560;
 
 /// Draws a tile for each part of an answer, in one line or in two.
-pub fn answer(parts: &[PartText], width: u32) -> Figure {
+pub fn draw_answer(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= MIN_WIDTH_FOR_ONE_LINE {
         4
     } else {

@@ -25,7 +25,7 @@ impl TextStyle {
     /// Large bold text, for the title of a picture or of a run.
     pub const TITLE: TextStyle = TextStyle::new("x-ink", 14, true);
     /// Slightly larger text, for the sentence that explains the result.
-    pub const LEAD: TextStyle = TextStyle::new("x-ink", 13, false);
+    pub const LEAD_SENTENCE: TextStyle = TextStyle::new("x-ink", 13, false);
     /// The default style, for captions and table cells.
     pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);
     /// Emphasized text, such as the heading of a column.

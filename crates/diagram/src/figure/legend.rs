@@ -2,7 +2,7 @@
 
 use super::steps::draw_cell_background;
 use super::{Figure, TextStyle};
-use crate::marks::{LegendEntry, Sample};
+use crate::marks::{LegendEntry, LegendSample};
 
 const SAMPLE_WIDTH: u32 = 16;
 const SAMPLE_HEIGHT: u32 = 12;
@@ -10,7 +10,7 @@ const SAMPLE_TOP: u32 = 3;
 const GAP: u32 = 6;
 
 /// Draws the entries in as many rows as `width` requires.
-pub fn legend(entries: &[LegendEntry], width: u32) -> Figure {
+pub fn draw_legend(entries: &[LegendEntry], width: u32) -> Figure {
     let entry = |LegendEntry {
                      sample, meaning, ..
                  }: &LegendEntry| {
@@ -18,12 +18,12 @@ pub fn legend(entries: &[LegendEntry], width: u32) -> Figure {
         let area = [0, SAMPLE_TOP, SAMPLE_WIDTH, SAMPLE_HEIGHT];
         let mut indent = SAMPLE_WIDTH + GAP;
         match *sample {
-            Sample::Record(mark) => figure.rect(mark.class(), area, 3),
-            Sample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
-            Sample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
-            Sample::LagBar => figure.rect("x-lag-bar", [0, 8, SAMPLE_WIDTH, 2], 1),
-            Sample::Cause => figure.rect("mark mark-strong", area, 4),
-            Sample::Notation => indent = 0,
+            LegendSample::Record(mark) => figure.rect(mark.class(), area, 3),
+            LegendSample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
+            LegendSample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
+            LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SAMPLE_WIDTH, 2], 1),
+            LegendSample::Cause => figure.rect("mark mark-strong", area, 4),
+            LegendSample::Notation => indent = 0,
         }
         let style = TextStyle::BODY;
         let room = style.font.width(meaning).min(width.saturating_sub(indent));

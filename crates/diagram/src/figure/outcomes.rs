@@ -10,13 +10,13 @@ const PADDING: u32 = 5;
 /// The minimum width in px at which a row's heading is beside its cells instead of above them.
 const MIN_WIDTH_FOR_LABEL_COLUMN: u32 = 560;
 /// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
-const LABEL_SHARE: u32 = 38;
+const LABEL_WIDTH_SHARE: u32 = 38;
 
 /// Draws a table of outcomes, with its column headings, at `width` px.
-pub fn outcomes(table: &OutcomeTable, width: u32) -> Figure {
+pub fn draw_outcomes(table: &OutcomeTable, width: u32) -> Figure {
     let shares = || table.columns.iter().map(|(_, share)| share);
     let total: u32 = shares().sum();
-    let label_percent = (100 * LABEL_SHARE / (LABEL_SHARE + total)).max(30);
+    let label_percent = (100 * LABEL_WIDTH_SHARE / (LABEL_WIDTH_SHARE + total)).max(30);
     let left = if width >= MIN_WIDTH_FOR_LABEL_COLUMN {
         width * label_percent / 100
     } else {
@@ -55,11 +55,11 @@ pub fn outcomes(table: &OutcomeTable, width: u32) -> Figure {
         TextStyle::BODY
     };
     let head = (table.columns.iter().zip(inner()))
-        .map(|((words, _), width)| (None, heading(style, words, width)));
+        .map(|((words, _), width)| (None, draw_heading(style, words, width)));
     let rows = table.rows.iter().map(|(words, cells)| {
         let width = if left > 0 { left - 2 * PADDING } else { width };
-        let cells = cells.iter().zip(inner()).map(cell).collect();
-        line(heading(TextStyle::STRONG, words, width), cells)
+        let cells = cells.iter().zip(inner()).map(draw_cell).collect();
+        line(draw_heading(TextStyle::STRONG, words, width), cells)
     });
     let gap = if left > 0 { GAP } else { 2 * GAP };
     Figure::column(
@@ -70,7 +70,7 @@ pub fn outcomes(table: &OutcomeTable, width: u32) -> Figure {
     )
 }
 
-fn heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figure {
+fn draw_heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figure {
     let mut flow = TextFlow::new(width);
     let words: Vec<_> = heading.label.split_ascii_whitespace().collect();
     flow.push(style, &words.join(" "));
@@ -79,7 +79,7 @@ fn heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figure {
     Figure::column(0, [flow.finish(), settings])
 }
 
-fn cell((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
+fn draw_cell((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
     let (ground, ink) = severity_classes(cell.severity);
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
     let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 
 use super::flow::{LINE_HEIGHT, TextFlow, TextStyle};
-use super::{Figure, legend};
+use super::{Figure, draw_legend};
 use crate::steps::{
     Fill, Label, Line, RunCells, Steps, StepsHeading, StepsRow, StepsSection, Tone,
 };
@@ -18,15 +18,16 @@ const MIN_LANE_WIDTH: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
 /// B side by side.
 const PREFERRED_LANE_WIDTH: u32 = 96;
-/// The relative width of a broker's column. The next two constants are those of the client and description columns.
-const BROKER_SHARE: u32 = 4;
-const CLIENT_SHARE: u32 = 5;
-const DESCRIPTION_SHARE: u32 = 6;
+/// The relative width of a broker's column. The next two are for a client's column and the "What happens" column.
+const BROKER_WIDTH_SHARE: u32 = 4;
+const CLIENT_WIDTH_SHARE: u32 = 5;
+const DESCRIPTION_WIDTH_SHARE: u32 = 6;
 /// The space reserved for the vertical status line at the left edge of a table column.
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
 
-pub(super) const HATCH: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
+/// The SVG definition of the hatching that fills the cell of a paused, frozen or cut-off broker.
+pub(super) const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
 
 /// The row and the record that a picture of Steps emphasizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,7 +39,7 @@ pub struct Highlight {
 }
 
 /// Draws `steps` with its legend. The figure is wider than `width` only if the lanes cannot fit.
-pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Figure {
+pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Figure {
     let current = highlight.playhead.and_then(|at| steps.row_at(at));
     let highlight = Highlight {
         playhead: current.map(|row| row.at),
@@ -47,34 +48,34 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
     let mut tables = Vec::new();
     for section in &steps.sections {
         let sides: Vec<usize> = (0..section.headings.len()).collect();
-        let shares: u32 = section.headings.iter().flat_map(lane_shares).sum();
+        let shares: u32 = section.headings.iter().flat_map(lane_width_shares).sum();
         let widest = section
             .headings
             .iter()
-            .map(|heading| lane_shares(heading).sum::<u32>())
+            .map(|heading| lane_width_shares(heading).sum::<u32>())
             .max();
         // A narrow picture has no room for a column of times, so each time goes on a line above its row.
-        let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_SHARE <= width;
+        let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
         let left = if has_times { TIME_WIDTH } else { 0 };
         let available = width - left;
-        let side_by_side = available * BROKER_SHARE >= shares * PREFERRED_LANE_WIDTH;
+        let side_by_side = available * BROKER_WIDTH_SHARE >= shares * PREFERRED_LANE_WIDTH;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
             tables.push(TableLayout::new(section, sides, left, available, highlight).draw(text));
         }
     }
-    tables.push(legend(&steps.legend(text), width));
+    tables.push(draw_legend(&steps.legend(text), width));
     let mut figure = Figure::column(3 * GAP, tables);
-    figure.markup.push_str(HATCH);
+    figure.markup.push_str(HATCH_PATTERN);
     figure.width = figure.width.max(width);
     figure
 }
 
-fn lane_shares(heading: &StepsHeading) -> impl Iterator<Item = u32> {
+fn lane_width_shares(heading: &StepsHeading) -> impl Iterator<Item = u32> {
     heading.panels.iter().flat_map(|panel| {
         let share = if panel.panel == Panel::Lag {
-            BROKER_SHARE
+            BROKER_WIDTH_SHARE
         } else {
-            CLIENT_SHARE
+            CLIENT_WIDTH_SHARE
         };
         std::iter::repeat_n(share, panel.lanes.len())
     })
@@ -91,14 +92,14 @@ struct Columns {
 
 impl Columns {
     fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
-        let lanes: u32 = lane_shares(heading).sum();
-        let has_story = width * BROKER_SHARE >= (lanes + DESCRIPTION_SHARE) * PREFERRED_LANE_WIDTH;
-        let story = if has_story { DESCRIPTION_SHARE } else { 0 };
-        let width = width.max(lanes * MIN_LANE_WIDTH / BROKER_SHARE);
+        let lanes: u32 = lane_width_shares(heading).sum();
+        let has_story = width * BROKER_WIDTH_SHARE >= (lanes + DESCRIPTION_WIDTH_SHARE) * PREFERRED_LANE_WIDTH;
+        let story = if has_story { DESCRIPTION_WIDTH_SHARE } else { 0 };
+        let width = width.max(lanes * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE);
         let mut used = 0;
         let edges = [story]
             .into_iter()
-            .chain(lane_shares(heading))
+            .chain(lane_width_shares(heading))
             .map(|share| {
                 used += share;
                 left + width * used / (lanes + story).max(1)
@@ -205,7 +206,7 @@ impl<'a> TableLayout<'a> {
             .section
             .rows
             .iter()
-            .flat_map(|row| [self.gap(row), self.row(row)]);
+            .flat_map(|row| [self.draw_gap(row), self.draw_row(row)]);
         let content = Figure::column(0, [titles, subtitles].into_iter().chain(rows));
         let mut table = Figure {
             width: self.width,
@@ -220,7 +221,7 @@ impl<'a> TableLayout<'a> {
     }
 
     /// Draws the label of the long idle period before `row`. Returns an empty figure if there is none.
-    fn gap(&self, row: &StepsRow) -> Figure {
+    fn draw_gap(&self, row: &StepsRow) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {
             let label =
@@ -232,24 +233,24 @@ impl<'a> TableLayout<'a> {
         figure
     }
 
-    fn row(&self, row: &StepsRow) -> Figure {
+    fn draw_row(&self, row: &StepsRow) -> Figure {
         // If there is no room for a "What happens" column, draw its text above the row's cells.
         let (mut above, mut content) = <(Figure, Figure)>::default();
         for columns in &self.runs {
             let RunCells { story, cells } = &row.sides[columns.side];
             match columns.story_width() {
-                Some(width) => content.place(&self.labels(story, width), columns.left, 0),
+                Some(width) => content.place(&self.draw_labels(story, width), columns.left, 0),
                 None => {
                     let left = columns.left.max(TIME_WIDTH);
                     above.place(
-                        &self.labels(story, columns.right().saturating_sub(left + GAP)),
+                        &self.draw_labels(story, columns.right().saturating_sub(left + GAP)),
                         left,
                         0,
                     );
                 }
             }
             for (cell, (x, width)) in cells.iter().zip(columns.lanes()) {
-                content.place(&self.labels(&cell.labels, width - INDENT), x + INDENT, 0);
+                content.place(&self.draw_labels(&cell.labels, width - INDENT), x + INDENT, 0);
             }
         }
         if self.runs.iter().any(|columns| columns.left < TIME_WIDTH) {
@@ -288,7 +289,7 @@ impl<'a> TableLayout<'a> {
         figure
     }
 
-    fn labels(&self, labels: &[Label], width: u32) -> Figure {
+    fn draw_labels(&self, labels: &[Label], width: u32) -> Figure {
         let draw = |label: &Label| {
             let mut flow = TextFlow::new(width);
             flow.push(tone_style(label.tone), &label.strong);

@@ -6,8 +6,8 @@ use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Role;
 
 use super::flow::TextFlow;
-use super::steps::{HATCH, draw_cell_background, tone_style};
-use super::{Figure, TextStyle, legend};
+use super::steps::{HATCH_PATTERN, draw_cell_background, tone_style};
+use super::{Figure, TextStyle, draw_legend};
 use crate::part::Parts;
 use crate::steps::{Label, Line, Tone};
 use crate::story::{ClientCell, ReplicaCell, SceneHeading, Story, StoryRow};
@@ -15,11 +15,11 @@ use crate::view::Panel;
 
 const PADDING: u32 = 4;
 /// The left indent of a cell in px, which leaves room for the line that shows a broker's role.
-const INSET: u32 = 10;
+const CELL_INDENT: u32 = 10;
 /// The minimum width of a broker's column, in px.
 const MIN_LANE_WIDTH: u32 = 84;
 /// The width of a broker's column, relative to the other columns.
-const LOG_SHARE: u32 = 4;
+const BROKER_WIDTH_SHARE: u32 = 4;
 /// The minimum width in px of the column of scene titles.
 const MIN_TITLE_WIDTH: u32 = 170;
 /// The minimum picture width in px at which a scene's title is beside its cells instead of above them.
@@ -37,16 +37,16 @@ enum Column {
 
 impl Column {
     /// The column's relative width. A client's labels are longer than a log's.
-    fn share(self) -> u32 {
+    fn width_share(self) -> u32 {
         match self {
-            Column::Replica(_) => LOG_SHARE,
-            Column::Producer | Column::Consumer => LOG_SHARE + 1,
+            Column::Replica(_) => BROKER_WIDTH_SHARE,
+            Column::Producer | Column::Consumer => BROKER_WIDTH_SHARE + 1,
         }
     }
 }
 
-fn total_share(columns: &[Column]) -> u32 {
-    columns.iter().map(|column| column.share()).sum()
+fn total_width_share(columns: &[Column]) -> u32 {
+    columns.iter().map(|column| column.width_share()).sum()
 }
 
 /// The arrangement of a story's columns. In a narrow picture, the cells of one scene wrap onto several lines.
@@ -73,7 +73,7 @@ impl Grid {
             .chain(replicas.clone())
             .chain(consumer)
             .collect();
-        let needed = total_share(&all) * MIN_LANE_WIDTH / LOG_SHARE;
+        let needed = total_width_share(&all) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE;
         let title = if width >= MIN_WIDTH_FOR_TITLE_COLUMN && needed + MIN_TITLE_WIDTH <= width {
             MIN_TITLE_WIDTH
                 .max(2 * width / (all.len() as u32 + 2))
@@ -100,7 +100,7 @@ impl Grid {
     }
 
     /// Lays out one row from its title and each cell's `content`. `paint` draws the background of a cell's rectangle.
-    fn row(
+    fn layout_row(
         &self,
         title: impl Fn(u32) -> Figure,
         content: impl Fn(Column, u32) -> Figure,
@@ -120,10 +120,10 @@ impl Grid {
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
             let lane =
-                |column: Column| (self.width - self.title) * column.share() / total_share(line);
+                |column: Column| (self.width - self.title) * column.width_share() / total_width_share(line);
             let cells: Vec<Figure> = line
                 .iter()
-                .map(|c| content(*c, lane(*c) - INSET - PADDING))
+                .map(|c| content(*c, lane(*c) - CELL_INDENT - PADDING))
                 .collect();
             let tallest = cells.iter().map(|cell| cell.height).max().unwrap_or(0);
             if tallest == 0 && self.lines.len() > 1 {
@@ -134,7 +134,7 @@ impl Grid {
             let mut left = self.title;
             for (&column, cell) in line.iter().zip(&cells) {
                 paint(&mut row, column, [left, top, lane(column), height]);
-                row.place(cell, left + INSET, top + PADDING);
+                row.place(cell, left + CELL_INDENT, top + PADDING);
                 left += lane(column);
             }
             top += height;
@@ -145,7 +145,7 @@ impl Grid {
 }
 
 /// Draws the timelines of a story that `panels` selects, with their headings and legend.
-pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
+pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| match column {
         Column::Producer => Figure::paragraph(TextStyle::STRONG, &Panel::Acks.title(text), width),
@@ -166,7 +166,7 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     };
     let mut blocks = vec![match grid.has_cell_names {
         true => Figure::paragraph(TextStyle::STRONG, &story.logs_title, width),
-        false => grid.row(|_| Figure::default(), heading, |_, _, _| {}),
+        false => grid.layout_row(|_| Figure::default(), heading, |_, _, _| {}),
     }];
     for row in &story.rows {
         if row.omitted > 0 {
@@ -176,35 +176,35 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
                 width,
             ));
         }
-        blocks.push(scene(text, &grid, row, &story.log_names));
+        blocks.push(draw_scene(text, &grid, row, &story.log_names));
     }
     let mut figure = Figure::column(
         PADDING,
         [
             Figure::column(0, blocks),
-            legend(&story.legend(text, panels.has(Panel::Lag)), width),
+            draw_legend(&story.legend(text, panels.has(Panel::Lag)), width),
         ],
     );
-    figure.markup.insert_str(0, HATCH);
+    figure.markup.insert_str(0, HATCH_PATTERN);
     figure
 }
 
-fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
+fn draw_scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
     let name = |key| match grid.has_cell_names {
         true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
         false => String::new(),
     };
     let content = |column, width| match column {
-        Column::Producer => client(&name(Key::ClusterProducer), &row.producer, width),
+        Column::Producer => draw_client_cell(&name(Key::ClusterProducer), &row.producer, width),
         Column::Replica(index) => {
             let name = if grid.has_cell_names {
                 log_names[index].as_str()
             } else {
                 ""
             };
-            replica(name, &row.replicas[index], width)
+            draw_replica_cell(name, &row.replicas[index], width)
         }
-        Column::Consumer => client(&name(Key::ClusterConsumer), &row.consumer, width),
+        Column::Consumer => draw_client_cell(&name(Key::ClusterConsumer), &row.consumer, width),
     };
     let paint = |figure: &mut Figure, column, area| {
         let (line, fill) = match column {
@@ -214,7 +214,7 @@ fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figu
         };
         draw_cell_background(figure, line, fill, area);
     };
-    let cells = grid.row(|width| title(row, width), content, paint);
+    let cells = grid.layout_row(|width| draw_scene_heading(row, width), content, paint);
     // Add a margin to a scene that takes several lines, so that it stands apart from its neighbours.
     let margin = if grid.title == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
@@ -232,7 +232,7 @@ fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figu
     figure
 }
 
-fn number_style(heading: &SceneHeading) -> TextStyle {
+fn scene_number_style(heading: &SceneHeading) -> TextStyle {
     tone_style(match heading.role {
         Role::Loss => Tone::Lost,
         _ if heading.is_cause => Tone::Leader,
@@ -240,7 +240,7 @@ fn number_style(heading: &SceneHeading) -> TextStyle {
     })
 }
 
-fn title(row: &StoryRow, width: u32) -> Figure {
+fn draw_scene_heading(row: &StoryRow, width: u32) -> Figure {
     let heading = &row.heading;
     let effect = if heading.is_harmful {
         TextStyle::new("x-bad", 12, false)
@@ -249,7 +249,7 @@ fn title(row: &StoryRow, width: u32) -> Figure {
     };
     let mut number = TextFlow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
-    number.push(number_style(heading), &label);
+    number.push(scene_number_style(heading), &label);
     let indent = TextStyle::STRONG.font.width(&label) + 3 * PADDING;
     let lines = [
         (TextStyle::NOTE, &heading.pause),
@@ -263,7 +263,7 @@ fn title(row: &StoryRow, width: u32) -> Figure {
     figure
 }
 
-fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
+fn draw_client_cell(name: &str, cell: &ClientCell, width: u32) -> Figure {
     let line = |(index, label): (usize, &Label)| {
         let mut flow = TextFlow::new(width);
         if index == 0 {
@@ -278,7 +278,7 @@ fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
 
 /// Draws a broker's cell. With a `name`, the first line has that name and the broker's role. Otherwise the role goes
 /// below the log.
-fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
+fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut log = TextFlow::new(width);
     for block in &cell.blocks {
         let style = (block.mark).map_or(TextStyle::BODY, |mark| TextStyle::chip(mark.class()));

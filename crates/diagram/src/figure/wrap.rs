@@ -53,7 +53,8 @@ pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str
     lines
 }
 
-/// The length in bytes of the first line. A word that is too long is split after punctuation if it has any.
+/// The length in bytes of the first line. If not even one word fits, returns 0 unless `may_split_word` is set, in which
+/// case the word is split, after punctuation if possible.
 fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     let (mut word, mut punctuation, mut previous) = (None, None, None);
     for (index, c) in text.char_indices() {
@@ -78,8 +79,8 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// Whether a line may break between two characters without a space. Only Chinese allows that, and not next to
-/// punctuation that belongs to its text.
+/// Whether a line may break between two adjacent characters: at least one is Chinese, `before` is not an opening （ or “,
+/// and `after` is not closing punctuation such as ， or 。.
 fn can_break_chinese(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);

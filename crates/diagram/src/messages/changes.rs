@@ -8,24 +8,24 @@ use highwater_summary::{ClusterStatus, RunIndex};
 
 /// The state that decides how the sequence diagram draws each broker's vertical line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Roles {
-    /// The brokers that act as leader, including a deposed one that has not noticed. Their line is thick.
+pub struct BrokerRoles {
+    /// The brokers that act as leader, including one that has not yet learned of its replacement. Their line is thick.
     pub leaders: BrokerSet,
     /// The brokers that are down. Their line is dotted.
     pub down: BrokerSet,
 }
 
-impl From<&ClusterStatus> for Roles {
-    fn from(status: &ClusterStatus) -> Roles {
-        Roles {
+impl From<&ClusterStatus> for BrokerRoles {
+    fn from(status: &ClusterStatus) -> BrokerRoles {
+        BrokerRoles {
             leaders: status.leaders.clone(),
             down: status.down.clone(),
         }
     }
 }
 
-/// Turns events into notes on the brokers' lines. It remembers the offsets that earlier notes gave, to avoid repeating
-/// them.
+/// Turns events into notes on the brokers' lines. It stores each follower's last reported LEO, so that an unchanged
+/// one gets no note.
 #[derive(Default)]
 pub struct NoteWriter {
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
@@ -51,7 +51,7 @@ impl NoteWriter {
 
     /// Returns the note for `event` and the broker that it is about, or `None` if the event gets no note. `later` holds
     /// the events after it.
-    pub fn apply(
+    pub fn write_note(
         &mut self,
         text: &Text,
         index: &RunIndex,

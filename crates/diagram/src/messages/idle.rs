@@ -51,7 +51,7 @@ impl MessageIndex {
     }
 
     /// The number of messages that are idle polling, heartbeats or repeated failures.
-    pub fn idle(&self) -> usize {
+    pub fn idle_count(&self) -> usize {
         self.is_significant
             .iter()
             .filter(|is_significant| !**is_significant)
@@ -105,10 +105,10 @@ impl MessageIndex {
         for message in &run.messages {
             let loss = loss(run, message);
             let Message { from, to, body, .. } = &*message.message;
-            let is_repeat = last.insert((*from, *to, category(body)), loss) == Some(loss);
+            let is_repeat = last.insert((*from, *to, message_category(body)), loss) == Some(loss);
             if let Some(loss) = loss {
                 self.is_significant[message.id.0 as usize] =
-                    loss == Loss::Dropped || (!is_repeat && category(body) != "heartbeat");
+                    loss == Loss::Dropped || (!is_repeat && message_category(body) != "heartbeat");
             }
         }
     }
@@ -139,8 +139,8 @@ impl MessageIndex {
             let (Some(request), Some(_)) = (message.reply_to, record.arrived_at) else {
                 continue;
             };
-            let result = (rejection(&message.body), message.body.send());
-            let previous = last.insert((message.from, message.to, category(&message.body)), result);
+            let result = (rejection_error(&message.body), message.body.send());
+            let previous = last.insert((message.from, message.to, message_category(&message.body)), result);
             if result.0.is_some() && previous == Some(result) {
                 self.is_significant[request.0 as usize] = false;
                 self.is_significant[record.id.0 as usize] = false;
@@ -149,8 +149,8 @@ impl MessageIndex {
     }
 }
 
-/// Returns a response's error, unless its request may still have changed the log.
-fn rejection(body: &Body) -> Option<KafkaError> {
+/// Returns a response's error. Ignores heartbeats, and produce errors after which the batch may have been appended.
+fn rejection_error(body: &Body) -> Option<KafkaError> {
     match body {
         Body::ProduceResponse(response) => response
             .result
@@ -165,7 +165,7 @@ fn rejection(body: &Body) -> Option<KafkaError> {
     }
 }
 
-/// Whether the event answers a fetch with an error or a diverging epoch. The timelines omit such an event, but it makes
+/// Whether the event is a fetch served with an error or a diverging epoch. The timelines omit such an event, but it makes
 /// the message that caused it significant.
 fn is_failed_fetch(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error, diverging, .. } if error.is_some() || diverging)
@@ -186,7 +186,7 @@ fn is_never_routine(body: &Body) -> bool {
 
 /// Returns a message's category, for detecting repeated losses. Each message type that is retried indefinitely has a
 /// separate category.
-fn category(body: &Body) -> &'static str {
+fn message_category(body: &Body) -> &'static str {
     match body {
         Body::FetchRequest(_) | Body::FetchResponse(_) => "fetch",
         Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) => "heartbeat",

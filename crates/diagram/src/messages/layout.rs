@@ -5,9 +5,9 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::Instant;
 use highwater_i18n::{Arg, Text, arg, say};
 
-use super::changes::Roles;
+use super::changes::BrokerRoles;
 use super::idle::MessageIndex;
-use super::rows::{Arrow, MessageRow, RowKind, rows};
+use super::rows::{Arrow, MessageRow, RowKind, build_rows};
 use crate::clock::Clock;
 use crate::cluster::labels;
 use crate::figure::{Font, wrap};
@@ -20,12 +20,12 @@ pub(super) const FONT: Font = Font {
     bold: false,
 };
 /// The font of messages and headings.
-pub(super) const BOLD: Font = Font { bold: true, ..FONT };
+pub(super) const BOLD_FONT: Font = Font { bold: true, ..FONT };
 pub(super) const LINE_HEIGHT: u32 = 15;
 /// The space to the left and to the right of a label.
 pub(super) const PADDING: u32 = 5;
 /// The number of messages that the description for screen readers lists.
-const MAX_DESCRIBED: usize = 20;
+const MAX_DESCRIBED_MESSAGES: usize = 20;
 
 /// The options that decide which messages a sequence diagram draws, and how wide it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -44,6 +44,7 @@ pub struct Layout {
     pub parts: Parts,
 }
 
+/// A node's vertical line in the sequence diagram.
 #[derive(Clone, Debug)]
 pub(super) struct Lifeline {
     pub node: Node,
@@ -66,14 +67,14 @@ pub struct Diagram {
     /// The width of the column of times.
     pub(super) time_width: u32,
     /// The brokers' roles before the first row, and the label of each, such as "leader".
-    pub(super) start: (Roles, Vec<(BrokerId, String)>),
+    pub(super) start: (BrokerRoles, Vec<(BrokerId, String)>),
 }
 
 impl Diagram {
     /// The height of the strip above the first row, which shows the replicas' initial roles.
-    pub(super) const TOP: u32 = 26;
+    pub(super) const ROLE_STRIP_HEIGHT: u32 = 26;
 
-    /// Lays out a run's messages. `clock` tells which idle periods the user has expanded.
+    /// Lays out a run's messages. `clock` holds the idle periods, including those that the user has expanded.
     pub fn new(
         text: &Text,
         source: &Source<'_>,
@@ -81,17 +82,17 @@ impl Diagram {
         clock: &Clock,
         layout: Layout,
     ) -> Diagram {
-        let (roles, rows, omits_idle) = rows(text, source, index, clock, layout);
+        let (roles, rows, omits_idle) = build_rows(text, source, index, clock, layout);
         let width = layout.width.clamp(240, 10_000);
         let times = rows.iter().map(|row| FONT.width(&arg::millis(row.at)));
         let time_width = times.max().unwrap_or(0) + PADDING;
         let replicas = &source.timeline.brokers;
-        let nodes = nodes(replicas, &rows);
+        let nodes = lifeline_nodes(replicas, &rows);
         let lane_spacing = (width - time_width) / nodes.len().max(1) as u32;
         let lanes = nodes.into_iter().zip(0..).map(|(node, place)| {
             let name = labels::name(text, node);
             let name = match node {
-                Node::Broker(id) if BOLD.width(&name) > lane_spacing => id.to_string(),
+                Node::Broker(id) if BOLD_FONT.width(&name) > lane_spacing => id.to_string(),
                 _ => name,
             };
             Lifeline {
@@ -127,7 +128,7 @@ impl Diagram {
                 RowKind::Step | RowKind::Pause(_) => 15,
             };
             let top = diagram.height();
-            let bottom = top + diagram.lines(&row).len() as u32 * LINE_HEIGHT + spacing;
+            let bottom = top + diagram.label_lines(&row).len() as u32 * LINE_HEIGHT + spacing;
             diagram.rows.push(MessageRow { top, bottom, ..row });
         }
         diagram
@@ -135,17 +136,17 @@ impl Diagram {
 
     /// The height of the rows, without the heading.
     pub fn height(&self) -> u32 {
-        self.rows.last().map_or(Diagram::TOP, |row| row.bottom)
+        self.rows.last().map_or(Diagram::ROLE_STRIP_HEIGHT, |row| row.bottom)
     }
 
     /// The rows that overlap the y range from `top` to `bottom`.
-    pub fn visible(&self, top: u32, bottom: u32) -> &[MessageRow] {
+    pub fn rows_between(&self, top: u32, bottom: u32) -> &[MessageRow] {
         let rest = &self.rows[self.rows.partition_point(|row| row.bottom <= top)..];
         &rest[..rest.partition_point(|row| row.top < bottom)]
     }
 
     /// The y at which the playhead is drawn once `events` events have happened.
-    pub fn y_after(&self, events: usize) -> u32 {
+    pub fn y_after_events(&self, events: usize) -> u32 {
         let past = self
             .rows
             .partition_point(|row| (row.event.0 as usize) < events);
@@ -158,14 +159,14 @@ impl Diagram {
     }
 
     /// The row of a message, if it is drawn.
-    pub fn row(&self, id: MessageId) -> Option<&MessageRow> {
+    pub fn row_of_message(&self, id: MessageId) -> Option<&MessageRow> {
         self.rows
             .iter()
             .find(|row| row.arrow().is_some_and(|arrow| arrow.message == id))
     }
 
     /// Lists the names of the diagram's nodes.
-    pub fn nodes(&self, text: &Text) -> String {
+    pub fn node_names(&self, text: &Text) -> String {
         let names = self
             .lanes
             .iter()
@@ -179,7 +180,7 @@ impl Diagram {
             text,
             MessagesInWords,
             n = self.arrows().count(),
-            lanes = self.nodes(text)
+            lanes = self.node_names(text)
         );
         let messages = self.rows.iter().filter_map(|row| {
             let arrow = row.arrow()?;
@@ -187,16 +188,16 @@ impl Diagram {
             let sentence = say!(text, TimelineDetail, a = route, b = row.label.as_str());
             Some(say!(text, FullStop, sentence))
         });
-        text.sentences([about].into_iter().chain(messages.take(MAX_DESCRIBED)))
+        text.sentences([about].into_iter().chain(messages.take(MAX_DESCRIBED_MESSAGES)))
     }
 
-    pub(super) fn x(&self, node: Node) -> u32 {
+    pub(super) fn lifeline_x(&self, node: Node) -> u32 {
         let lane = self.lanes.iter().find(|lane| lane.node == node);
         lane.map_or(self.time_width, |lane| lane.x)
     }
 
     /// Breaks a row's label into lines.
-    pub(super) fn lines<'a>(&self, row: &'a MessageRow) -> Vec<&'a str> {
+    pub(super) fn label_lines<'a>(&self, row: &'a MessageRow) -> Vec<&'a str> {
         let room = self.width - self.time_width - 2 * PADDING;
         // Wrap only a label that does not fit. Wrapping every label of a long run would be slow.
         match row.font().width(&row.label) <= room {
@@ -209,7 +210,7 @@ impl Diagram {
 impl MessageRow {
     pub(super) fn font(&self) -> Font {
         match self.kind {
-            RowKind::Message(_) | RowKind::Step => BOLD,
+            RowKind::Message(_) | RowKind::Step => BOLD_FONT,
             RowKind::Note(_) | RowKind::Pause(_) => FONT,
         }
     }
@@ -217,7 +218,7 @@ impl MessageRow {
 
 /// Returns the nodes that get a vertical line, from left to right: every replica, and any other node that appears in a
 /// row.
-fn nodes(replicas: &[BrokerId], rows: &[MessageRow]) -> Vec<Node> {
+fn lifeline_nodes(replicas: &[BrokerId], rows: &[MessageRow]) -> Vec<Node> {
     let mut nodes: Vec<Node> = replicas.iter().copied().map(Node::Broker).collect();
     for row in rows {
         let involved = match row.kind {

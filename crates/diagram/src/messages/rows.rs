@@ -10,7 +10,7 @@ use highwater_core::sim::{MessageRecord, Run};
 use highwater_i18n::{Text, say};
 use highwater_summary::ClusterStatus;
 
-use super::changes::{NoteWriter, Roles};
+use super::changes::{NoteWriter, BrokerRoles};
 use super::idle::MessageIndex;
 use super::layout::Layout;
 use crate::clock::{Clock, Segment, SegmentKind};
@@ -40,7 +40,7 @@ pub struct MessageRow {
     /// The first event that the row shows. For a pause, the event that ends it.
     pub event: EventId,
     /// The leaders and the stopped brokers at this row, which decide how their lines are drawn.
-    pub roles: Roles,
+    pub roles: BrokerRoles,
     pub(super) at: Millis,
 }
 
@@ -107,13 +107,13 @@ impl MessageRow {
 
 /// Returns the brokers' roles at the start of the layout's range, the rows without their positions, and whether any
 /// idle message was left out.
-pub fn rows(
+pub fn build_rows(
     text: &Text,
     source: &Source<'_>,
     index: &MessageIndex,
     clock: &Clock,
     layout: Layout,
-) -> (Roles, Vec<MessageRow>, bool) {
+) -> (BrokerRoles, Vec<MessageRow>, bool) {
     let run = source.run;
     let (from, to) = layout.range.unwrap_or((Millis(0), clock.end()));
     let known = layout
@@ -136,12 +136,11 @@ pub fn rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message was idle or involved a hidden node. If it was a fetch, it gets no note when it is
-    // parked.
+    // Whether the last message was idle or involved a hidden node. If so, a fetch that is parked next gets no note.
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
-        let note = brokers.apply(text, source.index, event, &events[place + 1..]);
+        let note = brokers.write_note(text, source.index, event, &events[place + 1..]);
         let status = source.index.after(event.id.0 + 1);
         if event.at < from {
             start = status;
@@ -157,7 +156,7 @@ pub fn rows(
                 continue;
             }
             let is_ack = end == ArrowEnd::Arrived && brokers.acts_as_ack(&events[place + 1..]);
-            let (arrow, label) = arrow(text, record, end, event.at, is_ack);
+            let (arrow, label) = arrow_and_label(text, record, end, event.at, is_ack);
             let carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
@@ -228,7 +227,7 @@ fn message_drawn_at<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecor
     (record.end_event.unwrap_or(record.sent_event) == event.id).then_some((record, end))
 }
 
-fn arrow(
+fn arrow_and_label(
     text: &Text,
     record: &MessageRecord,
     end: ArrowEnd,
@@ -236,7 +235,7 @@ fn arrow(
     is_ack: bool,
 ) -> (Arrow, String) {
     let message = &record.message;
-    let mut label = message::full(text, &message.body);
+    let mut label = message::full_label(text, &message.body);
     if is_ack {
         label.text = say!(text, MessagesActsAsAck, message = label.text);
         label.tone = Tone::Good;
@@ -312,7 +311,7 @@ impl RowCollector<'_> {
         if wait > LONG_PAUSE || (wait > MIN_SHOWN_DELAY && n > 0) {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));
-            if let Some(reason) = pause::reason(text, self.run, self.latest, next.event) {
+            if let Some(reason) = pause::describe_ending_timer(text, self.run, self.latest, next.event) {
                 label = say!(text, TimelineDetail, a = label, b = reason);
             }
             if n > 0 {

@@ -10,7 +10,7 @@ use highwater_i18n::{Locale, Text};
 use highwater_summary::Summary;
 
 use super::idle::{MessageIndex, loss};
-use super::layout::{BOLD, FONT};
+use super::layout::{BOLD_FONT, FONT};
 use super::*;
 use crate::clock::Clock;
 use crate::part::{FigurePart, Parts};
@@ -109,7 +109,7 @@ fn the_fetch_offset_acknowledges_and_the_next_response_brings_the_hw() {
 fn every_message_has_its_own_row_in_order_of_events() {
     for script in [ONE, TWICE, SIX, GC_PAUSE, REASSIGNMENT] {
         let (run, index) = of(script);
-        // The simulator polls on for a while after the run's end, to see that nothing more happens.
+        // The simulator keeps polling after the run's end, to confirm that the cluster is idle.
         let end = Clock::new(&[&run], &Set::new()).end();
         for idle in [false, true] {
             let diagram = diagram(&run, Layout { idle, ..WIDE });
@@ -143,7 +143,7 @@ fn text_boxes(markup: &str) -> Vec<(i64, i64, i64, &str)> {
         let [x, y] = [parts[2], parts[4]].map(|number| number.parse::<i64>().unwrap());
         let words = parts[5][1..].split_once('<').unwrap().0;
         let is_bold = ["seq-name", "seq-label", "seq-step"].contains(&parts[0]);
-        let width = i64::from(if is_bold { BOLD } else { FONT }.width(words));
+        let width = i64::from(if is_bold { BOLD_FONT } else { FONT }.width(words));
         let left = x - if parts[0] == "seq-time" {
             width
         } else {
@@ -169,7 +169,7 @@ fn no_text_overlaps_or_leaves_the_drawing() {
                 &Set::new(),
             );
             for markup in [
-                diagram.heading().markup,
+                diagram.draw_heading().markup,
                 diagram.markup(0, diagram.height()),
             ] {
                 let boxes = text_boxes(&markup);
@@ -192,7 +192,7 @@ fn a_record_is_followed_from_message_to_message() {
     let kinds: Vec<bool> = carried
         .map(|m| matches!(m.message.body, Body::FetchResponse(_)))
         .collect();
-    // Produced, fetched by two followers and the consumer, answered.
+    // The produce request and its response, and the fetch responses to two followers and the consumer.
     assert_eq!(
         kinds.iter().filter(|fetched| **fetched).count(),
         3,
@@ -220,7 +220,7 @@ fn a_repeated_loss_is_drawn_once() {
         .iter()
         .find(|record| loss(&run, record) == Some(Loss::Dropped));
     let diagram = diagram(&run, WIDE);
-    let row = diagram.row(dropped.unwrap().id).unwrap();
+    let row = diagram.row_of_message(dropped.unwrap().id).unwrap();
     assert_eq!(row.arrow().unwrap().end, ArrowEnd::Lost);
     assert_eq!(row.label, "not delivered: ✓ ack, offset 1");
 }
@@ -386,7 +386,7 @@ fn a_range_starts_with_the_roles_of_its_time_and_a_question_hides_the_rest() {
             .event,
         elected.event
     );
-    assert_eq!(whole.y_after(elected.event.0 as usize + 1), elected.bottom);
+    assert_eq!(whole.y_after_events(elected.event.0 as usize + 1), elected.bottom);
 }
 
 #[test]

@@ -5,8 +5,8 @@ use core::fmt::Write;
 use highwater_core::kafka::message::Node;
 use highwater_i18n::arg::millis;
 
-use super::changes::Roles;
-use super::layout::{BOLD, Diagram, FONT, LINE_HEIGHT, PADDING};
+use super::changes::BrokerRoles;
+use super::layout::{BOLD_FONT, Diagram, FONT, LINE_HEIGHT, PADDING};
 use super::rows::{Arrow, ArrowEnd, MessageRow, RowKind};
 use crate::cluster::labels::Tone;
 use crate::figure::{Figure, Font};
@@ -16,9 +16,9 @@ use crate::svg::escape;
 const BASELINE: u32 = 12;
 
 impl Diagram {
-    /// Draws the nodes' names above their lines. A name that would overlap another moves up a line, and brokers are
-    /// placed first.
-    pub fn heading(&self) -> Figure {
+    /// Draws the nodes' names above their lines. A name that would overlap another moves up by one line of text. Brokers'
+    /// names are placed first, so the others move.
+    pub fn draw_heading(&self) -> Figure {
         let mut names: Vec<(&str, u32, u32, u32)> = Vec::new();
         for brokers in [true, false] {
             for lane in self
@@ -26,7 +26,7 @@ impl Diagram {
                 .iter()
                 .filter(|lane| matches!(lane.node, Node::Broker(_)) == brokers)
             {
-                let half = BOLD.width(&lane.name).div_ceil(2);
+                let half = BOLD_FONT.width(&lane.name).div_ceil(2);
                 let x = lane.x.min(self.width - half).max(half);
                 let touching = names
                     .iter()
@@ -53,13 +53,13 @@ impl Diagram {
         }
     }
 
-    /// Returns the SVG of the nodes' lines and of the [visible](Diagram::visible) rows between `top` and `bottom`.
+    /// Returns the SVG of the nodes' lines and of the [rows between](Diagram::rows_between) `top` and `bottom`.
     pub fn markup(&self, top: u32, bottom: u32) -> String {
-        let (mut out, rows) = (String::new(), self.visible(top, bottom));
+        let (mut out, rows) = (String::new(), self.rows_between(top, bottom));
         let (roles, words) = &self.start;
-        self.write_lanes(&mut out, roles, 0, Diagram::TOP);
+        self.write_lifelines(&mut out, roles, 0, Diagram::ROLE_STRIP_HEIGHT);
         for alike in rows.chunk_by(|a, b| a.roles == b.roles) {
-            self.write_lanes(
+            self.write_lifelines(
                 &mut out,
                 &alike[0].roles,
                 alike[0].top,
@@ -76,7 +76,7 @@ impl Diagram {
                 &mut out,
                 class,
                 FONT,
-                (self.x(Node::Broker(*broker)), 5),
+                (self.lifeline_x(Node::Broker(*broker)), 5),
                 &[word],
             );
         }
@@ -96,7 +96,7 @@ impl Diagram {
         out
     }
 
-    fn write_lanes(&self, out: &mut String, roles: &Roles, top: u32, bottom: u32) {
+    fn write_lifelines(&self, out: &mut String, roles: &BrokerRoles, top: u32, bottom: u32) {
         for lane in &self.lanes {
             let class = match lane.node {
                 Node::Broker(id) if roles.down.contains(id) => "seq-lane seq-down",
@@ -113,13 +113,13 @@ impl Diagram {
 
     /// Writes a row's SVG, and returns the y of its first line of text.
     fn write_row(&self, out: &mut String, row: &MessageRow) -> u32 {
-        let lines = self.lines(row);
+        let lines = self.label_lines(row);
         let (class, x, y) = match row.kind {
             RowKind::Message(arrow) => {
                 self.write_message(out, row, arrow, &lines);
                 return row.top + 4;
             }
-            RowKind::Note(broker) => ("seq-note", self.x(Node::Broker(broker)), row.top + 3),
+            RowKind::Note(broker) => ("seq-note", self.lifeline_x(Node::Broker(broker)), row.top + 3),
             RowKind::Step | RowKind::Pause(_) => {
                 let class = if row.kind == RowKind::Step {
                     "seq-step"
@@ -140,7 +140,7 @@ impl Diagram {
     }
 
     fn write_message(&self, out: &mut String, row: &MessageRow, arrow: Arrow, lines: &[&str]) {
-        let (from, to, y) = (self.x(arrow.from), self.x(arrow.to), row.bottom - 5);
+        let (from, to, y) = (self.lifeline_x(arrow.from), self.lifeline_x(arrow.to), row.bottom - 5);
         let span = from.abs_diff(to);
         let along = |distance: u32| {
             if from < to {
@@ -165,10 +165,10 @@ impl Diagram {
         let carries = if arrow.carries { " carries" } else { "" };
         let _ = write!(out, r#"<g class="msg {tone}{response}{carries}">"#);
         // Place the label near the sender, at the start of the arrow.
-        let offset = (widest(BOLD, lines) / 2 + 2 * PADDING)
+        let offset = (max_line_width(BOLD_FONT, lines) / 2 + 2 * PADDING)
             .max(self.lane_spacing / 2)
             .min(span / 2);
-        self.write_label(out, "seq-label", BOLD, (along(offset), row.top + 4), lines);
+        self.write_label(out, "seq-label", BOLD_FONT, (along(offset), row.top + 4), lines);
         let tip = along(span.saturating_sub(if arrow.end == ArrowEnd::Arrived {
             2
         } else {
@@ -195,7 +195,7 @@ impl Diagram {
         (x, y): (u32, u32),
         lines: &[&str],
     ) {
-        let half = widest(font, lines) / 2 + PADDING;
+        let half = max_line_width(font, lines) / 2 + PADDING;
         let x = x.min(self.width - half).max(self.time_width + half);
         let (left, top, width, height) = (
             x - half,
@@ -213,7 +213,7 @@ impl Diagram {
     }
 }
 
-fn widest(font: Font, lines: &[&str]) -> u32 {
+fn max_line_width(font: Font, lines: &[&str]) -> u32 {
     lines.iter().map(|line| font.width(line)).max().unwrap_or(0)
 }
 

@@ -19,8 +19,8 @@ use crate::view::{Panel, Source, TimelineOptions};
 impl Steps {
     /// Builds the table of changes for one run, or for two compared runs.
     pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Steps {
-        let lanes = lanes(sources, options);
-        let times = times(sources, options, &lanes);
+        let lanes = visible_lanes(sources, options);
+        let times = row_times(sources, options, &lanes);
         let mut rows: Vec<StepsRow> = times
             .iter()
             .map(|&at| StepsRow {
@@ -33,7 +33,7 @@ impl Steps {
             let labeller = Labeller::new(text, source);
             for (row, side) in rows
                 .iter_mut()
-                .zip(sides(source, &labeller, &lanes, &times))
+                .zip(build_run_cells(source, &labeller, &lanes, &times))
             {
                 row.sides.push(side);
             }
@@ -53,19 +53,19 @@ impl Steps {
             (_, true) => say!(text, TimelineNoDifference),
             (_, false) => say!(text, TimelineCommon),
         };
-        let shared = vec![heading(shared_name, sources, &lanes, text)];
+        let shared = vec![build_heading(shared_name, sources, &lanes, text)];
         let own = sources
             .chunks(1)
-            .map(|one| heading(one[0].name.clone(), one, &lanes, text));
-        let mut sections = vec![section(shared, rows), section(own.collect(), apart)];
+            .map(|one| build_heading(one[0].name.clone(), one, &lanes, text));
+        let mut sections = vec![build_section(shared, rows), build_section(own.collect(), apart)];
         sections.retain(|section| !section.rows.is_empty());
         Steps { sections }
     }
 }
 
-fn lanes(sources: &[Source<'_>], options: &TimelineOptions) -> Vec<Lane> {
+fn visible_lanes(sources: &[Source<'_>], options: &TimelineOptions) -> Vec<Lane> {
     let mut lanes = vec![Lane::Producer];
-    let brokers = crate::view::brokers(sources.iter().map(|source| source.timeline));
+    let brokers = crate::view::all_brokers(sources.iter().map(|source| source.timeline));
     lanes.extend(brokers.into_iter().map(Lane::Broker));
     lanes.push(Lane::Consumer);
     lanes.retain(|lane| Panel::of(*lane).is_some_and(|panel| options.panels.has(panel)));
@@ -73,7 +73,7 @@ fn lanes(sources: &[Source<'_>], options: &TimelineOptions) -> Vec<Lane> {
 }
 
 /// Returns the times at which a visible column changes. Each time becomes a table row.
-fn times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) -> Vec<Millis> {
+fn row_times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) -> Vec<Millis> {
     let (from, to) = options.range.unwrap_or((Millis(0), Millis(u64::MAX)));
     let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
     let mut times = BTreeSet::new();
@@ -111,7 +111,7 @@ fn fill_of(span: &Span) -> Option<Fill> {
 }
 
 /// Builds one run's part of each row: its "What happens" labels and a cell for each lane.
-fn sides(
+fn build_run_cells(
     source: &Source<'_>,
     labeller: &Labeller<'_>,
     lanes: &[Lane],
@@ -204,7 +204,7 @@ fn apply_spans<'a>(
     }
 }
 
-fn section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsSection {
+fn build_section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsSection {
     for index in 1..rows.len() {
         let [row, next] = &mut rows[index - 1..=index] else {
             continue;
@@ -227,7 +227,7 @@ fn section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsSection
 }
 
 /// Builds the column headings for rows that all runs in `sources` share, omitting the settings in which they differ.
-fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> StepsHeading {
+fn build_heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> StepsHeading {
     let subtitle = |lane: &Lane| {
         let each = sources.iter().map(|source| {
             let settings = &source.run.scenario.settings;

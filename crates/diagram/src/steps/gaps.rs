@@ -29,7 +29,7 @@ pub(super) fn between(
         let marks = source.timeline.marks_at(to).iter();
         marks
             .filter_map(|mark| mark.event)
-            .find_map(|event| pause::reason(text, source.run, from, event))
+            .find_map(|event| pause::describe_ending_timer(text, source.run, from, event))
     });
     if reason.is_none() && to.since(from) < ALWAYS_LABELLED_GAP && !open {
         return None;

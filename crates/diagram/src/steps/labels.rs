@@ -85,7 +85,7 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
 }
 
 /// Explains why consumers cannot read a record at time `at`. A transaction that has ended still holds the LSO back
-/// until its marker is committed, so it gets different words from an open one.
+/// until its marker is committed, so its explanation names the pending marker.
 pub fn unreadable_reason(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
@@ -98,12 +98,12 @@ pub fn unreadable_reason(text: &Text, index: &RunIndex, by: &Blocker, at: Millis
 }
 
 /// Labels the loss of log entries that have no record name, such as "✕ #5–7 lost" or "✕ COMMIT lost".
-pub fn unnamed_loss(text: &Text, loss: UnnamedLoss) -> Label {
+pub fn unnamed_loss_label(text: &Text, loss: UnnamedLoss) -> Label {
     let name = match loss {
         UnnamedLoss::Offsets(from, end) => format!("#{}", Arg::Offsets { from, end }.write(text)),
         UnnamedLoss::Marker { commit } => marker_name(commit),
     };
-    strong(Tone::Lost, say!(text, TimelineLost, records = name))
+    strong_label(Tone::Lost, say!(text, TimelineLost, records = name))
 }
 
 /// The name of a transaction's marker in a log.
@@ -121,12 +121,12 @@ pub(crate) fn label(tone: Tone, strong: String, rest: String) -> Label {
 }
 
 /// Creates a label whose whole text is emphasized in `tone`.
-pub(crate) fn strong(tone: Tone, strong: String) -> Label {
+pub(crate) fn strong_label(tone: Tone, strong: String) -> Label {
     label(tone, strong, String::new())
 }
 
 /// Creates a label whose whole text is plain.
-pub(crate) fn plain(rest: String) -> Label {
+pub(crate) fn plain_label(rest: String) -> Label {
     label(Tone::Plain, String::new(), rest)
 }
 
@@ -151,8 +151,8 @@ impl<'a> Labeller<'a> {
             None => state,
         };
         Some(match span.kind {
-            SpanKind::HwLag(n) => strong(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n))),
-            kind => plain(lasting(incident(self.text, kind)?)),
+            SpanKind::HwLag(n) => strong_label(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n))),
+            kind => plain_label(lasting(incident(self.text, kind)?)),
         })
     }
 
@@ -184,7 +184,7 @@ impl<'a> Labeller<'a> {
         Some(match mark.kind {
             MarkKind::Event => self.event(self.event_of(mark)?, &records),
             MarkKind::Sent => label(Tone::Plain, records, say!(text, TimelineSent)),
-            MarkKind::Waiting(ref by) => plain(blocker(text, by)),
+            MarkKind::Waiting(ref by) => plain_label(blocker(text, by)),
             MarkKind::Retried(_) => label(Tone::Plain, records, say!(text, TimelineRetried)),
             MarkKind::Acked(wait) => label(
                 Tone::Acked,
@@ -192,7 +192,7 @@ impl<'a> Labeller<'a> {
                 within(wait),
             ),
             MarkKind::NotAcked(outcome, wait) => match Missing::of(outcome) {
-                Missing::NotRequested => plain(say!(text, TimelineNoAck)),
+                Missing::NotRequested => plain_label(say!(text, TimelineNoAck)),
                 Missing::Rejected => label(
                     Tone::Warning,
                     say!(text, TimelineRejected, records),
@@ -204,15 +204,15 @@ impl<'a> Labeller<'a> {
                     say!(text, TimelineAfter, wait = format_waits(wait)),
                 ),
             },
-            MarkKind::Duplicated => strong(Tone::Warning, say!(text, TimelineDuplicated, records)),
-            MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records)),
-            MarkKind::LostUnnamed(loss) => unnamed_loss(text, loss),
+            MarkKind::Duplicated => strong_label(Tone::Warning, say!(text, TimelineDuplicated, records)),
+            MarkKind::Lost => strong_label(Tone::Lost, say!(text, TimelineLost, records)),
+            MarkKind::LostUnnamed(loss) => unnamed_loss_label(text, loss),
             MarkKind::Leads(epoch) => label(
                 Tone::Leader,
                 say!(text, TimelineLeader),
                 format!("epoch\u{a0}{epoch}"),
             ),
-            MarkKind::Resigned => plain(say!(text, TimelineResigned)),
+            MarkKind::Resigned => plain_label(say!(text, TimelineResigned)),
             MarkKind::Appended(from, end) => label(
                 Tone::Record,
                 self.marker(mark).unwrap_or(records),
@@ -223,20 +223,20 @@ impl<'a> Labeller<'a> {
                 self.marker(mark).unwrap_or(records),
                 format!("LEO\u{a0}{leo}"),
             ),
-            MarkKind::Dropped(_) if named => strong(Tone::Lost, say!(text, TimelineDrops, records)),
+            MarkKind::Dropped(_) if named => strong_label(Tone::Lost, say!(text, TimelineDrops, records)),
             MarkKind::Dropped(leo) => label(
                 Tone::Lost,
                 say!(text, TimelineTruncates),
                 format!("LEO\u{a0}{leo}"),
             ),
-            MarkKind::Loaded(_) if named => plain(say!(text, TimelineHas, records)),
-            MarkKind::Loaded(leo) => plain(format!("LEO\u{a0}{leo}")),
-            MarkKind::LeaderHw(hw) => strong(Tone::LeaderHw, format!("HW {hw}")),
-            MarkKind::FollowerHw(hw) => strong(Tone::Hw, format!("HW {hw}")),
+            MarkKind::Loaded(_) if named => plain_label(say!(text, TimelineHas, records)),
+            MarkKind::Loaded(leo) => plain_label(format!("LEO\u{a0}{leo}")),
+            MarkKind::LeaderHw(hw) => strong_label(Tone::LeaderHw, format!("HW {hw}")),
+            MarkKind::FollowerHw(hw) => strong_label(Tone::Hw, format!("HW {hw}")),
             MarkKind::Hidden(ref by) => {
                 let hidden = say!(text, TimelineHidden, records);
                 let reason = match by {
-                    None => return Some(plain(hidden)),
+                    None => return Some(plain_label(hidden)),
                     Some(Blocker::Followers(brokers)) => say!(
                         text,
                         TimelineHwWaits,
@@ -244,7 +244,7 @@ impl<'a> Labeller<'a> {
                     ),
                     Some(by) => unreadable_reason(text, self.index, by, mark.at),
                 };
-                plain(say!(text, TimelineDetail, a = hidden, b = reason))
+                plain_label(say!(text, TimelineDetail, a = hidden, b = reason))
             }
             MarkKind::Readable(wait) => label(
                 Tone::Hw,
@@ -257,7 +257,7 @@ impl<'a> Labeller<'a> {
             MarkKind::Discarded(_) => {
                 label(Tone::Warning, records, say!(text, TimelineNeverReadable))
             }
-            MarkKind::Read(from, end) => plain(say!(
+            MarkKind::Read(from, end) => plain_label(say!(
                 text,
                 TimelineReads,
                 records = if named { records } else { offsets(from, end) }
@@ -280,7 +280,7 @@ impl<'a> Labeller<'a> {
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {
-            MarkKind::NotAcked(None, _) => return Some(plain(say!(text, PauseDeliveryTimeout))),
+            MarkKind::NotAcked(None, _) => return Some(plain_label(say!(text, PauseDeliveryTimeout))),
             MarkKind::Retried(outcome) | MarkKind::NotAcked(Some(outcome), _) => outcome,
             _ => return None,
         };
@@ -300,9 +300,9 @@ impl<'a> Labeller<'a> {
                     reason.unwrap_or_default(),
                 )
             }
-            Outcome::NoAnswer | Outcome::ResponseLost => plain(say!(text, TimelineNoResponse)),
-            Outcome::ConnectionClosed => plain(say!(text, TimelineDisconnected)),
-            Outcome::LeaderDown | Outcome::NoLeader => plain(say!(text, TimelineNobodyToSendTo)),
+            Outcome::NoAnswer | Outcome::ResponseLost => plain_label(say!(text, TimelineNoResponse)),
+            Outcome::ConnectionClosed => plain_label(say!(text, TimelineDisconnected)),
+            Outcome::LeaderDown | Outcome::NoLeader => plain_label(say!(text, TimelineNobodyToSendTo)),
         })
     }
 

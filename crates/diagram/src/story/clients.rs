@@ -9,16 +9,16 @@ use highwater_summary::Service;
 
 use super::context::SceneContext;
 use super::{ClientCell, outages};
-use crate::steps::labels::{duration, label, plain, strong, unnamed_loss, unreadable_reason};
+use crate::steps::labels::{duration, label, plain_label, strong_label, unnamed_loss_label, unreadable_reason};
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
 /// The shortest wait that counts as unusually long. Normal replication takes less.
 const LONG_WAIT: Millis = Millis(200);
 
-/// Builds the producer's and the consumer's cell. `was_offline` tells whether the previous scene ended without a
+/// Builds the producer's and the consumer's cell. `was_offline` is true if the previous scene ended without a
 /// leader.
-pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
+pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
     let (is_offline, status) = (context.is_offline(), context.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
     let cell = |service, mut labels: Vec<Label>| {
@@ -29,10 +29,10 @@ pub fn cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
         // Repeat an ongoing read outage if the cell has other labels. Otherwise a newly readable record would seem to
         // reach a consumer that is stuck.
         let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
-        let outage_labels = outages::labels(context, service, repeats, &mut offline);
+        let outage_labels = outages::outage_labels(context, service, repeats, &mut offline);
         let offline = offline.filter(|_| !was_offline || context.is_last);
-        labels.extend(outage_labels.into_iter().chain(offline.map(plain)));
-        let line = outages::during(context, service)
+        labels.extend(outage_labels.into_iter().chain(offline.map(plain_label)));
+        let line = outages::overlapping_row(context, service)
             .next()
             .map(|_| Line::Stopped);
         ClientCell {
@@ -60,7 +60,7 @@ struct RecordGroup {
 }
 
 impl RecordGroup {
-    /// Collects the records of the scene's marks in `lane` whose kind is `wanted`.
+    /// Collects the records of the scene's point events in `lane` for whose kind `wanted` returns true.
     fn of(
         context: &SceneContext<'_>,
         lane: Lane,
@@ -88,13 +88,13 @@ impl RecordGroup {
 
     /// Builds a label from the locale message `key`, filled with the records' names, and `rest`. Returns `None` for an
     /// empty group.
-    fn label(&self, text: &Text, tone: Tone, key: Key, rest: &str) -> Option<Label> {
+    fn to_label(&self, text: &Text, tone: Tone, key: Key, rest: &str) -> Option<Label> {
         let names = [(slot::records, Arg::RecordList(&self.records))];
         (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), rest.to_owned()))
     }
 
-    /// The longest wait as text, unless it is as short as normal replication.
-    fn long_wait(&self) -> Option<String> {
+    /// The longest wait as text, or `None` if it is shorter than [`LONG_WAIT`].
+    fn format_long_wait(&self) -> Option<String> {
         (self.wait >= LONG_WAIT).then(|| duration(self.wait))
     }
 }
@@ -111,12 +111,12 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let failed = |why, key| {
         let group = without_ack(why);
         let after = group
-            .long_wait()
+            .format_long_wait()
             .map(|wait| say!(text, TimelineAfter, wait));
-        group.label(text, Tone::Warning, key, &after.unwrap_or_default())
+        group.to_label(text, Tone::Warning, key, &after.unwrap_or_default())
     };
     let acked = group(&|kind| matches!(kind, MarkKind::Acked(_)));
-    let within = match acked.long_wait() {
+    let within = match acked.format_long_wait() {
         Some(wait) if acked.records.len() > 1 => say!(text, StoryWithin, wait),
         _ => say!(text, TimelineIn, wait = duration(acked.wait)),
     };
@@ -128,12 +128,12 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     });
     let records = Arg::RecordList(&waiting);
     let labels = [
-        acked.label(text, Tone::Acked, Key::StoryAcked, &within),
+        acked.to_label(text, Tone::Acked, Key::StoryAcked, &within),
         failed(Missing::Rejected, Key::TimelineRejected),
         failed(Missing::Unknown, Key::StoryUnknown),
-        unconfirmed.label(text, Tone::Record, Key::StoryRecords, &no_ack),
-        lost.label(text, Tone::Lost, Key::TimelineLost, &silently),
-        (!waiting.is_empty()).then(|| strong(Tone::Wait, say!(text, StoryWaits, records))),
+        unconfirmed.to_label(text, Tone::Record, Key::StoryRecords, &no_ack),
+        lost.to_label(text, Tone::Lost, Key::TimelineLost, &silently),
+        (!waiting.is_empty()).then(|| strong_label(Tone::Wait, say!(text, StoryWaits, records))),
     ];
     labels.into_iter().flatten().collect()
 }
@@ -146,29 +146,29 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let duplicated = group(|kind| *kind == MarkKind::Duplicated);
     let lost = group(|kind| *kind == MarkKind::Lost);
     let delay =
-        (readable.long_wait()).map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
+        (readable.format_long_wait()).map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
     let labels = [
-        (read.label(text, Tone::Hw, Key::StoryReads, &delay)).or(readable.label(
+        (read.to_label(text, Tone::Hw, Key::StoryReads, &delay)).or(readable.to_label(
             text,
             Tone::Hw,
             Key::TimelineReadable,
             &delay,
         )),
-        duplicated.label(text, Tone::Warning, Key::TimelineDuplicated, ""),
-        lost.label(text, Tone::Severe, Key::StoryGone, ""),
-        not_yet_readable(context).map(|words| strong(Tone::Wait, words)),
+        duplicated.to_label(text, Tone::Warning, Key::TimelineDuplicated, ""),
+        lost.to_label(text, Tone::Severe, Key::StoryGone, ""),
+        describe_unreadable_records(context).map(|words| strong_label(Tone::Wait, words)),
     ];
     let unnamed = context
         .marks(Lane::Consumer)
         .filter_map(|mark| match mark.kind {
-            MarkKind::LostUnnamed(loss) => Some(unnamed_loss(text, loss)),
+            MarkKind::LostUnnamed(loss) => Some(unnamed_loss_label(text, loss)),
             _ => None,
         });
     labels.into_iter().flatten().chain(unnamed).collect()
 }
 
 /// Names the records that are appended but not readable at the end of the scene, with the reason.
-fn not_yet_readable(context: &SceneContext<'_>) -> Option<String> {
+fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
     let (hidden, by) = waiting_records(context, |record, write| {
         let is_appended =
@@ -188,7 +188,8 @@ fn not_yet_readable(context: &SceneContext<'_>) -> Option<String> {
     })
 }
 
-/// Returns the records that are still waiting at the end of the scene, and the reason for the first one's wait.
+/// Returns the records whose wait has not ended by the end of the scene, and the reason for the first one's wait.
+/// `wait_of` selects the wait: for the ack, or to become readable.
 fn waiting_records<'a>(
     context: &SceneContext<'a>,
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,

@@ -21,17 +21,17 @@ use crate::steps::labels::{duration, keep_durations_whole};
 const MAX_PHRASES: usize = 3;
 
 /// Describes the effects of a whole scene in one line. May be empty.
-pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
+pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    join_phrases(text, phrases(text, run, index, scene, events, true, &[]))
+    join_phrases(text, consequence_phrases(text, run, index, scene, events, true, &[]))
 }
 
-/// Describes the effects shown in one row. It includes the ISR's members, unless the row has a separate line for them.
-pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
+/// Describes the effects shown in one row. It omits an ISR change if the row has a separate line for the ISR.
+pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all =
-        Vec::from_iter(script_wait(context, scene).or_else(|| outages::cause(context, scene)));
-    all.extend(phrases(
+        Vec::from_iter(describe_script_wait(context, scene).or_else(|| outages::describe_cause(context, scene)));
+    all.extend(consequence_phrases(
         context.text,
         context.run(),
         context.index(),
@@ -41,7 +41,7 @@ pub(super) fn of_row(context: &SceneContext<'_>, scene: &Scene) -> String {
         &clients::lost_records(context),
     ));
     if !with_isr {
-        all.extend(partition::rejoined(
+        all.extend(partition::describe_isr_rejoins(
             context.text,
             context.run(),
             scene,
@@ -59,7 +59,7 @@ fn join_phrases(text: &Text, phrases: Vec<String>) -> String {
     })
 }
 
-fn phrases(
+fn consequence_phrases(
     text: &Text,
     run: &Run,
     index: &RunIndex,
@@ -68,8 +68,8 @@ fn phrases(
     with_isr: bool,
     lost: &[u64],
 ) -> Vec<String> {
-    let mut phrases = Vec::from_iter(failed_step(text, run, scene));
-    phrases.extend(quorum_change(text, run, scene));
+    let mut phrases = Vec::from_iter(describe_failed_step(text, run, scene));
+    phrases.extend(describe_quorum_change(text, run, scene));
     if partition::opens_with_isr_shrink(run, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
         let lagged = say!(text, SceneLagged, time = duration(limit));
@@ -80,13 +80,13 @@ fn phrases(
             time = duration(run.scenario.settings.lag_check_period())
         ));
     }
-    let (election, isr) = partition_changes(text, run, scene, events, lost);
+    let (election, isr) = describe_partition_changes(text, run, scene, events, lost);
     let has_election = election.is_some();
     phrases.extend(election);
-    phrases.extend(truncations(text, events));
+    phrases.extend(describe_truncations(text, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
-    phrases.extend(unexpected_replication(text, run, index, events));
+    phrases.extend(describe_unexpected_replication(text, run, index, events));
     // Mention a write to the old leader only if the send finally fails, because a retry usually finds the new one.
     let has_failure = events.iter().any(|e| {
         matches!(
@@ -102,18 +102,18 @@ fn phrases(
         .iter()
         .rev()
         .take_while(|e| !matches!(e.kind, EventKind::PartitionChanged { .. }));
-    phrases.extend(since_change.find_map(|event| rejection(text, event, has_failure)));
+    phrases.extend(since_change.find_map(|event| describe_rejection(text, event, has_failure)));
     phrases.extend(
         events
             .iter()
             .rev()
-            .find_map(|event| uncommon_event(text, run, event)),
+            .find_map(|event| describe_uncommon_event(text, run, event)),
     );
     phrases
 }
 
-/// Explains a `then` step that began late because the script was waiting for a send's result.
-fn script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
+/// Explains a `then` step that was delayed by at least [`LONG_PAUSE`] because the script waited for a send's result.
+fn describe_script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let (run, Opening::Step(step)) = (context.run(), scene.opening) else {
         return None;
     };
@@ -142,7 +142,7 @@ fn script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     })
 }
 
-fn failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
+fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let records = scene.steps.iter().map(|step| &run.steps[*step as usize]);
     // Report only a step that fails at once. A later failure is still in the future when the scene opens.
     let mut immediate = records.filter(|record| record.began == record.done);
@@ -152,7 +152,7 @@ fn failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
 }
 
 /// Describes how a step on a voter or a zone affected the controller, such as a failover or a lost quorum.
-fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
+fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.quorum_steps.iter();
     let actions = Vec::from_iter(steps.map(|step| &run.scenario.steps[*step as usize].action));
     actions.iter().find_map(|action| match **action {
@@ -167,8 +167,9 @@ fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     })
 }
 
-/// Explains why a follower's log grew although it is paused, or was removed from the ISR for lacking those records.
-fn unexpected_replication(
+/// Describes the first append that may surprise the reader: by a follower that has just been removed from the ISR, or by a
+/// paused follower whose last fetch was still pending.
+fn describe_unexpected_replication(
     text: &Text,
     run: &Run,
     index: &RunIndex,
@@ -206,7 +207,7 @@ fn without_full_stop(sentence: String) -> String {
 }
 
 /// The phrases for the scene's last change of leader, and for its net change of the ISR.
-fn partition_changes(
+fn describe_partition_changes(
     text: &Text,
     run: &Run,
     scene: &Scene,
@@ -259,9 +260,9 @@ fn partition_changes(
     (election, isr)
 }
 
-/// Names the brokers that truncate to their own HW, then those that truncate to match the leader. Wiped disks do not
-/// count.
-fn truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
+/// Names the brokers that truncate to their own HW, then those that truncate to match the leader. A broker whose disk was
+/// wiped is omitted.
+fn describe_truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
     let is_wiped = |broker| {
         events.iter().any(|e| {
             e.kind
@@ -290,7 +291,7 @@ fn truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
 }
 
 /// Explains a refused append. A "not leader" error is mentioned only if a send finally failed (`has_failure`).
-fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
+fn describe_rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;
     };
@@ -309,7 +310,7 @@ fn rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
 }
 
 /// Describes a less common event, such as a refused registration. Most of them reuse their playback caption.
-fn uncommon_event(text: &Text, run: &Run, event: &Event) -> Option<String> {
+fn describe_uncommon_event(text: &Text, run: &Run, event: &Event) -> Option<String> {
     match event.kind {
         EventKind::RegistrationRefused { broker, .. } => {
             Some(say!(text, SceneAwaitsSession, broker))

@@ -9,7 +9,7 @@ use highwater_core::sim::Run;
 
 use super::LogBlock;
 use super::context::SceneContext;
-use crate::marks::{RecordMark, committed_end, shared_end};
+use crate::marks::{RecordMark, committed_end, common_prefix_end};
 use crate::steps::labels::marker_name;
 
 /// The fewest consecutive entries in the same state that are drawn as one block, such as "m1–3".
@@ -45,9 +45,9 @@ pub fn initial_logs_diverge(run: &Run) -> bool {
         .any(|a| batches.iter().any(|b| conflict(a, b)))
 }
 
-pub fn blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Vec<LogBlock> {
+pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Vec<LogBlock> {
     let with_epochs = context.shows_epochs;
-    let mut groups = groups(cluster, broker, with_epochs);
+    let mut groups = entry_groups(cluster, broker, with_epochs);
     for batch in dropped_batches(context, broker) {
         push_or_merge(
             &mut groups,
@@ -70,11 +70,11 @@ pub fn blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) ->
 
 /// Splits a broker's log wherever the state of its entries changes, and where it starts to differ from another
 /// replica's.
-fn groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGroup> {
+fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGroup> {
     let replicas = &cluster.controller.partition.replicas;
     let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
     let shared = others
-        .map(|other| shared_end(broker, other))
+        .map(|other| common_prefix_end(broker, other))
         .min()
         .unwrap_or_default();
     let committed = committed_end(cluster, broker);
@@ -86,7 +86,7 @@ fn groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGro
         for border in borders {
             if let Some(batch) = batch.starting_at(from).and_then(|rest| rest.up_to(border)) {
                 let mark =
-                    RecordMark::of(broker, committed, from).with_transaction(&broker.log, &batch);
+                    RecordMark::of(broker, committed, from).with_transaction_state(&broker.log, &batch);
                 push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),
@@ -119,7 +119,8 @@ fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<
     }
 }
 
-/// The entries that the broker removed from its log in this scene, at its first truncation.
+/// Returns the batches that the broker dropped in this scene and did not fetch again. Only the first truncation or broker
+/// stop that drops such batches counts.
 fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
     let (run, mut before) = (context.run(), None);
     for event in context.events() {

@@ -1,5 +1,5 @@
-//! Labels the rows in which writes or reads stop and resume, so that a reader can find the outages that the answer
-//! reports.
+//! Labels the rows in which writes or reads stop and resume, so that a reader can find the outages that the run's
+//! summary reports.
 
 use highwater_core::sim::impact::Blocker;
 use highwater_i18n::answer::outage_cause;
@@ -9,12 +9,12 @@ use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{Service, ServiceStop};
 
 use super::context::SceneContext;
-use crate::steps::labels::{duration, plain, strong};
+use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
 
 /// Iterates over the long outages of `service` that overlap a row. If the rest of the run is hidden, it omits those
 /// that have not ended.
-pub fn during<'a>(
+pub fn overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
 ) -> impl Iterator<Item = &'a ServiceStop> {
@@ -29,8 +29,8 @@ pub fn during<'a>(
 }
 
 /// Labels each outage of `service` that begins or ends in a row. An ongoing outage is labelled again in the last row,
-/// or if `repeats` is set. The first label of an unfinished outage takes the text out of `offline` as its reason.
-pub fn labels(
+/// or if `repeats` is set. `offline` says why no leader serves clients; it is moved into the first unfinished outage's label.
+pub fn outage_labels(
     context: &SceneContext<'_>,
     service: Service,
     repeats: bool,
@@ -70,16 +70,16 @@ pub fn labels(
             None => words,
         };
         Some(match (begins, ends) {
-            (false, true) => plain(words),
-            (_, false) if context.is_last && stop.endless => strong(Tone::Severe, words),
-            _ => strong(Tone::Wait, words),
+            (false, true) => plain_label(words),
+            (_, false) if context.is_last && stop.endless => strong_label(Tone::Severe, words),
+            _ => strong_label(Tone::Wait, words),
         })
     };
-    during(context, service).filter_map(label).collect()
+    overlapping_row(context, service).filter_map(label).collect()
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.
-pub fn cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
+pub fn describe_cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };

@@ -34,7 +34,7 @@ pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>)
 }
 
 /// Returns the abbreviations that a row's heading uses. `isr` is the result of [`isr_change_line`] for that row.
-pub fn terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
+pub fn heading_terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
     let steps = &context.run().scenario.steps;
     let of_event = context
         .events()
@@ -67,7 +67,7 @@ pub fn terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Vec<StoryT
 
 /// Names the followers that rejoined the ISR during a scene that a script step opened. Its title would not mention
 /// them.
-pub fn rejoined(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
+pub fn describe_isr_rejoins(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
     let Opening::Step(_) = scene.opening else {
         return None;
     };

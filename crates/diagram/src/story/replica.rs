@@ -7,7 +7,7 @@ use highwater_i18n::say;
 use highwater_summary::{BrokerFault, ReplicaRole};
 
 use super::context::SceneContext;
-use super::{Lag, ReplicaCell, log};
+use super::{HwLagBar, ReplicaCell, log};
 use crate::part::FigurePart;
 use crate::steps::labels::{duration, incident};
 use crate::steps::{Fill, Line};
@@ -17,7 +17,7 @@ use crate::timeline::SpanKind;
 /// first row.
 pub type PreviousRoles = Option<Vec<String>>;
 
-pub fn cells(
+pub fn replica_cells(
     context: &SceneContext<'_>,
     cluster: &Cluster,
     brokers: &[BrokerId],
@@ -26,7 +26,7 @@ pub fn cells(
     let cell = |id: &BrokerId| {
         cluster
             .broker(*id)
-            .map(|broker| cell(context, cluster, broker))
+            .map(|broker| replica_cell(context, cluster, broker))
     };
     let mut cells: Vec<ReplicaCell> = brokers
         .iter()
@@ -37,7 +37,7 @@ pub fn cells(
     for (index, cell) in cells.iter_mut().enumerate() {
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
         let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
-        // The last row always names the leader, and a story with offsets names every role except "in sync".
+        // The last row always names the leader, and a story that shows LEO and HW names every role except "in sync".
         let is_needed = (context.shows_offsets() && !is_plain)
             || (context.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
@@ -47,7 +47,7 @@ pub fn cells(
     cells
 }
 
-fn cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
+fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
     let (text, status) = (context.text, context.status);
     let (line, role) = match status.role_of(broker.id) {
         ReplicaRole::Down => (None, say!(text, TimelineDown)),
@@ -73,20 +73,20 @@ fn cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Repli
         } else {
             Some(Fill::Down)
         },
-        blocks: log::blocks(context, cluster, broker),
+        blocks: log::log_blocks(context, cluster, broker),
         role,
         offsets: match context.shows_offsets() && is_up {
             true => format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo())),
             false => String::new(),
         },
         lag: (context.parts.has(FigurePart::Lateness))
-            .then(|| lag(context, broker.id))
+            .then(|| longest_hw_lag(context, broker.id))
             .flatten(),
     }
 }
 
 /// Finds the longest period of HW lag that began in this scene for the follower `broker`.
-fn lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<Lag> {
+fn longest_hw_lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
     let spans = context.timeline().spans_of(broker);
     let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));
     let mut periods: Vec<(Millis, Option<Millis>)> = Vec::new();
@@ -107,7 +107,7 @@ fn lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<Lag> {
     let longest = lengths
         .map(|(start, end)| end.map_or(Millis(u64::MAX), |end| end.since(start)))
         .max()?;
-    Some(Lag {
+    Some(HwLagBar {
         text: match longest {
             Millis(u64::MAX) => say!(context.text, StoryHwBehind),
             time => say!(context.text, StoryHwLate, time = duration(time)),

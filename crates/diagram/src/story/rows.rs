@@ -10,15 +10,15 @@ use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
 use super::context::SceneContext;
 use super::{
     ReplicaCell, SceneHeading, Story, StoryRow, StorySource, causes, clients, consequences, log,
-    partition, replica, title,
+    partition, replica, scene_title,
 };
 use crate::cluster::history;
 use crate::part::{FigurePart, Parts};
 use crate::steps::labels::duration;
 use crate::view::Panel;
 
-/// The most rows for one run, because each row replays the run to its scene. A longer story keeps its first and last
-/// scenes and its causes.
+/// The row limit for one run. Rows are costly, because each replays the run to its scene. A longer story keeps its
+/// first and last scenes and those that cause its result.
 const MAX_SCENES: usize = 60;
 
 impl Story {
@@ -31,13 +31,13 @@ impl Story {
         parts: Parts,
         text: &Text,
     ) -> Story {
-        let brokers = crate::view::brokers(sources.iter().map(|input| input.source.timeline));
+        let brokers = crate::view::all_brokers(sources.iter().map(|input| input.source.timeline));
         let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
         let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
         let places = |input: &StorySource<'_>| {
             Vec::from_iter(input.scenes.places().take(input.scenes.index_at(limit) + 1))
         };
-        // Scenes of two runs share a number if they have the same place in the script.
+        // Scenes of two runs share a number if they have the same position in the script.
         let mut all = Vec::from_iter(sources.iter().flat_map(places));
         all.sort();
         all.dedup();
@@ -54,7 +54,7 @@ impl Story {
                 hides_future,
                 numbers: &numbers,
             };
-            rows(input, &brokers, extent, parts, text)
+            build_rows(input, &brokers, extent, parts, text)
         });
         let rows = match (each.next().unwrap_or_default(), each.next()) {
             (a, Some(b)) => merge_runs(a, b),
@@ -94,7 +94,7 @@ struct ShownRange<'a> {
     numbers: &'a [usize],
 }
 
-fn rows(
+fn build_rows(
     input: &StorySource<'_>,
     brokers: &[BrokerId],
     ShownRange {
@@ -151,10 +151,10 @@ fn rows(
             shows_epochs,
         };
         let state = run.at(end);
-        let replicas = replica::cells(&context, state.cluster(), brokers, &mut previous);
+        let replicas = replica::replica_cells(&context, state.cluster(), brokers, &mut previous);
         let isr = partition::isr_change_line(&context, &mut last_isr);
         let was_offline = rows.last().is_some_and(|row| row.producer.is_offline);
-        let [producer, consumer] = clients::cells(&context, was_offline);
+        let [producer, consumer] = clients::client_cells(&context, was_offline);
         let role = if hides_future {
             Role::Context
         } else {
@@ -167,9 +167,9 @@ fn rows(
             number: numbers[index],
             run: "",
             pause: pause_label(text, scene, index),
-            title: title(text, run, input.source.index, scene, end),
-            consequences: consequences::of_row(&context, scene),
-            terms: partition::terms(&context, scene, &isr),
+            title: scene_title(text, run, input.source.index, scene, end),
+            consequences: consequences::describe_row_consequences(&context, scene),
+            terms: partition::heading_terms(&context, scene, &isr),
             isr,
             role,
             is_cause: parts.has(FigurePart::Causes) && is_cause,

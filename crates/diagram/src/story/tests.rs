@@ -76,7 +76,7 @@ fn assert_tells(runs: &[&Run], phrases: &str) {
     assert_has(&lines(runs, None), phrases);
 }
 
-/// Like [`assert_tells`], for a story that has offsets in place of the lateness.
+/// Like [`assert_tells`], for a story that shows each broker's LEO and HW instead of its HW lag.
 #[track_caller]
 fn assert_tells_with_offsets(run: &Run, phrases: &str) {
     let story = story_without(&Text::english(), &[run], None, &[FigurePart::Lateness]);
@@ -450,7 +450,7 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
                 }
                 let entries = offsets.filter_map(|offset| {
                     let batch = log.batch_at(Offset(offset))?.starting_at(Offset(offset))?;
-                    let is_plain = RecordMark::Committed.with_transaction(log, &batch)
+                    let is_plain = RecordMark::Committed.with_transaction_state(log, &batch)
                         == RecordMark::Committed;
                     let name = match batch.payload {
                         Payload::Records { first } => format!("m{first}"),

@@ -15,7 +15,7 @@ use highwater_summary::scenes::{Opening, Scene, ZoneChange};
 use highwater_summary::{RunIndex, Service};
 
 /// The title of a scene, covering its steps up to `until`.
-pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Instant) -> String {
+pub fn scene_title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Instant) -> String {
     if let Some((change, zone)) = &scene.zone {
         let phrase = match change {
             ZoneChange::Kill => Key::SceneZoneKill,
@@ -50,8 +50,8 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
                     .event
                     .is_some_and(|event| run.after(event) <= until)
             };
-            // Keep only sends or only other steps, like the first step. Under steady traffic, sends also happen during
-            // a fault's scene.
+            // If the first step is a send, keep only sends; otherwise drop the sends. Under steady traffic, sends also
+            // happen during a fault's scene.
             let mut steps = scene.steps.clone();
             steps.retain(|&step| {
                 let is_alike = is_send(step) == is_send(first) && is_written(&step);
@@ -118,8 +118,8 @@ fn title_of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
-/// Returns a title such as "Brokers 2 and 3 restart" if every step is a common action on a broker and none was
-/// impossible.
+/// Returns a title such as "Brokers 2 and 3 restart" if [`broker_and_phrase_key`] covers every step and none was
+/// impossible. A step that stops or starts the controller, or heals all links, gets a fixed title instead.
 fn title_of_broker_steps(
     text: &Text,
     run: &Run,
@@ -141,7 +141,7 @@ fn title_of_broker_steps(
             Action::HealAll => return Some(say!(text, SceneHealAll)),
             _ => {}
         }
-        let (broker, mut key) = broker_phrase(action)?;
+        let (broker, mut key) = broker_and_phrase_key(action)?;
         let before = index.after(run.steps[*step as usize].event.map_or(0, |event| event.0));
         if matches!(action, Action::PauseFetch(_)) && before.down.contains(broker) {
             key = Key::SceneWillNotFetch;
@@ -155,7 +155,7 @@ fn title_of_broker_steps(
     ))
 }
 
-fn broker_phrase(action: &Action) -> Option<(BrokerId, Key)> {
+fn broker_and_phrase_key(action: &Action) -> Option<(BrokerId, Key)> {
     Some(match *action {
         Action::Stop(broker) => (broker, Key::SceneStop),
         Action::Kill(broker) => (broker, Key::SceneKill),
@@ -204,7 +204,7 @@ fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
             reason: ChangeReason::SessionExpired(_),
             ..
         } => {
-            let brokers = broker_list(&expired_together(run, event));
+            let brokers = broker_list(&brokers_expired_with(run, event));
             match run.scenario.settings.rules.controller {
                 ControllerKind::KRaft => say!(text, SceneFenced, brokers),
                 ControllerKind::ZooKeeper => say!(text, SceneZooKeeperFenced, brokers),
@@ -234,7 +234,7 @@ fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
 }
 
 /// The brokers whose sessions expired in the same millisecond as `event`.
-fn expired_together(run: &Run, event: &Event) -> BrokerSet {
+fn brokers_expired_with(run: &Run, event: &Event) -> BrokerSet {
     let later = run.events[event.id.0 as usize..].iter();
     let same_time = later.take_while(|other| other.at == event.at);
     same_time

@@ -11,7 +11,7 @@ use super::{
     Lane, Mark, MarkKind, Missing, RecordRange, SendLatency, Span, SpanKind, Timeline, VisibleRun,
 };
 
-pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: &[ProduceCall]) {
+pub(super) fn add_record_visibility(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: &[ProduceCall]) {
     // Group the records by batch and also by loss, because only part of a batch may be lost.
     let write_of = |record: &RecordVerdict| visible_run.impact.record(record.record);
     let key = |record: &RecordVerdict| {
@@ -62,7 +62,7 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: 
             for (_, lane, kind) in marks.into_iter().filter(|(applies, ..)| *applies) {
                 timeline
                     .marks
-                    .push(Mark::of(lane, event, kind, Some(records)));
+                    .push(Mark::from_event(lane, event, kind, Some(records)));
             }
         }
         let copy = record
@@ -70,7 +70,7 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: 
             .last()
             .filter(|_| record.duplicated && visible_run.hidden_from.is_none());
         if let Some(event) = copy.and_then(|copy| visible_run.event(copy.since.event)) {
-            timeline.marks.push(Mark::of(
+            timeline.marks.push(Mark::from_event(
                 Lane::Consumer,
                 event,
                 MarkKind::Duplicated,
@@ -87,7 +87,7 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: 
     }
     for &(event, loss) in &visible_run.index.unnamed_losses {
         let kind = MarkKind::LostUnnamed(loss);
-        let mark = |event| Mark::of(Lane::Consumer, event, kind, None);
+        let mark = |event| Mark::from_event(Lane::Consumer, event, kind, None);
         timeline.marks.extend(visible_run.event(event).map(mark));
     }
 }

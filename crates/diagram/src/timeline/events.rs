@@ -7,7 +7,7 @@ use highwater_core::scenario::value::StepOutcome;
 
 use super::{Lane, Mark, MarkKind, Timeline, VisibleRun};
 
-pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
+pub(super) fn add_steps_and_events(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into its first entry.
     // Adding any other kind of event clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
@@ -29,7 +29,7 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
         }
         timeline
             .marks
-            .push(Mark::of(lane, event, MarkKind::Event, None));
+            .push(Mark::from_event(lane, event, MarkKind::Event, None));
     }
 }
 

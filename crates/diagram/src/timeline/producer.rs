@@ -18,7 +18,7 @@ pub(super) struct ProduceCall {
 }
 
 /// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed by `SendId`.
-pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
+pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
     let mut calls = Vec::new();
     for event in visible_run.events {
         let (send, outcome, retry) = match event.kind {
@@ -62,7 +62,7 @@ impl ProduceCall {
         let (lane, at, span) = (Lane::Producer, event.at, timeline.spans.len());
         timeline
             .marks
-            .push(Mark::of(lane, event, MarkKind::Sent, Some(records)));
+            .push(Mark::from_event(lane, event, MarkKind::Sent, Some(records)));
         timeline.spans.push(Span {
             lane,
             start: at,
@@ -83,7 +83,7 @@ impl ProduceCall {
             timeline.marks[*index].repeat(event.at);
         } else {
             self.retried.push((outcome, timeline.marks.len()));
-            timeline.marks.push(Mark::of(
+            timeline.marks.push(Mark::from_event(
                 Lane::Producer,
                 event,
                 MarkKind::Retried(outcome),
@@ -105,7 +105,7 @@ impl ProduceCall {
         timeline.spans[self.span].end = Some(event.at);
         timeline
             .marks
-            .push(Mark::of(Lane::Producer, event, kind, Some(self.records)));
+            .push(Mark::from_event(Lane::Producer, event, kind, Some(self.records)));
     }
 }
 

@@ -9,7 +9,7 @@ use highwater_summary::{ClusterStatus, ReplicaRole};
 
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
-/// The number of states that a replica can be in at once. See [`states`].
+/// The number of states that a replica can be in at once. See [`current_span_kinds`].
 const STATE_COUNT: usize = 5;
 
 /// A replica's log after the events so far.
@@ -24,7 +24,7 @@ struct ReplicaLog {
     served: Vec<RecordRange>,
 }
 
-pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
+pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut replicas = add_initial_state(timeline, visible_run);
     let mut open = vec![[None; STATE_COUNT]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
@@ -109,7 +109,7 @@ fn update_spans(
 ) {
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
     for (replica, open) in replicas.iter().zip(open) {
-        for (kind, open) in states(replica, leader, status).into_iter().zip(open) {
+        for (kind, open) in current_span_kinds(replica, leader, status).into_iter().zip(open) {
             if open.map(|index| spans[index].kind) == kind {
                 continue;
             }
@@ -129,8 +129,8 @@ fn update_spans(
     }
 }
 
-/// A replica's role, shutdown, fault, HW lag and LEO lag.
-fn states(
+/// Returns a replica's role, controlled shutdown, fault, HW lag and LEO lag, with `None` for each that does not apply.
+fn current_span_kinds(
     replica: &ReplicaLog,
     leader: Option<&ReplicaLog>,
     status: &ClusterStatus,
@@ -156,7 +156,7 @@ impl ReplicaLog {
         let (lane, hw_before) = (Lane::Broker(self.id), self.hw);
         let [was_leader, is_leader] = [event.id.0, event.id.0 + 1]
             .map(|events| visible_run.index.after(events).leaders.contains(self.id));
-        let mut mark = |kind, records| marks.push(Mark::of(lane, event, kind, records));
+        let mut mark = |kind, records| marks.push(Mark::from_event(lane, event, kind, records));
         match event.kind {
             EventKind::Appended { batch, leo, .. } => {
                 self.log.push(batch);
@@ -181,7 +181,7 @@ impl ReplicaLog {
             EventKind::BrokerStarted { leo, hw, .. } => {
                 self.truncate(leo, &mut mark);
                 self.hw = hw;
-                let whole_log = merge_adjacent(self.records(Offset(0), leo))
+                let whole_log = merge_adjacent(self.records_between(Offset(0), leo))
                     .pop()
                     .filter(|records| records.count == leo.0);
                 mark(MarkKind::Loaded(leo), whole_log);
@@ -211,7 +211,7 @@ impl ReplicaLog {
     ) {
         match event.kind {
             EventKind::FetchServed { offset, end, .. } if end > offset => {
-                self.served = self.records(offset, end)
+                self.served = self.records_between(offset, end)
             }
             EventKind::Consumed {
                 from, to, skipped, ..
@@ -223,7 +223,7 @@ impl ReplicaLog {
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
                 });
                 let read =
-                    |records| Mark::of(Lane::Consumer, event, MarkKind::Read(from, to), records);
+                    |records| Mark::from_event(Lane::Consumer, event, MarkKind::Read(from, to), records);
                 if batches.is_empty() {
                     marks.push(read(None));
                 }
@@ -247,7 +247,7 @@ impl ReplicaLog {
             self.log.clear();
             mark(MarkKind::Loaded(to), None);
         } else if to < self.leo {
-            let dropped = merge_adjacent(self.records(to, self.leo));
+            let dropped = merge_adjacent(self.records_between(to, self.leo));
             if dropped.is_empty() {
                 mark(MarkKind::Dropped(to), None);
             }
@@ -264,7 +264,7 @@ impl ReplicaLog {
     }
 
     /// Returns the record numbers of each batch between two offsets. Only records sent during the run are included.
-    fn records(&self, from: Offset, to: Offset) -> Vec<RecordRange> {
+    fn records_between(&self, from: Offset, to: Offset) -> Vec<RecordRange> {
         let later = &self.log[self.log.partition_point(|batch| batch.end() <= from)..];
         let inside = later
             .iter()

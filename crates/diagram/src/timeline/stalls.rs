@@ -6,9 +6,9 @@ use highwater_core::sim::impact::{Blocker, Hold};
 use super::{Lane, Span, SpanKind, Timeline, VisibleRun};
 
 /// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits are normal.
-const MIN_HW_HOLD: Millis = Millis(1_000);
+const MIN_HW_STALL: Millis = Millis(1_000);
 
-pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
+pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     for &broker in &timeline.brokers {
         let blocks = |hold: &Hold| matches!(&hold.by, Blocker::Followers(brokers) if brokers.contains(broker));
         let waits = visible_run
@@ -23,7 +23,7 @@ pub(super) fn add(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
             let end = holds[holds.len() - 1]
                 .end
                 .filter(|end| visible_run.covers(*end));
-            if end.unwrap_or(timeline.end).since(start) < MIN_HW_HOLD {
+            if end.unwrap_or(timeline.end).since(start) < MIN_HW_STALL {
                 continue;
             }
             // Merge overlapping intervals, because several records can wait for the same follower at once.

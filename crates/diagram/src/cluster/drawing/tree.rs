@@ -4,47 +4,47 @@ use std::fmt::Write;
 
 use highwater_i18n::say;
 
-use super::{Canvas, LINE_HEIGHT, PADDING, PORT_OFFSET, text_width};
-use crate::cluster::{Branch, labels, tree};
+use super::{Canvas, LINE_HEIGHT, PADDING, CONNECTION_Y_OFFSET, text_width};
+use crate::cluster::{TreeBox, labels, tree_levels};
 
 /// The height of the gap between two levels of the tree, in which the arrows are drawn.
 const ARROW_HEIGHT: i32 = 34;
 
 impl Canvas<'_> {
     /// Draws the tree's three levels and the arrows between them. Returns the bottom edge.
-    pub(super) fn tree(&mut self, top: i32) -> i32 {
-        let [above, leader, below] = tree(self.text, self.snapshot, self.parts);
-        let ends = self.level(&above, top);
+    pub(super) fn draw_tree(&mut self, top: i32) -> i32 {
+        let [above, leader, below] = tree_levels(self.text, self.snapshot, self.parts);
+        let ends = self.draw_level(&above, top);
         let middle = ends
             .iter()
             .map(|(_, y)| y + ARROW_HEIGHT)
             .max()
             .unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
-            self.arrow(branch, x, y, middle);
+            self.draw_arrow(branch, x, y, middle);
         }
         let mut bottom = self
-            .level(&leader, middle)
+            .draw_level(&leader, middle)
             .first()
             .map_or(middle, |(_, y)| *y);
         let start = bottom;
-        for (branch, (x, y)) in below.iter().zip(self.level(&below, start + ARROW_HEIGHT)) {
-            self.arrow(branch, x, start + ARROW_HEIGHT, start);
+        for (branch, (x, y)) in below.iter().zip(self.draw_level(&below, start + ARROW_HEIGHT)) {
+            self.draw_arrow(branch, x, start + ARROW_HEIGHT, start);
             bottom = bottom.max(y);
         }
         bottom + PADDING
     }
 
     /// Draws boxes side by side. Returns, for each box, the x of its arrow and the y of its bottom edge.
-    fn level(&mut self, branches: &[Branch], top: i32) -> Vec<(i32, i32)> {
+    fn draw_level(&mut self, branches: &[TreeBox], top: i32) -> Vec<(i32, i32)> {
         let whole = (self.left, self.width);
         let pitch = (self.width - self.left + PADDING) / branches.len().max(1) as i32;
-        let mut draw = |(branch, index): (&Branch, i32)| {
+        let mut draw = |(branch, index): (&TreeBox, i32)| {
             self.left = whole.0 + index * pitch;
             self.width = self.left + pitch - PADDING;
             let bottom = match branch.node {
-                Some(node) => self.card(node, top),
-                None => self.topic(top),
+                Some(node) => self.draw_card(node, top),
+                None => self.draw_topic(top),
             };
             (self.left + pitch / 3, bottom)
         };
@@ -53,21 +53,21 @@ impl Canvas<'_> {
         ends
     }
 
-    fn topic(&mut self, top: i32) -> i32 {
+    fn draw_topic(&mut self, top: i32) -> i32 {
         let (start, left) = (self.out.len(), self.left);
         self.write_text(
             "cl-name",
             left + PADDING,
-            top + PORT_OFFSET + 4,
+            top + CONNECTION_Y_OFFSET + 4,
             &say!(self.text, ClusterTopic),
         );
-        let labels = labels::topic(self.text, self.snapshot);
-        let bottom = 4 + self.pills(&labels, left + PADDING, top + 8 + LINE_HEIGHT);
+        let labels = labels::topic_labels(self.text, self.snapshot);
+        let bottom = 4 + self.draw_pills(&labels, left + PADDING, top + 8 + LINE_HEIGHT);
         self.insert_background(start, "cl-card", top, bottom);
         bottom
     }
 
-    fn arrow(&mut self, branch: &Branch, x: i32, from: i32, to: i32) {
+    fn draw_arrow(&mut self, branch: &TreeBox, x: i32, from: i32, to: i32) {
         let Some((state, label)) = &branch.arrow else {
             return;
         };

@@ -6,7 +6,7 @@ use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
 use crate::cluster::{Cell, ClusterSnapshot, Replica};
-use crate::marks::{LegendEntry, RecordMark, Sample};
+use crate::marks::{LegendEntry, RecordMark, LegendSample};
 use crate::part::{FigurePart, Parts};
 
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
@@ -29,7 +29,7 @@ pub struct CellLabel {
 }
 
 /// The text and style of each cell in a replica's log.
-pub fn cells(
+pub fn cell_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
     replica: &Replica,
@@ -122,7 +122,7 @@ pub struct OffsetMark {
 
 /// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included only while it is below
 /// the HW.
-pub fn marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
+pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     let all = [
         ("LSO", "lso", replica.lso),
         ("HW", "hw", replica.hw),
@@ -143,7 +143,7 @@ pub fn marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
 }
 
 /// Returns the legend entries for the record states and notations that the visible cells use.
-pub fn legend(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
+pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
     let rows = snapshot.rows(parts).into_iter();
     let cells = rows
         .filter_map(|node| snapshot.replica(node))
@@ -159,8 +159,8 @@ pub fn legend(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Lege
         .filter(|_| parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant())
         .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
     let notations = cells.clone().filter_map(notation).chain(epoch);
-    let marks = LegendEntry::records(text, cells.filter_map(|cell| drawn_mark(cell, parts)));
-    let notations = notations.map(|meaning| LegendEntry::new(Sample::Notation, meaning));
+    let marks = LegendEntry::for_record_marks(text, cells.filter_map(|cell| drawn_mark(cell, parts)));
+    let notations = notations.map(|meaning| LegendEntry::new(LegendSample::Notation, meaning));
     LegendEntry::merge(marks.into_iter().chain(notations))
 }
 
@@ -172,7 +172,7 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
         [only] if !is_unnamed(only) => cell_name(only),
         _ => Arg::SomeRecords(cells.iter().map(|cell| cell.count()).sum()).write(text),
     };
-    let markers: Vec<_> = marks(replica, parts)
+    let markers: Vec<_> = offset_marks(replica, parts)
         .into_iter()
         .map(|mark| format!("{} {}", mark.name, mark.offset))
         .collect();

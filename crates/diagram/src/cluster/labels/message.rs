@@ -10,10 +10,10 @@ use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
 use crate::part::{FigurePart, Parts};
 
-/// The label of a message in the cluster view: its [`gist`], and whether it is held back or lost. A failed, held or lost
+/// The label of a message in the cluster view: its [`short_label`], and whether it is held back or lost. A failed, held or lost
 /// message is amber if a client sends or receives it, and otherwise grey.
-pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
-    let mut label = gist(text, &flight.message.body, parts);
+pub fn flight_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
+    let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);
     }
@@ -34,8 +34,8 @@ pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
 }
 
 /// The label of a message in the sequence diagram, which has room for its type and further fields.
-pub fn full(text: &Text, body: &Body) -> Label {
-    let mut label = gist(text, body, Parts::ALL);
+pub fn full_label(text: &Text, body: &Body) -> Label {
+    let mut label = short_label(text, body, Parts::ALL);
     let gist = label.text;
     label.text = match body {
         Body::ProduceRequest(request) => {
@@ -66,7 +66,7 @@ pub fn full(text: &Text, body: &Body) -> Label {
 }
 
 /// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its error.
-pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
+pub fn short_label(text: &Text, body: &Body, parts: Parts) -> Label {
     let error_or = |error: Option<KafkaError>, label| {
         error.map_or(label, |error| Tone::Bad.label(error.name()))
     };
@@ -82,7 +82,7 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
             quiet(say!(text, ClusterFetch, offset = request.fetch_offset))
         }
         Body::FetchResponse(response) => {
-            error_or(response.error, fetch_response(text, response, parts))
+            error_or(response.error, fetch_response_label(text, response, parts))
         }
         Body::OffsetsForLeaderEpochRequest(request) => {
             quiet(say!(text, ClusterEpochQuery, epoch = request.epoch))
@@ -135,7 +135,7 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
     }
 }
 
-fn fetch_response(text: &Text, response: &FetchResponse, parts: Parts) -> Label {
+fn fetch_response_label(text: &Text, response: &FetchResponse, parts: Parts) -> Label {
     if let Some(end) = response
         .diverging
         .and_then(|diverging| diverging.end_offset)

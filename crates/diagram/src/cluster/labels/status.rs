@@ -17,10 +17,10 @@ use crate::cluster::{ClusterSnapshot, Records, Replica, SendState, Sent, Zone};
 use crate::part::{FigurePart, Parts};
 
 /// The labels next to a node's name.
-pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
+pub fn role_labels(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     match node {
-        Node::Broker(id) => broker_roles(text, snapshot, id, parts),
-        Node::Controller => partition_state(text, snapshot, parts),
+        Node::Broker(id) => broker_role_labels(text, snapshot, id, parts),
+        Node::Controller => isr_and_elr_labels(text, snapshot, parts),
         Node::Consumer if snapshot.reads_committed => {
             vec![Tone::Quiet.label("read_committed").term("lso")]
         }
@@ -29,7 +29,7 @@ pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) 
 }
 
 /// Labels a broker as leader or follower, as a member of the ISR or ELR, and as a controller quorum voter.
-fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Parts) -> Vec<Label> {
+fn broker_role_labels(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Parts) -> Vec<Label> {
     let (partition, node) = (&snapshot.partition, Node::Broker(id));
     let mut labels = Vec::new();
     if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
@@ -55,7 +55,7 @@ fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Pa
 }
 
 /// Labels for the topic's replication factor and `min.insync.replicas`.
-pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
+pub fn topic_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     let replicas = say!(text, ClusterReplicas, n = snapshot.partition.replicas.len());
     let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
     vec![
@@ -65,7 +65,7 @@ pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 }
 
 /// One label for each dedicated controller in a zone: active, standby or failed.
-pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
+pub fn zone_voter_labels(text: &Text, zone: &Zone) -> Vec<Label> {
     let label = |(place, is_available): (usize, &bool)| {
         voter_label(text, *is_available, zone.active == Some(place))
     };
@@ -82,18 +82,18 @@ fn voter_label(text: &Text, is_available: bool, is_active: bool) -> Label {
 }
 
 /// Labels for a node's current state.
-pub fn status(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
+pub fn status_labels(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     match node {
-        Node::Producer => producer_status(text, snapshot, parts),
-        Node::Consumer => consumer_status(text, snapshot, parts),
-        Node::Controller => controller_status(text, snapshot, parts),
+        Node::Producer => producer_status_labels(text, snapshot, parts),
+        Node::Consumer => consumer_status_labels(text, snapshot, parts),
+        Node::Controller => controller_status_labels(text, snapshot, parts),
         Node::Broker(_) => snapshot.replica(node).map_or_else(Vec::new, |replica| {
-            broker_status(text, snapshot, replica, parts)
+            broker_status_labels(text, snapshot, replica, parts)
         }),
     }
 }
 
-fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+fn producer_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let mut labels = Vec::new();
     if parts.tree {
         let acks = Arg::from(&snapshot.acks).write(text);
@@ -136,7 +136,7 @@ fn send_label(text: &Text, range: Records, state: SendState) -> Label {
     }
 }
 
-fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+fn consumer_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let consumer = &snapshot.consumer;
     let [read, hidden] = if parts.has(FigurePart::Names) {
         [&consumer.read, &consumer.hidden]
@@ -161,7 +161,7 @@ fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
     labels
 }
 
-fn partition_state(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+fn isr_and_elr_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
     if parts.has(FigurePart::Isr) {
@@ -179,7 +179,7 @@ fn partition_state(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
     labels
 }
 
-fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let mut labels = Vec::new();
     if !snapshot.controller_up {
         labels.push(Tone::Offline.label(say!(text, ClusterDown)));
@@ -194,7 +194,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
     }
     // A timer's label takes most of the line, so omit the election reason and the epoch while one is shown.
     let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
-    labels.push(elected_leader(text, snapshot, has_room).term("leader"));
+    labels.push(elected_leader_label(text, snapshot, has_room).term("leader"));
     if parts.has(FigurePart::Epochs) && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
         labels.push(Tone::Quiet.label(epoch).term("epoch"));
@@ -203,7 +203,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
 }
 
 /// Labels the leader that the controller elected. The label is emphasized until that broker takes up the role.
-fn elected_leader(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
+fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
     };
@@ -220,7 +220,7 @@ fn elected_leader(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) ->
     })
 }
 
-fn broker_status(
+fn broker_status_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
     replica: &Replica,
@@ -275,7 +275,7 @@ fn broker_status(
         _ => {}
     }
     if !replica.cut_from.is_empty() {
-        let nodes = node_list(text, &replica.cut_from);
+        let nodes = format_nodes(text, &replica.cut_from);
         labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
     }
     // The leader computes the HW from the LEO that each follower last reported, which a paused follower cannot update.
@@ -301,7 +301,7 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Ite
     needs.into_iter().chain(waits)
 }
 
-fn node_list(text: &Text, nodes: &[Node]) -> String {
+fn format_nodes(text: &Text, nodes: &[Node]) -> String {
     let short = |node: &Node| match node {
         Node::Broker(id) => id.to_string(),
         other => name(text, *other).to_lowercase(),

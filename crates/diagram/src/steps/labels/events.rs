@@ -6,13 +6,13 @@ use highwater_core::scenario::Action;
 use highwater_i18n::arg::{assignment, set};
 use highwater_i18n::{say, step};
 
-use super::{Label, Labeller, Tone, label, plain, strong};
+use super::{Label, Labeller, Tone, label, plain_label, strong_label};
 
 impl Labeller<'_> {
     /// Labels an event. `records` names the records that it concerns, and may be empty.
     pub(super) fn event(&self, event: &Event, records: &str) -> Label {
         let (text, named) = (self.text, !records.is_empty());
-        plain(match event.kind {
+        plain_label(match event.kind {
             EventKind::Step { step } => return self.step(step),
             EventKind::PartitionChanged {
                 ref before,
@@ -21,15 +21,15 @@ impl Labeller<'_> {
                 ..
             } => return self.partition(before, after, election),
             EventKind::BecameLeader { broker, .. } if named => {
-                return strong(
+                return strong_label(
                     Tone::Plain,
                     say!(text, TimelineLeadsWithout, broker, records),
                 );
             }
             EventKind::ConsumerFailed { error, .. } => {
-                return strong(Tone::Error, error.name().to_owned());
+                return strong_label(Tone::Error, error.name().to_owned());
             }
-            EventKind::LsoChanged { to, .. } => return strong(Tone::Hw, format!("LSO {to}")),
+            EventKind::LsoChanged { to, .. } => return strong_label(Tone::Hw, format!("LSO {to}")),
             EventKind::BrokerFenced { broker, .. } => say!(text, TimelineFenced, broker),
             EventKind::RegistrationRefused { broker, .. } => {
                 say!(text, TimelineRegistrationRefused, broker)
@@ -75,7 +75,7 @@ impl Labeller<'_> {
             Action::ResumeFetch(broker) => say!(text, TimelineFetchesAgain, broker),
             _ => as_written(),
         };
-        strong(Tone::Plain, phrase)
+        strong_label(Tone::Plain, phrase)
     }
 
     fn partition(
