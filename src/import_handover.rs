@@ -45,7 +45,9 @@ pub fn take_draft() -> Option<String> {
 
 /// Whether the lab redirected to the current page but could not store the text for it.
 pub fn has_storage_failed() -> bool {
-    location().hash().is_ok_and(|hash| hash == STORAGE_FAILED_FRAGMENT)
+    location()
+        .hash()
+        .is_ok_and(|hash| hash == STORAGE_FAILED_FRAGMENT)
 }
 
 fn store(key: &str, text: &str) -> bool {

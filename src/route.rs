@@ -1,7 +1,7 @@
 //! The pages of the site and their URLs. Every URL is a file, and links are relative, so any host path works.
 
 use highwater_i18n::Locale;
-use highwater_lab::link::NEW_CLUSTER;
+use highwater_lab::link::NEW_CLUSTER_QUERY;
 
 /// A URL fragment that makes the lab play its run once when it opens. The next URL update removes it.
 pub const PLAY_FRAGMENT: &str = "#autoplay";
@@ -79,7 +79,7 @@ impl Route {
     /// The URL that opens the lab with a healthy cluster, relative to the site root. `Route::Lab.path()` gives the
     /// front page instead.
     pub fn lab_path(locale: Locale) -> String {
-        format!("{NEW_CLUSTER}&lang={}&v=1", locale.folder())
+        format!("{NEW_CLUSTER_QUERY}&lang={}&v=1", locale.folder())
     }
 
     /// The site root relative to this page.

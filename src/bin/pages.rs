@@ -7,7 +7,9 @@ fn main() {
     use highwater::components::header::Header;
     use highwater::pages::checker::CheckerPage;
     use highwater::pages::course::{self, CoursePage};
-    use highwater::pages::gallery::{FigureButtons, DestinationForm, DESTINATION_FORM_ID, figure_buttons_id};
+    use highwater::pages::gallery::{
+        DESTINATION_FORM_ID, DestinationForm, FigureButtons, figure_buttons_id,
+    };
     use highwater::pages::import::ImportPage;
     use highwater::route::Route;
     use leptos::prelude::*;

@@ -1,7 +1,7 @@
 //! Rasterizes SVG with a canvas.
 
 use gloo_file::{Blob, ObjectUrl};
-use highwater_lab::export::palette::Indexed;
+use highwater_lab::export::palette::IndexedImage;
 use js_sys::Uint8Array;
 use leptos::prelude::document;
 use wasm_bindgen::Clamped;
@@ -60,7 +60,7 @@ async fn draw(svg: &str, width: u32, height: u32) -> Result<Vec<u8>, JsValue> {
     if pixels.get(3).is_none_or(|alpha| *alpha == 0) {
         return Err(JsValue::NULL);
     }
-    let Indexed { palette, scanlines } = Indexed::new(&pixels, width as usize);
+    let IndexedImage { palette, scanlines } = IndexedImage::new(&pixels, width as usize);
     let data = deflate(&scanlines).await?;
     Ok(highwater_lab::export::png::encode(
         (width, height),

@@ -61,7 +61,7 @@ pub fn ClusterView(
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let compared = Memo::new(move |_| lab.run_b.read().is_some());
-    let shows_messages = lab.select(Session::shows_messages);
+    let shows_messages = lab.select(Session::shows_messages_in_transit);
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
             let columns = if compared.get() || parts.get().tree {
@@ -91,7 +91,8 @@ pub fn ClusterView(
         let is_playing = lab.playing.get();
         let kept = previous.filter(|_| is_playing).cloned().unwrap_or_default();
         let boards = std::iter::once(a).chain(compared.get().then_some(b));
-        let legend = |board: Board| labels::legend(text, &board.snapshot.read(), parts.get());
+        let legend =
+            |board: Board| labels::legend_entries(text, &board.snapshot.read(), parts.get());
         LegendEntry::merge(kept.into_iter().chain(boards.flat_map(legend)))
     });
     view! {
@@ -129,7 +130,7 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     let letter = if is_b { 'B' } else { 'A' };
     let heading = move || {
         let compared = lab.run_b.get()?;
-        let changed = compared.changed(&lab.run.read().script);
+        let changed = compared.changed_settings(&lab.run.read().script);
         let settings: Vec<_> = changed
             .iter()
             .map(|(name, a, b)| setting_label(text, name, if is_b { b } else { a }))

@@ -1,6 +1,6 @@
 //! The legend, which all the views on a screen share.
 
-use highwater_diagram::marks::{LegendEntry, Sample};
+use highwater_diagram::marks::{LegendEntry, LegendSample};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
@@ -44,12 +44,12 @@ fn entry_view(entry: LegendEntry) -> impl IntoView {
         term,
     } = entry;
     let class = match sample {
-        Sample::Record(mark) => Some(mark.class().to_owned()),
-        Sample::Line(line) => Some(format!("tl-cell {}", line.class())),
-        Sample::Fill(fill) => Some(format!("tl-cell {}", fill.class())),
-        Sample::LagBar => Some("legend-lag".to_owned()),
-        Sample::Cause => Some("mark mark-strong legend-cause".to_owned()),
-        Sample::Notation => None,
+        LegendSample::Record(mark) => Some(mark.class().to_owned()),
+        LegendSample::Line(line) => Some(format!("tl-cell {}", line.class())),
+        LegendSample::Fill(fill) => Some(format!("tl-cell {}", fill.class())),
+        LegendSample::LagBar => Some("legend-lag".to_owned()),
+        LegendSample::Cause => Some("mark mark-strong legend-cause".to_owned()),
+        LegendSample::Notation => None,
     };
     let meaning = match term {
         Some(id) => view! { <Term id>{meaning}</Term> }.into_any(),

@@ -42,7 +42,7 @@ pub fn MessagesView() -> impl IntoView {
                 <p>{say!(text, MessagesHint)}</p>
                 <label>
                     <input type="checkbox" prop:checked=state.show_idle on:change=move |event| lab.dispatch(Command::ShowIdle(event_target_checked(&event))) />
-                    {move || say!(text, IdleShow, n = state.active_run_messages().index.get().idle())}
+                    {move || say!(text, IdleShow, n = state.active_run_messages().index.get().idle_count())}
                 </label>
             </div>
             <Diagrams overlay />

@@ -206,8 +206,9 @@ fn caption_for_run(
         Caption::Scenes(scenes) => {
             let (index, is_over) = scenes[side].filter(|_| !run.steps.is_empty())?;
             let scene = result.scenes.all().get(index)?;
-            let effect = is_over.then(|| story::consequences(text, run, result.index(), scene));
-            let parts = [story::title(text, run, result.index(), scene, limit)]
+            let effect =
+                is_over.then(|| story::describe_consequences(text, run, result.index(), scene));
+            let parts = [story::scene_title(text, run, result.index(), scene, limit)]
                 .into_iter()
                 .chain(effect);
             let parts = parts.filter(|part| !part.is_empty());

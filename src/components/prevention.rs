@@ -77,7 +77,7 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
 fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let (label, costs) = (
-        prevention::change(text, &remedy),
+        prevention::describe_remedy_settings(text, &remedy),
         prevention::costs_note(text, &remedy),
     );
     let change = remedy.change;

@@ -23,13 +23,13 @@ pub fn ChangeRemark() -> impl IntoView {
     let words = move |remark| {
         match remark {
         Remark::Prevented(harm, costs) => view! {
-            <b>{prevention::prevented(text, &harm, &costs)}</b>" "
+            <b>{prevention::describe_prevented_harm(text, &harm, &costs)}</b>" "
             <button type="button" class="link" id=UNDO_ID on:click=move |_| lab.dispatch(Command::Undo)>
                 {say!(text, Undo)}
             </button>
         }
         .into_any(),
-        Remark::Record(change) => prevention::record_change(text, change).into_any(),
+        Remark::Record(change) => prevention::describe_record_change(text, change).into_any(),
         Remark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
     }
     };

@@ -117,7 +117,7 @@ fn FigureBuilder(
     let text = use_figure_text(form);
     let embed = Memo::new(move |_| {
         let embed = Embed::new(&session.read_value(), text.get(), &site, form.get());
-        let embed = embed.hosted(&destination.hosting.read());
+        let embed = embed.with_hosting(&destination.hosting.read());
         match &original {
             Some((id, original)) if embed.has_same_figure(original) => {
                 embed.with_gallery_picture(id)

@@ -54,7 +54,7 @@ pub fn Timelines(
     has_switch: Signal<bool>,
 ) -> impl IntoView {
     let (lab, timelines) = (use_lab(), use_timelines());
-    let options = lab.select(move |session| query::options(session, panels.get()));
+    let options = lab.select(move |session| query::timeline_options(session, panels.get()));
     let style = lab.select(query::style);
     view! {
         <div class="timelines">

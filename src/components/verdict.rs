@@ -61,12 +61,12 @@ pub fn AnswerTile(
     part: Part,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let a = Memo::new(move |_| answer::part(text, lab.run.read().answer(), part));
+    let a = Memo::new(move |_| answer::format_part(text, lab.run.read().answer(), part));
     let b = Memo::new(move |_| {
         let compared = lab.run_b.get()?;
         let b = compared.result.answer();
         b.differs(lab.run.read().answer(), part)
-            .then(|| answer::part(text, b, part))
+            .then(|| answer::format_part(text, b, part))
     });
     let value = move |words: PartText, letter: Option<&'static str>| {
         view! {
@@ -94,7 +94,7 @@ pub fn AnswerTile(
 #[component]
 fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let cause = move |is_b| answer::cause(text, lab.result(is_b).answer());
+    let cause = move |is_b| answer::explain_cause(text, lab.result(is_b).answer());
     let is_shared = Memo::new(move |_| !is_comparing.get() || cause(false) == cause(true));
     view! {
         <p class="verdict-cause" class:verdict-own-line=move || !is_b && !is_shared.get() hidden=move || is_b && is_shared.get()>

@@ -74,7 +74,10 @@ pub fn WhatIfTable(
     let caveats = Memo::new(move |_| {
         let (cluster, report) = (cluster.read(), report.read());
         let mut all = words::caveats(text, &cluster, &row_texts.read(), &report.ladder);
-        all.insert(0, words::defaults(text, &settings.read(), &cluster));
+        all.insert(
+            0,
+            words::describe_defaults(text, &settings.read(), &cluster),
+        );
         all
     });
     let headings = [
@@ -90,7 +93,7 @@ pub fn WhatIfTable(
         let possible = Incident::possible_in(&cluster);
         let has_racks = !cluster.settings().broker_racks.is_empty();
         let listed = Incident::ALL.map(|incident| (incident, possible.contains(&incident)));
-        let is_offered = |incident: Incident| incident.is_of_zone() && !has_racks;
+        let is_offered = |incident: Incident| incident.is_zone_failure() && !has_racks;
         Vec::from_iter(
             listed
                 .into_iter()
@@ -134,7 +137,7 @@ fn describe_change(
     let [before, after] = [&old.0, &new.0].map(|query| what_if::cluster(query).ok());
     let either = old.0.with(&new.0);
     let names = either.pairs().map(|(name, _)| name);
-    words::change(
+    words::describe_settings_change(
         text,
         names,
         [&before?, &after?],

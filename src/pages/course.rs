@@ -27,7 +27,10 @@ pub const CONTENT_ID: &str = "course-content";
 /// Reads the content of the static page, and what the reader has entered in it.
 pub fn read_static_page() -> Option<(Page, StaticPageAnswers)> {
     let json = document().get_element_by_id(CONTENT_ID)?.text_content()?;
-    Some((serde_json::from_str(&json).ok()?, StaticPageAnswers::from_document()))
+    Some((
+        serde_json::from_str(&json).ok()?,
+        StaticPageAnswers::from_document(),
+    ))
 }
 
 /// Any page of the course.

@@ -127,7 +127,8 @@ fn Content(widget: Widget) -> impl IntoView {
 fn OlderReleaseLabel() -> impl IntoView {
     let lab = use_lab();
     move || {
-        naming::older_release(&lab.settings.read()).map(|name| view! { " "<small>{name}</small> })
+        naming::older_release_name(&lab.settings.read())
+            .map(|name| view! { " "<small>{name}</small> })
     }
 }
 

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::components::share::destination::{
-    AddressField, SelfHostingField, PlatformField, use_destination,
+    AddressField, PlatformField, SelfHostingField, use_destination,
 };
 use crate::components::share::output::SetupFileView;
 use crate::components::share::picture::SaveButton;
@@ -33,12 +33,12 @@ pub fn DestinationForm() -> impl IntoView {
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
         let addresses = destination.hosting.read().addresses(&site_url());
-        addresses.setup(destination.platform.get())
+        addresses.setup_file(destination.platform.get())
     });
     view! {
         <div class="share-fields">
             <PlatformField />
-            <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().note(), &[])}</p>
+            <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().instructions_key(), &[])}</p>
             <div hidden=move || !is_live.get()><SelfHostingField /></div>
             <AddressField is_optional />
             <SetupFileView setup />
@@ -64,17 +64,20 @@ pub fn FigureButtons(
         let (session, mut form) = open();
         (form.platform, form.narrow) = (destination.platform.get_untracked(), narrow);
         let embed = Embed::new(&session, text, &site_url(), form);
-        (embed.hosted(&destination.hosting.read_untracked()), session)
+        (
+            embed.with_hosting(&destination.hosting.read_untracked()),
+            session,
+        )
     };
     let code = Signal::derive(move || {
         let (embed, session) = embed(false);
         let embed = embed.with_gallery_picture(&id.read_value());
-        embed.described(&session, text).code()
+        embed.with_fallback_text(&session, text).code()
     });
     let export = move |narrow| {
         Callback::new(move |()| {
             let (embed, session) = embed(narrow);
-            (embed.picture_file(), embed.picture(&session, text))
+            (embed.picture_file_name(), embed.picture(&session, text))
         })
     };
     let (is_open, button) = (RwSignal::new(false), move || {

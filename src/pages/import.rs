@@ -85,7 +85,7 @@ pub fn ImportPage() -> impl IntoView {
     let label = move || {
         let report = report.get()?;
         let answer = report.assessment.answer();
-        let label = words::answer(text, &report, answer)?;
+        let label = words::answer_label(text, &report, answer)?;
         Some(view! { <AnswerLabel answer label /> })
     };
     let on_answer = Callback::new(move |edit| {

@@ -18,7 +18,9 @@ pub const REAL_PROGRAM_VARIABLE: &str = "HIGHWATER_WASM_BINDGEN";
 /// Copies this program into `folder` under wasm-bindgen's name.
 pub fn install(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
-    let copy = folder.join(BINDGEN_NAME).with_extension(env::consts::EXE_EXTENSION);
+    let copy = folder
+        .join(BINDGEN_NAME)
+        .with_extension(env::consts::EXE_EXTENSION);
     fs::copy(env::current_exe()?, copy)?;
     Ok(())
 }
@@ -26,7 +28,9 @@ pub fn install(folder: &Path) -> Result<()> {
 /// The path of the real wasm-bindgen, if this process is the copy that [`install`] made.
 pub fn real_program() -> Option<PathBuf> {
     let is_copy = env::current_exe().ok()?.file_stem()? == BINDGEN_NAME;
-    env::var_os(REAL_PROGRAM_VARIABLE).filter(|_| is_copy).map(PathBuf::from)
+    env::var_os(REAL_PROGRAM_VARIABLE)
+        .filter(|_| is_copy)
+        .map(PathBuf::from)
 }
 
 /// Runs the real wasm-bindgen (`program`), unless its existing output was generated from an identical input module.

@@ -142,7 +142,12 @@ impl Broker {
         self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
         // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete their waiting
         // fetches.
-        if to != from && context.settings.release().follower_hw_completes_consumer_fetch() {
+        if to != from
+            && context
+                .settings
+                .release()
+                .follower_hw_completes_consumer_fetch()
+        {
             self.complete_parked_fetches(context, sink);
         }
     }

@@ -167,10 +167,12 @@ impl Expander {
             // Brokers need the controllers in order to start, and to stop cleanly.
             Action::Start { .. } => {
                 controllers.for_each(|host| self.quorum.apply(action, *host));
-                each.iter().for_each(|action| self.expand_action(action.clone()));
+                each.iter()
+                    .for_each(|action| self.expand_action(action.clone()));
             }
             _ => {
-                each.iter().for_each(|action| self.expand_action(action.clone()));
+                each.iter()
+                    .for_each(|action| self.expand_action(action.clone()));
                 controllers.for_each(|host| self.quorum.apply(action, *host));
             }
         }

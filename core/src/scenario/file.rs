@@ -59,7 +59,9 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
 fn read_client_setting(text: &str) -> Option<Client> {
     let root: serde_json::Value = serde_json::from_str(text).ok()?;
     let settings = root.get("settings")?.as_object()?;
-    let (_, id) = settings.iter().find(|(name, _)| names::is_client_setting(name))?;
+    let (_, id) = settings
+        .iter()
+        .find(|(name, _)| names::is_client_setting(name))?;
     Client::from_id(&normalize::keyword(id.as_str()?))
 }
 

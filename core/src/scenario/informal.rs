@@ -329,7 +329,10 @@ fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
 fn normalize_value(value: &str) -> String {
     if value.split(',').any(|item| zone_name(item).is_some()) {
         let item = |item| {
-            zone_name(item).map_or_else(|| normalize_value(item), |name| format!("{ZONE_PREFIX}{name}"))
+            zone_name(item).map_or_else(
+                || normalize_value(item),
+                |name| format!("{ZONE_PREFIX}{name}"),
+            )
         };
         return Vec::from_iter(value.split(',').map(item)).join(",");
     }

@@ -259,7 +259,10 @@ pub fn find(name: &str) -> Option<&'static Setting> {
 
 /// Whether a name is that of a setting, modelled or not.
 pub(super) fn is_known(name: &str) -> bool {
-    find(name).is_some() || is_client_setting(name) || is_voters_setting(name) || unmodelled::find(name).is_some()
+    find(name).is_some()
+        || is_client_setting(name)
+        || is_voters_setting(name)
+        || unmodelled::find(name).is_some()
 }
 
 pub(super) fn is_voters_setting(name: &str) -> bool {

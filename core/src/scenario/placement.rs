@@ -118,7 +118,11 @@ impl Placement {
             return "none".to_owned();
         }
         let print = |(place, voter)| {
-            let suffix = if active == Some(place) { ACTIVE_SUFFIX } else { "" };
+            let suffix = if active == Some(place) {
+                ACTIVE_SUFFIX
+            } else {
+                ""
+            };
             format!("{voter}{suffix}")
         };
         Vec::from_iter(self.voters().iter().enumerate().map(print)).join(",")
@@ -155,9 +159,12 @@ impl Placement {
                 ..SettingError::new(item, Expected::BrokerOf(self.brokers.clone()))
             });
         }
-        let words = zones.iter().map(|zone| intern(format!("{ZONE_PREFIX}{zone}")));
+        let words = zones
+            .iter()
+            .map(|zone| intern(format!("{ZONE_PREFIX}{zone}")));
         Err(SettingError {
-            instead: nearest(name, zones.iter().copied()).map(|zone| format!("{ZONE_PREFIX}{zone}")),
+            instead: nearest(name, zones.iter().copied())
+                .map(|zone| format!("{ZONE_PREFIX}{zone}")),
             ..SettingError::new(item, Expected::Words(words.collect()))
         })
     }
@@ -186,7 +193,9 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
     let (mut voters, mut active) = (Vec::new(), None);
     for written in text.split(',') {
         // `zone:active` is a zone named "active", not a voter with the `:active` suffix.
-        let marked = written.strip_suffix(ACTIVE_SUFFIX).filter(|item| *item != "zone");
+        let marked = written
+            .strip_suffix(ACTIVE_SUFFIX)
+            .filter(|item| *item != "zone");
         if marked.is_some() && active.replace(voters.len()).is_some() {
             return Err(SettingError::new(ACTIVE_SUFFIX, Expected::Once));
         }

@@ -75,9 +75,13 @@ pub(super) fn expand_zones_in_lists<'a>(
             None => verb.params.first(),
         };
         let mut token = token.clone();
-        if param.is_some_and(|param| param.kind == Kind::Brokers) && token.value.contains(ZONE_PREFIX) {
+        if param.is_some_and(|param| param.kind == Kind::Brokers)
+            && token.value.contains(ZONE_PREFIX)
+        {
             let brokers = placement.expand_zones(&token.value);
-            token.value = brokers.map_err(|error| error_at_list_item(&token, error))?.into();
+            token.value = brokers
+                .map_err(|error| error_at_list_item(&token, error))?
+                .into();
         }
         Ok(token)
     };

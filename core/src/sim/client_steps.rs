@@ -114,7 +114,11 @@ impl Simulation {
 
     /// Chooses a batch's producer: the open transaction's, a named one, or the default idempotent one. Returns its
     /// index in `Producer::identities`, and its id and epoch for the batch.
-    fn choose_producer_stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<(usize, ProducerStamp)> {
+    fn choose_producer_stamp(
+        &mut self,
+        produce: &Produce,
+        idempotent: bool,
+    ) -> Option<(usize, ProducerStamp)> {
         let transactional = produce.transactional && self.progress.transaction.is_some();
         let place = match (&produce.producer, self.progress.transaction) {
             (_, Some(place)) if transactional => place,

@@ -33,11 +33,12 @@ impl Simulation {
     pub(super) fn fire_timer_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
         if timer == Timer::SessionCheck {
             self.with_outputs(recorder, None, |simulation, outputs| {
-                simulation.has_missed_failures |= simulation
-                    .cluster
-                    .with_controller(simulation.now, |zookeeper, context| {
-                        zookeeper.expire_sessions_without_controller(context, outputs)
-                    });
+                simulation.has_missed_failures |=
+                    simulation
+                        .cluster
+                        .with_controller(simulation.now, |zookeeper, context| {
+                            zookeeper.expire_sessions_without_controller(context, outputs)
+                        });
             });
         }
         // Mark the controller as stopped for this call, so that it only reschedules the timer.

@@ -175,7 +175,8 @@ impl Ladder {
         let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
             (Some(failure), None) => (TaskPurpose::Rung, failure, self.settings.clone()),
             (Some(failure), Some(loss)) => {
-                let most_durable = settings_with_change(&self.settings, &self.most_durable_changes)?;
+                let most_durable =
+                    settings_with_change(&self.settings, &self.most_durable_changes)?;
                 (TaskPurpose::Confirm(loss), failure, most_durable)
             }
             (None, _) => {
@@ -196,7 +197,11 @@ impl Ladder {
 
     fn record_result(&mut self, task: Task, result: SearchReport) {
         let rung = &mut self.report.rungs[task.failure as usize];
-        let unknown = Vec::from_iter(self.most_durable_changes.pairs().map(|(name, _)| name.to_owned()));
+        let unknown = Vec::from_iter(
+            self.most_durable_changes
+                .pairs()
+                .map(|(name, _)| name.to_owned()),
+        );
         match task.purpose {
             TaskPurpose::Rung if result.is_violated() && !unknown.is_empty() => {
                 self.unconfirmed = Some(result)

@@ -93,7 +93,9 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
             _ => {}
         }
     }
-    postponed.into_iter().for_each(|start| retold.add_when_settled(start));
+    postponed
+        .into_iter()
+        .for_each(|start| retold.add_when_settled(start));
     retold.scenario
 }
 

@@ -179,7 +179,8 @@ impl Iterator for Search {
                     queued: progress.queue,
                     bytes: progress.bytes,
                     outcome: has_ended.then(|| final_outcome(checker, *property, example.as_ref())),
-                    condition: example.and_then(|loss| LossCondition::from_counterexample(&loss, settings)),
+                    condition: example
+                        .and_then(|loss| LossCondition::from_counterexample(&loss, settings)),
                 }
             }
         };
@@ -201,7 +202,11 @@ fn can_acknowledge(settings: &Settings) -> bool {
     }
 }
 
-fn final_outcome(checker: &Checker, property: Property, example: Option<&Counterexample>) -> Outcome {
+fn final_outcome(
+    checker: &Checker,
+    property: Property,
+    example: Option<&Counterexample>,
+) -> Outcome {
     match checker.answer(property) {
         Answer::Holds { .. } => Outcome::Safe,
         Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),

@@ -25,11 +25,12 @@ impl Overrides {
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
         self.apply_with(|pairs| script.set_all(pairs))?;
         let scenario = script.scenario();
-        reject(
-            check(scenario)
-                .iter()
-                .map(|fault| format!("{source} with --set: {}", describe_scenario_error(scenario, fault))),
-        )
+        reject(check(scenario).iter().map(|fault| {
+            format!(
+                "{source} with --set: {}",
+                describe_scenario_error(scenario, fault)
+            )
+        }))
     }
 
     fn apply_with(

@@ -62,7 +62,7 @@ impl Args {
         let (link, mut widget) = split_widget_options(&original)?;
         let mut session = open(&link)?;
         // `start` and `end` can only be checked against the run.
-        session.finish_widget(&mut widget);
+        session.apply_widget_options(&mut widget);
         let outcomes = Outcomes::new(&session, &mut widget);
         check_widget_options(&widget, &original)?;
         let locale = link::read(&link)

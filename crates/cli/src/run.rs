@@ -72,7 +72,7 @@ impl Args {
             if let Some(client) = script.client() {
                 let text = Text::english();
                 let notes = other_clients::java_logic_note(&text, client).into_iter();
-                for note in notes.chain(other_clients::differences(&text, client, &run)) {
+                for note in notes.chain(other_clients::describe_differences(&text, client, &run)) {
                     terminal::warn(&format!("note: {note}"));
                 }
             }
@@ -130,11 +130,17 @@ impl Args {
             ));
         }
         let answer = summary.answer;
-        out.push_str(&format!("\n{}\n", answer::lines(&text, &answer).join("\n")));
+        out.push_str(&format!(
+            "\n{}\n",
+            answer::format_lines(&text, &answer).join("\n")
+        ));
         if self.story
             && let Some(found) = Prevention::of(script, &verdict, &answer)
         {
-            out.push_str(&format!("{}\n", prevention::line(&text, &found)));
+            out.push_str(&format!(
+                "{}\n",
+                prevention::prevented_by_line(&text, &found)
+            ));
         }
         for warning in script_warnings(&text, script, run) {
             let label = match warning.severity {

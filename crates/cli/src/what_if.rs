@@ -80,13 +80,16 @@ impl FinishedTable {
                 ladder_words::headline(text, ladder),
             ]),
             String::new(),
-            words::settings(text, &self.query, &self.cluster),
-            words::defaults(text, &self.query, &self.cluster),
+            words::describe_settings(text, &self.query, &self.cluster),
+            words::describe_defaults(text, &self.query, &self.cluster),
             String::new(),
         ];
         for row in &self.rows {
-            let help = words::help(text, &self.cluster, row.incident);
-            lines.push(format!("{}. {help}", words::name(text, row.incident)));
+            let help = words::incident_help(text, &self.cluster, row.incident);
+            lines.push(format!(
+                "{}. {help}",
+                words::incident_name(text, row.incident)
+            ));
             for (name, cell) in [
                 (say!(text, AnswerData), &row.data(text, ladder)),
                 (say!(text, AnswerWrites), &row.writes),
@@ -98,12 +101,13 @@ impl FinishedTable {
             lines.push(String::new());
         }
         let advice = self.report.advice.iter();
-        for advice in advice.filter_map(|advice| words::advice(text, &self.query, advice)) {
+        for advice in advice.filter_map(|advice| words::describe_advice(text, &self.query, advice))
+        {
             lines.push(advice.goal);
             lines.extend(advice.steps.iter().map(|step| format!("  - {step}")));
             lines.extend([advice.costs, String::new()]);
         }
-        lines.extend(words::no_fix(text, &self.report));
+        lines.extend(words::describe_no_fix(text, &self.report));
         lines.extend(self.caveats());
         lines
     }
@@ -131,14 +135,14 @@ impl FinishedTable {
                 "failure": advice.incident,
                 "problem": advice.problem,
                 "change": serde_json::Map::from_iter(change),
-                "text": words::advice(text, query, advice).map(|words| words.paragraph(text)),
+                "text": words::describe_advice(text, query, advice).map(|words| words.paragraph(text)),
             })
         };
         json!({
             "headline": ladder_words::headline(text, &self.report.ladder),
             "settings": text.sentences([
-                words::settings(text, query, cluster),
-                words::defaults(text, query, cluster),
+                words::describe_settings(text, query, cluster),
+                words::describe_defaults(text, query, cluster),
             ]),
             "warnings": words::warnings(text, cluster),
             "failures": Vec::from_iter(failures.map(|(row, words)| self.failure_json(row, words))),
@@ -176,8 +180,8 @@ impl FinishedTable {
             "failure": row.incident,
             "answer": answer(&row.script),
             "scenario": row.script,
-            "worst_writes": row.worst_for(Part::Writes).map(run),
-            "worst_reads": row.worst_for(Part::Reads).map(run),
+            "worst_writes": row.worst_script_for(Part::Writes).map(run),
+            "worst_reads": row.worst_script_for(Part::Reads).map(run),
             "depends_on_client": Vec::from_iter(of_client),
             "search": search,
             "lagging": lagging,

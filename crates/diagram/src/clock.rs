@@ -145,8 +145,9 @@ impl Segment {
 }
 
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let longest =
-        MAX_UNFOLDED_PAUSE_MS.max(u64::from((2 * FOLDED_PAUSE_HEIGHT / rate.max(1)).unsigned_abs()));
+    let longest = MAX_UNFOLDED_PAUSE_MS.max(u64::from(
+        (2 * FOLDED_PAUSE_HEIGHT / rate.max(1)).unsigned_abs(),
+    ));
     let mut list: Vec<Segment> = Vec::new();
     let mut y = 0_i64;
     let mut add = |list: &mut Vec<Segment>, from: u64, to: u64, height: i64, kind| {

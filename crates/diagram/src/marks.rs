@@ -102,7 +102,8 @@ pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
 
 /// The offset below which a broker's records are committed: some broker has the same records below its HW.
 pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
-    let ends = (cluster.brokers.iter()).map(|other| other.hw().min(common_prefix_end(broker, other)));
+    let ends =
+        (cluster.brokers.iter()).map(|other| other.hw().min(common_prefix_end(broker, other)));
     ends.max().unwrap_or_default()
 }
 
@@ -142,7 +143,10 @@ pub struct LegendEntry {
 
 impl LegendEntry {
     /// Builds an entry without a glossary term for each `(is_drawn, sample, meaning)` that is drawn.
-    pub(crate) fn for_drawn_samples(text: &Text, candidates: &[(bool, LegendSample, Key)]) -> Vec<LegendEntry> {
+    pub(crate) fn for_drawn_samples(
+        text: &Text,
+        candidates: &[(bool, LegendSample, Key)],
+    ) -> Vec<LegendEntry> {
         let drawn = candidates.iter().filter(|(is_drawn, ..)| *is_drawn);
         Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
     }
@@ -157,7 +161,10 @@ impl LegendEntry {
     }
 
     /// Returns an entry for each record state in `drawn`, except `Stored`, which needs no explanation.
-    pub fn for_record_marks(text: &Text, drawn: impl IntoIterator<Item = RecordMark>) -> Vec<LegendEntry> {
+    pub fn for_record_marks(
+        text: &Text,
+        drawn: impl IntoIterator<Item = RecordMark>,
+    ) -> Vec<LegendEntry> {
         let mut marks = Set::new();
         marks.extend(drawn.into_iter().filter(|mark| *mark != RecordMark::Stored));
         let entry = |mark: RecordMark| LegendEntry {

@@ -13,7 +13,12 @@ use crate::steps::labels::duration;
 const MAX_TRIGGER_AGE: Millis = Millis(100);
 
 /// Names the timer that led to an event, by following its triggers back. The idle period began at `from`.
-pub fn describe_ending_timer(text: &Text, run: &Run, from: Millis, event: EventId) -> Option<String> {
+pub fn describe_ending_timer(
+    text: &Text,
+    run: &Run,
+    from: Millis,
+    event: EventId,
+) -> Option<String> {
     let find = |id: EventId| run.events.get(id.0 as usize);
     let last = find(event)?;
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Key, Text};
 
-use crate::marks::{LegendEntry, RecordMark, LegendSample};
+use crate::marks::{LegendEntry, LegendSample, RecordMark};
 use crate::timeline::{Lane, RecordRange};
 use crate::view::Panel;
 
@@ -228,7 +228,11 @@ impl Steps {
             line(Line::Leader, Key::TimelineLeader),
             line(Line::InSync, Key::StoryInSync),
             line(Line::OutOfSync, Key::StoryOutOfSync),
-            (has_wait, LegendSample::Line(Line::Wait), Key::TimelineKeyWait),
+            (
+                has_wait,
+                LegendSample::Line(Line::Wait),
+                Key::TimelineKeyWait,
+            ),
             (has_lag, LegendSample::Fill(Fill::Lag), Key::TimelineKeyLag),
             (true, LegendSample::Notation, Key::TimelineNotToScale),
         ];

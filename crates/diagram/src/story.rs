@@ -23,7 +23,7 @@ use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Scenes;
 
-use crate::marks::{LegendEntry, RecordMark, LegendSample};
+use crate::marks::{LegendEntry, LegendSample, RecordMark};
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
 use crate::view::Source;

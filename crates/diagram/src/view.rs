@@ -5,7 +5,7 @@ use highwater_core::kafka::map::Set;
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 use highwater_summary::RunIndex;
-use highwater_summary::scenes::has_traffic;
+use highwater_summary::scenes::has_steady_traffic;
 
 use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Timeline};
@@ -98,7 +98,7 @@ impl Style {
 
     /// The default style for a run: charts if it has steady producer traffic, and otherwise the story.
     pub fn for_run(run: &Run) -> Style {
-        if has_traffic(run) {
+        if has_steady_traffic(run) {
             Style::Charts
         } else {
             Style::Story

@@ -89,7 +89,12 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
             replay,
         });
     }
-    recordings.sort_by_key(|r| (release_sort_key(&r.replay.trace.kafka), r.replay.trace.id.clone()));
+    recordings.sort_by_key(|r| {
+        (
+            release_sort_key(&r.replay.trace.kafka),
+            r.replay.trace.id.clone(),
+        )
+    });
     if recordings.is_empty() {
         return Ok(None);
     }

@@ -170,7 +170,10 @@ impl FailoverRecording {
             let leader_first = (take.fault, !take.leader, take.active);
             groups.entry(leader_first).or_default().push(*take);
         }
-        groups.values().map(|takes| self.simulate_case(takes)).collect()
+        groups
+            .values()
+            .map(|takes| self.simulate_case(takes))
+            .collect()
     }
 
     fn simulate_case(&self, takes: &[Measurement]) -> Result<FailoverCase> {

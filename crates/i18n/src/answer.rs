@@ -44,9 +44,10 @@ pub fn format_part(text: &Text, answer: &Answer, part: Part) -> PartText {
     let (name, (value, notes)) = match part {
         Part::Data => (say!(text, AnswerData), describe_data(text, answer)),
         Part::Copies => (say!(text, AnswerCopies), describe_copies(text, answer)),
-        Part::Writes if answer.only_acks_all => {
-            (say!(text, AnswerWritesAcksAll), describe_writes(text, answer))
-        }
+        Part::Writes if answer.only_acks_all => (
+            say!(text, AnswerWritesAcksAll),
+            describe_writes(text, answer),
+        ),
         Part::Writes => (say!(text, AnswerWrites), describe_writes(text, answer)),
         Part::Reads => (say!(text, AnswerReads), describe_reads(text, answer)),
     };
@@ -89,7 +90,10 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
             (words.value, words.note) = (say!(text, TableUnavailable), why.unwrap_or_default())
         }
         _ if why.is_some() => {
-            words.note = join_notes(text, why.into_iter().chain(describe_failed_sends(text, answer)));
+            words.note = join_notes(
+                text,
+                why.into_iter().chain(describe_failed_sends(text, answer)),
+            );
         }
         _ if words.severity == Severity::Good && answer.copies.is_some() => {
             words.value = say!(text, TableAcked);
@@ -231,10 +235,13 @@ fn has_failures_without_delay(answer: &Answer) -> bool {
 }
 
 fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let delay = answer.writes.wait_longer_than_stop().map(|wait| match wait.duration() {
-        Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
-        None => say!(text, AnswerAcksPending),
-    });
+    let delay = answer
+        .writes
+        .wait_longer_than_stop()
+        .map(|wait| match wait.duration() {
+            Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
+            None => say!(text, AnswerAcksPending),
+        });
     let (value, mut notes) = describe_availability(text, answer, answer.writes, delay);
     match describe_failed_sends(text, answer) {
         Some(failed) if has_failures_without_delay(answer) => (failed, vec![value]),
@@ -246,10 +253,13 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
 }
 
 fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let delay = answer.reads.wait_longer_than_stop().map(|wait| match wait.duration() {
-        Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
-        None => say!(text, AnswerStillHidden),
-    });
+    let delay = answer
+        .reads
+        .wait_longer_than_stop()
+        .map(|wait| match wait.duration() {
+            Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
+            None => say!(text, AnswerStillHidden),
+        });
     describe_availability(text, answer, answer.reads, delay)
 }
 
@@ -295,14 +305,21 @@ fn describe_availability(
     };
     let mut words: Vec<String> = [Some(value), others, delay].into_iter().flatten().collect();
     // A delay that outlasts the run matters more than an outage that has ended, so it goes first.
-    if of.wait_longer_than_stop().is_some_and(|wait| wait.end.is_none()) {
+    if of
+        .wait_longer_than_stop()
+        .is_some_and(|wait| wait.end.is_none())
+    {
         words.rotate_right(1);
     }
     (words.remove(0), words)
 }
 
 /// Describes what would have happened to a send during a write outage in which the script sent nothing.
-pub(crate) fn describe_hypothetical_send(text: &Text, send: HypotheticalSend, time: Millis) -> String {
+pub(crate) fn describe_hypothetical_send(
+    text: &Text,
+    send: HypotheticalSend,
+    time: Millis,
+) -> String {
     let time = duration(time);
     match send {
         HypotheticalSend::Waits => say!(text, AnswerWouldWait, time),

@@ -55,7 +55,8 @@ pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
 /// Formats the "Prevented by" line: each remedy with its side effects, then any note about the search.
 pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
     let remedies = prevention.remedies.iter();
-    let remedies = remedies.map(|remedy| describe_remedy_settings(text, remedy) + &costs_note(text, remedy));
+    let remedies =
+        remedies.map(|remedy| describe_remedy_settings(text, remedy) + &costs_note(text, remedy));
     let items = Vec::from_iter(remedies.chain(search_note(text, prevention)));
     say!(text, PreventedBy, list = items.join(" · "))
 }
@@ -106,7 +107,10 @@ pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
             say!(text, RemarkOutcome, record = record_range(record, 1))
         }
         RecordChange::Ack(record, times) | RecordChange::Hidden(record, times) => {
-            let (record, time) = (record_range(record, 1), describe_duration_change(text, times));
+            let (record, time) = (
+                record_range(record, 1),
+                describe_duration_change(text, times),
+            );
             match change {
                 RecordChange::Ack(..) => say!(text, RemarkAck, record, time),
                 _ => say!(text, RemarkHidden, record, time),

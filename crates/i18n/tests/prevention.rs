@@ -24,7 +24,10 @@ fn assert_lines(cases: &[(&str, &str)]) {
     let found = cases.iter().map(|(script, _)| {
         let found = search(script).unwrap();
         for text in every_language() {
-            assert!(!prevention::prevented_by_line(&text, &found).contains('{'), "{script}");
+            assert!(
+                !prevention::prevented_by_line(&text, &found).contains('{'),
+                "{script}"
+            );
         }
         prevention::prevented_by_line(&Text::english(), &found)
     });

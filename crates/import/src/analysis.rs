@@ -67,7 +67,8 @@ pub fn analyze(
 
     reading.problems.sort_by_key(|(at, _)| *at);
     reading.problems.dedup();
-    let is_running = described_partitions(&findings).next().is_some() || reading.quorum.is_described;
+    let is_running =
+        described_partitions(&findings).next().is_some() || reading.quorum.is_described;
     let basis = if !is_running && !findings.is_empty() {
         Basis::Files
     } else if reading.has_file_settings {

@@ -72,7 +72,8 @@ impl Cluster {
             .extend(quorum.voters.iter().chain(racks.keys()));
         let racks = racks.into_iter().filter_map(|(id, rack)| Some((id, rack?)));
         let racks: BTreeMap<u32, String> = racks.collect();
-        let replicas = described_partitions(findings).flat_map(|(_, finding)| &finding.partition.replicas);
+        let replicas =
+            described_partitions(findings).flat_map(|(_, finding)| &finding.partition.replicas);
         let mut without_rack = BTreeSet::new();
         without_rack.extend((replicas.chain(&quorum.voters)).filter(|id| !racks.contains_key(id)));
         Cluster {

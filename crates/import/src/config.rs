@@ -239,7 +239,12 @@ impl Config {
     }
 
     /// The settings of a topic. `is_running` is true if the input describes its partitions.
-    pub fn topic_settings(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
+    pub fn topic_settings(
+        &self,
+        topic: &str,
+        is_running: bool,
+        reading: &Reading,
+    ) -> TopicSettings<'_> {
         let index = |name| {
             self.topic_override_index(topic, name)
                 .unwrap_or(self.shared[name])

@@ -53,9 +53,11 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
     {
         return false;
     }
-    let has_marker = lines
-        .iter()
-        .any(|line| KAFKA_TEXT_MARKERS.iter().any(|marker| line.contains(marker)));
+    let has_marker = lines.iter().any(|line| {
+        KAFKA_TEXT_MARKERS
+            .iter()
+            .any(|marker| line.contains(marker))
+    });
     let is_checkpoint = matches!(lines[..], ["0", count, _, ..] if count.parse::<u32>().is_ok());
     let is_properties = lines.len() > 1
         && lines.iter().all(|line| {

@@ -17,14 +17,17 @@ use crate::profile::Profile;
 use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::setting::Origin;
-pub use answer::{answer_label, assumptions, choices, headline, how_to_find, premises, question_for_setting, describe_reason};
+pub use answer::{
+    answer_label, assumptions, choices, describe_reason, headline, how_to_find, premises,
+    question_for_setting,
+};
 pub use location::format_location;
 pub use next_step::{how_to_find_racks, next_step, next_steps};
 pub use problem::{error, problem};
 pub use quorum::describe_quorum;
 pub use summary::{
-    describe_cause, cause_label, located_reason, describe_evidence, format_first_ids, warnings, warnings_by_kind, describe_zone_loss,
-    zone_coverage,
+    cause_label, describe_cause, describe_evidence, describe_zone_loss, format_first_ids,
+    located_reason, warnings, warnings_by_kind, zone_coverage,
 };
 
 /// The name of a status, and what it means.
@@ -189,7 +192,11 @@ pub fn describe_epochs(text: &Text, report: &ImportReport) -> Option<String> {
 pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: Origin) -> String {
     match origin {
         Origin::Read(at) => format_location(text, report, at),
-        Origin::Inferred(at) => say!(text, ImportInferred, place = format_location(text, report, at)),
+        Origin::Inferred(at) => say!(
+            text,
+            ImportInferred,
+            place = format_location(text, report, at)
+        ),
         Origin::Default if name == keys::VERSION => say!(text, ImportNewest),
         Origin::Default => say!(text, ImportDefault),
         Origin::SoftwareDefault(at) => say!(

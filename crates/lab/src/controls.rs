@@ -65,7 +65,12 @@ impl Controls {
     }
 
     /// Returns the actions that apply to a whole zone in its current state.
-    pub fn zone_controls(&self, text: &Text, snapshot: &ClusterSnapshot, zone: &Zone) -> ControlSet {
+    pub fn zone_controls(
+        &self,
+        text: &Text,
+        snapshot: &ClusterSnapshot,
+        zone: &Zone,
+    ) -> ControlSet {
         if !self.enabled {
             return ControlSet::default();
         }

@@ -35,7 +35,7 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText 
         let title = match (differing, differences.len()) {
             _ if b.comparison.cut_off => say!(text, ComparisonIncomplete),
             (Some(part), _) => {
-                let name = answer::part(text, a.answer(), part).name;
+                let name = answer::format_part(text, a.answer(), part).name;
                 say!(text, RemarkOnlyPart, name)
             }
             (None, 0) => say!(text, NoDifference),

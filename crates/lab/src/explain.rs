@@ -67,7 +67,7 @@ pub fn unchanged_answer_remark(
     {
         return None;
     }
-    match RecordChange::first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
+    match RecordChange::find_first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
         Some(change) => Some(Remark::Record(change)),
         None => (was_down == is_down)
             .then(|| Remark::NoEffect(explain_no_effect(toggle, before, after))),

@@ -63,7 +63,8 @@ impl Export {
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
-            (title, about) = title_and_description(&session, text, &name, legend, options.figure.answer);
+            (title, about) =
+                title_and_description(&session, text, &name, legend, options.figure.answer);
             let sentences = alt::describe_run(text, &session, &options.figure);
             alt = alt::join_within_limit(&with_colon(&title), &options.figure.caption, sentences);
             settings = shared_settings(

@@ -66,7 +66,9 @@ impl FigureSpec {
         } else if shown && part.view() == PartView::Timelines {
             parts.set(FigurePart::Requests, false);
         }
-        if shown || (parts.has_any(PartView::IN_SHOW) && parts.has_any(&[PartView::Table])) {
+        if shown
+            || (parts.has_any(PartView::IN_SHOW_ATTRIBUTE) && parts.has_any(&[PartView::Table]))
+        {
             self.parts = parts;
         }
     }
@@ -101,9 +103,9 @@ impl FigureSpec {
             ("heading", self.heading.trim().to_owned()),
             ("rows", self.rows.trim().to_owned()),
             ("columns", self.columns.trim().to_owned()),
-            ("show", names(PartView::IN_SHOW, true)),
+            ("show", names(PartView::IN_SHOW_ATTRIBUTE, true)),
             ("controls", controls),
-            ("hide", names(PartView::IN_HIDE, false)),
+            ("hide", names(PartView::IN_HIDE_ATTRIBUTE, false)),
             ("layout", layout.to_owned()),
             ("answer", if self.answer { "on" } else { "off" }.to_owned()),
             ("question", question),

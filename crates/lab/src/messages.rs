@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::{Event, EventKind, Loss};
 use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::sim::{MessageRecord, Run};
-use highwater_diagram::cluster::labels::message::gist;
+use highwater_diagram::cluster::labels::message::short_label;
 use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::loss;
 use highwater_diagram::part::Parts;
@@ -33,7 +33,7 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
 
 /// Describes a message in one line: its sender and receiver, its content, and when or whether it arrived.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
-    let label = gist(text, &record.message.body, Parts::ALL).text;
+    let label = short_label(text, &record.message.body, Parts::ALL).text;
     let name = message_fields::name(&record.message.body);
     let content = if name.starts_with(&label) {
         name.to_owned()
@@ -127,7 +127,7 @@ impl Move {
         playhead: Millis,
     ) -> Option<MessageId> {
         let mut order = diagram.arrows().map(|arrow| arrow.message);
-        let is_drawn = |id: &MessageId| diagram.row(*id).is_some();
+        let is_drawn = |id: &MessageId| diagram.row_of_message(*id).is_some();
         match (self, selected.filter(is_drawn)) {
             (Move::First, _) => order.next(),
             (Move::Last, _) => order.next_back(),

@@ -32,7 +32,7 @@ pub enum PuzzleState {
 impl Default for Puzzle {
     fn default() -> Puzzle {
         let start = Session::new(link::FRONT_PAGE_SCENARIO_ID).result().clone();
-        let loss = Harm::Loss(start.answer().data.lost().to_vec());
+        let loss = Harm::Loss(start.answer().data.lost_records().to_vec());
         Puzzle { start, loss }
     }
 }
@@ -45,7 +45,7 @@ impl Puzzle {
         if settings[0] == settings[1] {
             return PuzzleState::Untouched;
         }
-        let lost = attempt.answer().data.lost();
+        let lost = attempt.answer().data.lost_records();
         if self
             .loss
             .records()
@@ -71,7 +71,7 @@ impl Puzzle {
             PuzzleState::Untouched => say!(text, PuzzleTask, records),
             PuzzleState::StillLost => say!(text, PuzzleStillLost, records),
             PuzzleState::Costly(costs) => text.sentences([
-                prevention::prevented(text, &self.loss, costs),
+                prevention::describe_prevented_harm(text, &self.loss, costs),
                 say!(text, PuzzleAgain, records),
             ]),
             PuzzleState::Solved => say!(text, PuzzleSolved, records),
@@ -100,9 +100,9 @@ mod tests {
             let (state, answer) = (puzzle.judge(&run), run.answer());
             let message = puzzle.message(&text, &state);
             let m2 = &run.verdict.records[1];
-            let is_lost = answer.data.lost().contains(&2);
+            let is_lost = answer.data.lost_records().contains(&2);
             let is_stopped = answer.writes.endless || answer.reads.endless;
-            let is_harmless = answer.data.lost().is_empty() && !is_stopped;
+            let is_harmless = answer.data.lost_records().is_empty() && !is_stopped;
             let place = format!("{values:?}: {message}");
             assert_eq!(
                 state == PuzzleState::Solved,

@@ -138,7 +138,11 @@ fn timeout_cell(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<
     })
 }
 
-fn response_cell(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> RecordCell {
+fn response_cell(
+    text: &Text,
+    record: &RecordVerdict,
+    baseline: Option<&RecordVerdict>,
+) -> RecordCell {
     let (value, tone, since) = match (record.acknowledged, record.refused, record.last_outcome) {
         (Some(since), ..) => (say!(text, CellOk), CellTone::Good, since),
         (_, Some((error, since)), _) => (error.name().to_owned(), CellTone::Warning, since),

@@ -182,7 +182,8 @@ impl SearchIndex {
                 && *score >= ranked[0].0 * MIN_RELATIVE_SCORES.1;
             let same_kind = documents.iter().filter(|other| other.kind == document.kind);
             if is_close
-                && (document.kind == DocumentKind::Recording || same_kind.count() < MAX_RESULTS_PER_KIND)
+                && (document.kind == DocumentKind::Recording
+                    || same_kind.count() < MAX_RESULTS_PER_KIND)
             {
                 documents.push(document);
             }

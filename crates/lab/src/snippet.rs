@@ -243,7 +243,8 @@ impl Embed {
                 // Add 12 px, in case the reader's font wraps the text differently.
                 (measured[column] + feedback + 12).next_multiple_of(10)
             });
-            let limit = |height: u32| height.clamp(widget::HEIGHT_LIMITS.0, widget::HEIGHT_LIMITS.1);
+            let limit =
+                |height: u32| height.clamp(widget::HEIGHT_LIMITS.0, widget::HEIGHT_LIMITS.1);
             Some(format!("{},{}", limit(wide), limit(narrow.max(wide))))
         })
     }

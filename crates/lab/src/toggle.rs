@@ -48,7 +48,7 @@ impl Toggle {
 
     /// The short name with the current value, such as `acks=1` or "ELR on".
     pub fn describe(self, text: &Text, settings: &Settings) -> String {
-        prevention::setting(text, self.name(), &self.value(settings))
+        prevention::setting_label(text, self.name(), &self.value(settings))
     }
 
     /// Whether the scenario's Kafka release has this setting.

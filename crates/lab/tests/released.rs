@@ -193,19 +193,19 @@ fn attribute(options: &highwater_lab::link::widget::WidgetOptions, name: &str) -
 fn links_of_bd2b9009_keep_their_outcome() {
     let (zones, _) = open_bd2b9009("zones and voters in a script");
     let answer = zones.result().answer();
-    assert!(answer.data.lost().is_empty());
+    assert!(answer.data.lost_records().is_empty());
     assert!((27_000..33_000).contains(&answer.writes.delay().0));
 
     let (pair, _) = open_bd2b9009("A/B in Story");
     assert_eq!(query::style(&pair), Style::Story);
-    assert_eq!(pair.result().answer().data.lost(), [2]);
+    assert_eq!(pair.result().answer().data.lost_records(), [2]);
     assert!(
         pair.compared()
             .unwrap()
             .result
             .answer()
             .data
-            .lost()
+            .lost_records()
             .is_empty()
     );
 
@@ -217,7 +217,7 @@ fn links_of_bd2b9009_keep_their_outcome() {
     assert_eq!(tree.playhead().at.0, 200);
 
     let (story, options) = open_bd2b9009("story widget with hidden parts and a heading");
-    assert_eq!(story.result().answer().data.lost(), [2]);
+    assert_eq!(story.result().answer().data.lost_records(), [2]);
     assert_eq!(options.figure.heading, "My title");
     assert_eq!(attribute(&options, "show"), "acks,lag");
     assert_eq!(attribute(&options, "hide"), "lateness,causes");
@@ -248,6 +248,6 @@ fn tables_of_bd2b9009_keep_their_cells() {
     let lost = grid
         .runs
         .iter()
-        .map(|run| run.result().answer().data.lost().len());
+        .map(|run| run.result().answer().data.lost_records().len());
     assert_eq!(Vec::from_iter(lost), [0, 0, 1, 0]);
 }

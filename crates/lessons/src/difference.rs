@@ -19,7 +19,7 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     };
     // Skip `Data` if neither run has a loss or a warning ("nothing lost", "nothing lost so far"), so that an outage is
     // shown instead.
-    let mut differing = (AnswerDiff::BY_WEIGHT.into_iter())
+    let mut differing = (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter())
         .filter(|part| diff.differs(*part) && (*part != Part::Data || is_harmful(*part)));
     let main = differing.next();
     let cost = differing

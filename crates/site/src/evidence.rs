@@ -27,7 +27,9 @@ use claims::ClaimsSection;
 use failover::FailoverSection;
 use lead::{EXAMPLE_RECORDING_ID, ExampleComparison, LeadSentence};
 use omissions::OmissionsSection;
-use sources::{IncidentsSection, RandomRunsSection, RecordingsSection, SearchesSection, UnitTestsSection};
+use sources::{
+    IncidentsSection, RandomRunsSection, RecordingsSection, SearchesSection, UnitTestsSection,
+};
 use summary::{Limits, TestTotals};
 use zones::ZoneFailuresSection;
 
@@ -39,8 +41,11 @@ pub fn write(site: &Site) -> Result<()> {
         .map(Replay::of)
         .collect();
     let claims = claim::confirm_all(&replays)?;
-    let example = replays.iter().find(|replay| replay.trace.id == EXAMPLE_RECORDING_ID);
-    let example = example.with_context(|| format!("the recording {EXAMPLE_RECORDING_ID} is missing"))?;
+    let example = replays
+        .iter()
+        .find(|replay| replay.trace.id == EXAMPLE_RECORDING_ID);
+    let example =
+        example.with_context(|| format!("the recording {EXAMPLE_RECORDING_ID} is missing"))?;
     let failovers = FailoverRecording::load(root)?;
     let failover_cases = failovers.cases()?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;

@@ -5,10 +5,12 @@ mod figure;
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use highwater::pages::gallery::{Actions, DestinationForm, FORM_ID, actions_id};
+use highwater::pages::gallery::{
+    DESTINATION_FORM_ID, DestinationForm, FigureButtons, figure_buttons_id,
+};
 use highwater::route::Route;
 use highwater_i18n::{Locale, say};
-use highwater_lab::snippet::gallery_picture;
+use highwater_lab::snippet::gallery_picture_path;
 use leptos::prelude::*;
 
 use crate::document::PageMetadata;
@@ -25,8 +27,11 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
         let figures = figure::load(site::text(locale))?;
         for figure in &figures {
             for narrow in [false, true] {
-                let path = gallery_picture(&figure.id, locale, narrow);
-                site.write(&path, figure.fallback_svg(site::text(locale), SITE_ROOT, narrow))?;
+                let path = gallery_picture_path(&figure.id, locale, narrow);
+                site.write(
+                    &path,
+                    figure.fallback_svg(site::text(locale), SITE_ROOT, narrow),
+                )?;
                 pictures.push(path);
             }
         }
@@ -46,8 +51,8 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
             view! {
                 <section id=id.clone() aria-label=heading>
                     <div inner_html=code></div>
-                    <div class="gallery-actions" id=actions_id(index) data-figure=id.clone() data-query=query.clone()>
-                        <fieldset class="until-ready contents" role="none" disabled><Actions id=id.clone() query=query.clone() /></fieldset>
+                    <div class="gallery-actions" id=figure_buttons_id(index) data-figure=id.clone() data-query=query.clone()>
+                        <fieldset class="until-ready contents" role="none" disabled><FigureButtons id=id.clone() query=query.clone() /></fieldset>
                     </div>
                 </section>
             }
@@ -71,7 +76,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
                 <div class="gallery-index">
                     <h1>{say!(text, GalleryTitle)}</h1>
                     <p class="gallery-intro">{say!(text, GalleryIntro)}" "<a href=example>{say!(text, GalleryExample)}</a></p>
-                    <div id=FORM_ID><fieldset class="until-ready contents" role="none" disabled><DestinationForm /></fieldset></div>
+                    <div id=DESTINATION_FORM_ID><fieldset class="until-ready contents" role="none" disabled><DestinationForm /></fieldset></div>
                     <ol>{contents}</ol>
                 </div>
                 <div class="gallery-figures">{sections.into_iter().map(|section| section()).collect_view()}</div>

@@ -9,7 +9,8 @@ use crate::site::Site;
 const BASE_HEADERS_FILE: &str = "hosting/_headers";
 
 pub fn write(site: &Site) -> Result<()> {
-    let mut rules = fs::read_to_string(BASE_HEADERS_FILE).with_context(|| format!("cannot read {BASE_HEADERS_FILE}"))?;
+    let mut rules = fs::read_to_string(BASE_HEADERS_FILE)
+        .with_context(|| format!("cannot read {BASE_HEADERS_FILE}"))?;
     for file in site.shell.hashed_files() {
         rules += &format!("/{file}\n  Cache-Control: public, max-age=31536000, immutable\n");
     }

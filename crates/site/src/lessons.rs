@@ -44,7 +44,7 @@ fn write_language(
 ) -> Result<()> {
     let pages = course.pages(text);
     let index = serde_json::to_string(&search_index(text, &pages, recordings))?;
-    site.write(&search::path(text.locale()), index)?;
+    site.write(&search::index_path(text.locale()), index)?;
     for content in pages {
         let mut page = page_metadata(&content, text);
         if let Route::Lesson(slug) = &page.route

@@ -40,7 +40,8 @@ impl Shell {
     /// Joins and renames the files in `output` that the repository's `index.html` lists.
     pub fn build(output: &Path) -> Result<Shell> {
         let source = fs::read_to_string("index.html").context("cannot read index.html")?;
-        let built = String::from_utf8(concat_and_remove_files(output, &["index.html".to_owned()])?)?;
+        let built =
+            String::from_utf8(concat_and_remove_files(output, &["index.html".to_owned()])?)?;
         let live_reload = built
             .split_once("<script>")
             .and_then(|(_, rest)| rest.split_once("</script>"))
@@ -61,7 +62,11 @@ impl Shell {
         };
         let module = |name: &str| -> Result<Module> {
             Ok(Module {
-                js: write(name, "js", &concat_and_remove_files(output, &[format!("{name}.js")])?)?,
+                js: write(
+                    name,
+                    "js",
+                    &concat_and_remove_files(output, &[format!("{name}.js")])?,
+                )?,
                 wasm: write(
                     name,
                     "wasm",

@@ -93,7 +93,10 @@ impl Site {
     /// Writes `folder/index.html`, which forwards to the visitor's language.
     pub fn write_language_redirect(&self, folder: &str) -> Result<()> {
         let html = view! { <LanguageRedirect boot=self.shell.boot.clone() /> }.to_html();
-        self.write(&format!("{folder}/index.html"), without_hydration_markers(&html))
+        self.write(
+            &format!("{folder}/index.html"),
+            without_hydration_markers(&html),
+        )
     }
 }
 

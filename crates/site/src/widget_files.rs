@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::Write;
 
 use anyhow::{Context, Result};
-use highwater_lab::snippet::hosting::{ARCHIVE, FOLDER};
+use highwater_lab::snippet::hosting::{ARCHIVE_FILE_NAME, FOLDER};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -16,14 +16,18 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     let mut shell = site.shell.clone();
     shell.lab_url = Some(site.address.clone().unwrap_or_default());
     shell.live_reload = None;
-    let archive = File::create(site.path(ARCHIVE));
-    let mut zip = ZipWriter::new(archive.with_context(|| format!("cannot write {ARCHIVE}"))?);
+    let archive = File::create(site.path(ARCHIVE_FILE_NAME));
+    let mut zip =
+        ZipWriter::new(archive.with_context(|| format!("cannot write {ARCHIVE_FILE_NAME}"))?);
     let mut add = |name: &str, content: std::io::Result<Vec<u8>>| -> Result<()> {
         let content = content.with_context(|| format!("cannot read {name}"))?;
         zip.start_file(format!("{FOLDER}/{name}"), SimpleFileOptions::default())?;
         Ok(zip.write_all(&content)?)
     };
-    add("embed.html", Ok(embed::render_html(site, &shell).into_bytes()))?;
+    add(
+        "embed.html",
+        Ok(embed::render_html(site, &shell).into_bytes()),
+    )?;
     let unhashed = ["embed.js", "boot.js", "favicon.svg"].into_iter();
     let pictures = pictures.iter().map(String::as_str);
     for name in unhashed.chain(shell.widget_files()).chain(pictures) {

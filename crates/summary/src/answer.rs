@@ -4,12 +4,12 @@ mod copies;
 mod data;
 mod details;
 mod failures;
-mod record_problem;
 mod json;
 mod leader_changes;
 mod loss;
 mod notes;
 mod reason;
+mod record_problem;
 mod service;
 
 use highwater_core::kafka::error::KafkaError;
@@ -137,11 +137,15 @@ impl Answer {
 
     pub(crate) fn new(facts: Facts<'_>) -> Answer {
         let record_problems = record_problem::find_all(facts);
-        let data = (record_problems.first()).map_or_else(|| Data::without_record_problems(facts), |problem| problem.data.clone());
+        let data = (record_problems.first()).map_or_else(
+            || Data::without_record_problems(facts),
+            |problem| problem.data.clone(),
+        );
         let services = [ServiceDelays::writes(facts), ServiceDelays::reads(facts)];
         let write_stop = services[0].longest_stop();
         let is_during_stop = |at: Millis| {
-            write_stop.is_some_and(|stop| stop.period.start < at && at < stop.period.end_or_forever())
+            write_stop
+                .is_some_and(|stop| stop.period.start < at && at < stop.period.end_or_forever())
         };
         let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
         let failed = (facts.impact.writes.iter())

@@ -232,7 +232,8 @@ pub(crate) fn causes_of(
             time = time.plus(part.length());
             // Retries split one wait into many intervals. They are joined, because the event that explains the wait is
             // at the end of the last.
-            if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start) {
+            if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start)
+            {
                 span.end = part.end;
             }
         }

@@ -125,8 +125,9 @@ impl RecordWait<'_> {
 /// Explains the time between a record becoming readable and the consumer receiving it.
 fn explain_delivery_delay(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut stops = facts.index.stops.reads.iter();
-    let stop =
-        stops.find(|stop| (stop.period.start..stop.period.end_or_forever()).contains(&interval.middle()));
+    let stop = stops.find(|stop| {
+        (stop.period.start..stop.period.end_or_forever()).contains(&interval.middle())
+    });
     match stop {
         Some(stop) => stop.causes.first().cloned(),
         None => explain_consumer_fetch_wait(facts, interval),

@@ -66,7 +66,10 @@ impl<'a> Facts<'a> {
     }
 
     /// The periods in which `blocker` returns `Some` for the cluster's status, each with the returned reason.
-    pub fn blocked_intervals(self, blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
+    pub fn blocked_intervals(
+        self,
+        blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>,
+    ) -> Vec<Interval> {
         let spans = self.index.spans(blocker).into_iter();
         let intervals = spans.map(|span| Interval {
             start: span.start,

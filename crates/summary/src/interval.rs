@@ -164,7 +164,9 @@ impl Gap {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {
             let later = &served[served.partition_point(|at| *at <= interval.start)..];
-            let breaks = later.iter().take_while(|at| **at < interval.end_or_forever());
+            let breaks = later
+                .iter()
+                .take_while(|at| **at < interval.end_or_forever());
             let mut from = interval.start;
             for &to in breaks.chain([&FOREVER]) {
                 let Some(part) = interval.clipped(std::mem::replace(&mut from, to), to) else {
@@ -218,7 +220,8 @@ mod tests {
     }
 
     fn covering(intervals: &[Interval], at: u64) -> Vec<&Interval> {
-        let covers = |interval: &&Interval| (interval.start.0..interval.end_or_forever().0).contains(&at);
+        let covers =
+            |interval: &&Interval| (interval.start.0..interval.end_or_forever().0).contains(&at);
         intervals.iter().filter(covers).collect()
     }
 

@@ -99,7 +99,9 @@ impl PreventionSearch {
         if let Some(remedy) = self.try_change(change) {
             // Only the smallest remedies are wanted, so drop the larger candidates and those that change the same
             // settings.
-            (self.pending).retain(|next| next.size == size && !next.change.has_all_settings_of(&remedy.change));
+            (self.pending).retain(|next| {
+                next.size == size && !next.change.has_all_settings_of(&remedy.change)
+            });
             self.found.remedies.push(remedy);
             (self.found.remedies).sort_by_key(|remedy| cost::sort_key(&remedy.costs));
         }

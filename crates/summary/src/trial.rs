@@ -112,7 +112,8 @@ pub struct AnswerDiff([PartChange; 4]);
 
 impl AnswerDiff {
     /// The parts of an answer, in order of how serious a difference in them is, the most serious first.
-    pub const PARTS_BY_SERIOUSNESS: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
+    pub const PARTS_BY_SERIOUSNESS: [Part; 4] =
+        [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
     /// Compares the answers part by part. [`PartChange::Better`] means that `after` is the better one.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use highwater_core::kafka::message::Node;
 use highwater_i18n::say;
-use highwater_lab::controls::{Control, Offer};
+use highwater_lab::controls::{Control, ControlSet};
 use highwater_lab::session::Command;
 use leptos::prelude::*;
 use leptos::{ev, html};
@@ -19,7 +19,7 @@ const MENU_WIDTH: f64 = 290.0;
 /// The buttons and the menu of the node or zone called `name`.
 #[component]
 pub fn ActionBar(
-    offer: Memo<Offer>,
+    offer: Memo<ControlSet>,
     #[prop(into)] name: Signal<String>,
     #[prop(optional)] node: Option<Node>,
 ) -> impl IntoView {
@@ -51,7 +51,7 @@ pub fn ActionBar(
 }
 
 #[component]
-fn ActionMenu(offer: Memo<Offer>, name: Signal<String>) -> impl IntoView {
+fn ActionMenu(offer: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
     static NEXT_ID: AtomicUsize = AtomicUsize::new(0);
     let (lab, text) = (use_lab(), use_text());
     let id = format!("cluster-menu-{}", NEXT_ID.fetch_add(1, Ordering::Relaxed));

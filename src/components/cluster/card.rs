@@ -16,9 +16,12 @@ use crate::i18n::use_text;
 #[component]
 pub fn Card(board: Board, node: Node) -> impl IntoView {
     let text = use_text();
-    let roles = board.select(move |snapshot, parts| labels::roles(text, snapshot, node, parts));
-    let status = board.select(move |snapshot, parts| labels::status(text, snapshot, node, parts));
-    let offer = board.select(move |snapshot, _| board.controls.get().offer(text, snapshot, node));
+    let roles =
+        board.select(move |snapshot, parts| labels::role_labels(text, snapshot, node, parts));
+    let status =
+        board.select(move |snapshot, parts| labels::status_labels(text, snapshot, node, parts));
+    let offer =
+        board.select(move |snapshot, _| board.controls.get().node_controls(text, snapshot, node));
     let is_broker = matches!(node, Node::Broker(_));
     let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
     let has_added_button = overrides.buttons.iter().any(|(owner, _)| *owner == node);

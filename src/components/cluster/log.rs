@@ -34,11 +34,11 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
     let (lab, text) = (use_lab(), use_text());
     let cells = board.select(move |snapshot, parts| {
         snapshot.replica(node).map_or_else(Vec::new, |replica| {
-            labels::cells(text, snapshot, replica, parts)
+            labels::cell_labels(text, snapshot, replica, parts)
         })
     });
-    let marks =
-        board.select(move |snapshot, parts| Some(labels::marks(snapshot.replica(node)?, parts)));
+    let marks = board
+        .select(move |snapshot, parts| Some(labels::offset_marks(snapshot.replica(node)?, parts)));
     let style = move || {
         let snapshot = board.snapshot.read();
         let longest = snapshot.brokers.iter().map(|replica| replica.leo).max();

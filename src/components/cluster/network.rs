@@ -18,7 +18,7 @@ pub fn Network(board: Board) -> impl IntoView {
         let style = wire_style(board, link.from, link.to)?;
         let class = format!("cl-wire cl-link {}", labels::link_class(link.state));
         Some(
-            view! { <div class=class style=style aria-hidden="true"><span>{labels::link(text, &link)}</span></div> },
+            view! { <div class=class style=style aria-hidden="true"><span>{labels::link_label(text, &link)}</span></div> },
         )
     };
     let message = move |flight: Flight| {
@@ -33,7 +33,10 @@ pub fn Network(board: Board) -> impl IntoView {
 
 /// The inline style that stretches a connection from one node's grid row to the other's. `None` if either is hidden.
 fn wire_style(board: Board, from: Node, to: Node) -> Option<String> {
-    let (from, to) = (board.grid_row(Row::Node(from))?, board.grid_row(Row::Node(to))?);
+    let (from, to) = (
+        board.grid_row(Row::Node(from))?,
+        board.grid_row(Row::Node(to))?,
+    );
     let (top, span, upwards) = (from.min(to), from.abs_diff(to), u8::from(to < from));
     Some(format!("grid-row:{top}/span {span};--up:{upwards}"))
 }
@@ -41,7 +44,7 @@ fn wire_style(board: Board, from: Node, to: Node) -> Option<String> {
 #[component]
 fn MessageInFlight(board: Board, flight: Flight, wire_style: String) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let label = labels::flight(text, &flight, board.parts.get_untracked());
+    let label = labels::flight_label(text, &flight, board.parts.get_untracked());
     let (from, to) = (flight.message.from, flight.message.to);
     let position = move || {
         let now = lab.playhead.get().at;
@@ -60,7 +63,7 @@ fn MessageInFlight(board: Board, flight: Flight, wire_style: String) -> impl Int
             <div class="cl-carrier">
                 <span class=format!("cl-message {}", label.tone.class())>
                     <span class="unseen">{say!(text, ClusterRoute, from, to)}" "</span>
-                    {arg::breakable(&label.text)}
+                    {arg::with_break_opportunities(&label.text)}
                 </span>
             </div>
         </div>

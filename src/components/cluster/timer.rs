@@ -17,14 +17,14 @@ pub fn Countdown(board: Board, node: Node) -> impl IntoView {
     let now = move || {
         let at = lab.playhead.get().at;
         at.plus(Millis(
-            lab.motion().map_or(0.0, |motion| motion.lead(at)) as u64
+            lab.motion().map_or(0.0, |motion| motion.ms_ahead_of(at)) as u64,
         ))
     };
     move || {
         let timer = timer.get()?;
         Some(view! {
             <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", timer.fraction_left(now()))>
-                {move || labels::timer(text, timer, node, now()).text}
+                {move || labels::timer_label(text, timer, node, now()).text}
             </span>
         })
     }

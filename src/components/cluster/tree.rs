@@ -1,6 +1,6 @@
 //! The cluster as a tree around its leader.
 
-use highwater_diagram::cluster::{Branch, labels, tree};
+use highwater_diagram::cluster::{TreeBox, labels, tree_levels};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
@@ -11,8 +11,8 @@ use crate::i18n::use_text;
 #[component]
 pub fn ClusterTree(board: Board) -> impl IntoView {
     let text = use_text();
-    let levels = board.select(move |snapshot, parts| tree(text, snapshot, parts));
-    let branch = move |Branch { node, arrow }| {
+    let levels = board.select(move |snapshot, parts| tree_levels(text, snapshot, parts));
+    let branch = move |TreeBox { node, arrow }| {
         let card = match node {
             Some(node) => view! { <Card board node /> }.into_any(),
             None => view! { <TopicCard board /> }.into_any(),
@@ -21,14 +21,14 @@ pub fn ClusterTree(board: Board) -> impl IntoView {
             .map(|(state, label)| view! { <span class=labels::link_class(state)>{label}</span> });
         view! { <div>{card}<p class="cl-branch" aria-hidden="true">{arrow}</p></div> }
     };
-    let level = move |branches: Vec<Branch>| view! { <div>{branches.into_iter().map(branch).collect_view()}</div> };
+    let level = move |branches: Vec<TreeBox>| view! { <div>{branches.into_iter().map(branch).collect_view()}</div> };
     view! { <div class="cl-tree">{move || levels.get().map(level)}</div> }
 }
 
 #[component]
 fn TopicCard(board: Board) -> impl IntoView {
     let text = use_text();
-    let labels = board.select(move |snapshot, _| labels::topic(text, snapshot));
+    let labels = board.select(move |snapshot, _| labels::topic_labels(text, snapshot));
     view! {
         <div class="cl-card" role="group" aria-label=say!(text, ClusterTopic)>
             <div class="cl-head"><b>{say!(text, ClusterTopic)}</b></div>

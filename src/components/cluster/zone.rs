@@ -23,11 +23,11 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
         let zone = zone
             .get()
             .filter(|_| board.parts.get().has(FigurePart::Controller));
-        zone.map(|zone| labels::zone_voters(text, &zone))
+        zone.map(|zone| labels::zone_voter_labels(text, &zone))
             .unwrap_or_default()
     });
     let offer = board.select(move |snapshot, _| {
-        let offer = |zone| board.controls.get().offer_for_zone(text, snapshot, zone);
+        let offer = |zone| board.controls.get().zone_controls(text, snapshot, zone);
         snapshot.zones.all.get(index).map(offer).unwrap_or_default()
     });
     let rows = Memo::new(move |_| board.rows_in_zone(Some(index)));

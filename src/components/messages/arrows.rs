@@ -22,7 +22,7 @@ pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
     let (lab, text, side) = (use_lab(), use_text(), state.run_messages(is_b));
     let targets = move || {
         let (diagram, (top, bottom)) = (diagram.get(), window.get());
-        let rows = diagram.visible(top, bottom).iter();
+        let rows = diagram.rows_between(top, bottom).iter();
         rows.filter_map(|row| Some((row.arrow()?.message, row_outline_path(&diagram, row))))
             .collect::<Vec<_>>()
     };
@@ -30,7 +30,7 @@ pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
     let paired = move || counterpart(&side.result.get().run, selected()?).map(|other| other.id);
     let highlight = move |id: Option<MessageId>| {
         let diagram = diagram.get();
-        Some(row_outline_path(&diagram, diagram.row(id?)?))
+        Some(row_outline_path(&diagram, diagram.row_of_message(id?)?))
     };
     let select = move |id| {
         state.in_b.set(is_b);
@@ -55,7 +55,7 @@ pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
             text,
             MessagesLabel,
             n = diagram.arrows().count(),
-            lanes = diagram.nodes(text)
+            lanes = diagram.node_names(text)
         )
     };
     view! {

@@ -71,7 +71,7 @@ fn RunDiagram(
     let playhead = Memo::new(move |_| {
         diagram
             .get()
-            .y_after(lab.result(is_b).run.events_before(lab.playhead.get()))
+            .y_after_events(lab.result(is_b).run.events_before(lab.playhead.get()))
     });
     Effect::new(move || {
         let _ = (playhead.get(), lab.playhead.get());
@@ -95,7 +95,7 @@ fn RunDiagram(
     let pause_buttons = move || {
         let (diagram, (top, bottom)) = (diagram.get(), window.get());
         diagram
-            .visible(top, bottom)
+            .rows_between(top, bottom)
             .iter()
             .filter_map(pause_button)
             .collect_view()
@@ -111,7 +111,7 @@ fn RunDiagram(
         >
             <div class="messages-head">
                 <b>{move || lab.with_content(|session| query::run_name(text, session, usize::from(is_b)))}</b>
-                <svg aria-hidden="true" height=move || diagram.read().heading().height inner_html=move || diagram.read().heading().markup />
+                <svg aria-hidden="true" height=move || diagram.read().draw_heading().height inner_html=move || diagram.read().draw_heading().markup />
             </div>
             <div class="messages-body">
                 <svg

@@ -4,7 +4,7 @@
 use highwater_i18n::say;
 use highwater_lab::snippet::Platform;
 use highwater_lab::snippet::hosting::{
-    self, ARCHIVE, AddressError, EXAMPLE_ADDRESS, FOLDER_URL, Hosting,
+    self, ARCHIVE_FILE_NAME, AddressError, DEFAULT_FOLDER_URL, EXAMPLE_ADDRESS, Hosting,
 };
 use leptos::prelude::*;
 
@@ -116,14 +116,14 @@ pub fn SelfHostingField() -> impl IntoView {
     let checked = Signal::derive(move || destination.hosting.read().own_files);
     let choose = move |on| destination.edit_hosting(|hosting| hosting.own_files = on);
     let error = Signal::derive(move || destination.hosting.read().own_folder().err());
-    let archive = format!("{}{ARCHIVE}", use_route().root());
+    let archive = format!("{}{ARCHIVE_FILE_NAME}", use_route().root());
     view! {
         <div class="share-files">
             <Checkbox label=say!(text, EmbedOwnFiles) checked on_change=choose />
-            <a href=archive download=ARCHIVE on:click=move |_| choose(true)>{say!(text, EmbedDownload)}</a>
+            <a href=archive download=ARCHIVE_FILE_NAME on:click=move |_| choose(true)>{say!(text, EmbedDownload)}</a>
             <div hidden=move || !checked.get()>
                 <p class="quiet">{say!(text, EmbedUnpack)}</p>
-                <UrlField label=say!(text, EmbedFolder) field=|hosting| &mut hosting.folder placeholder=FOLDER_URL error />
+                <UrlField label=say!(text, EmbedFolder) field=|hosting| &mut hosting.folder placeholder=DEFAULT_FOLDER_URL error />
             </div>
         </div>
     }
@@ -138,8 +138,9 @@ fn UrlField(
 ) -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
     let value = move || field(&mut destination.hosting.get()).clone();
-    let input =
-        move |event| destination.edit_hosting(|hosting| *field(hosting) = event_target_value(&event));
+    let input = move |event| {
+        destination.edit_hosting(|hosting| *field(hosting) = event_target_value(&event))
+    };
     let message = move |error: AddressError| view! { <p class="share-error" role="alert">{error.message(text)}</p> };
     view! {
         <label class="share-field">

@@ -30,7 +30,12 @@ fn icon_path(kind: FigureKind) -> &'static str {
 pub fn KindPicker() -> impl IntoView {
     let (share, text, route) = (use_share(), use_text(), use_route());
     let card = move |kind: FigureKind| {
-        let choose = move |_| share.form.write().choose(kind, &share.session.read_value());
+        let choose = move |_| {
+            share
+                .form
+                .write()
+                .choose_kind(kind, &share.session.read_value())
+        };
         view! {
             <label>
                 <input type="radio" name="share-kind" prop:checked=move || share.form.read().kind == kind on:change=choose />
@@ -72,7 +77,7 @@ pub fn FigureOptions() -> impl IntoView {
 #[component]
 fn MomentPicker() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
-    let (moments, options): (Vec<_>, _) = kind::moments(text, &share.session.read_value())
+    let (moments, options): (Vec<_>, _) = kind::playhead_choices(text, &share.session.read_value())
         .into_iter()
         .unzip();
     let moments = StoredValue::new(moments);

@@ -77,7 +77,7 @@ fn OptionalParts() -> impl IntoView {
 #[component]
 fn DiagramOptions() -> impl IntoView {
     let (form, text) = (use_share().form, use_text());
-    let views = FigurePart::of(PartView::IN_SHOW).map(part_checkbox);
+    let views = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).map(part_checkbox);
     let toggles = Toggle::ALL.map(|toggle| {
         let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
         let on_change = move |on: bool| {

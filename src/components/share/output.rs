@@ -4,7 +4,7 @@ use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
 use leptos::prelude::*;
 
-use super::destination::{AddressField, SelfHostingField, PlatformField, use_destination};
+use super::destination::{AddressField, PlatformField, SelfHostingField, use_destination};
 use super::fields::TextField;
 use super::picture::SaveButton;
 use super::use_share;
@@ -24,20 +24,20 @@ pub fn SnippetPanel() -> impl IntoView {
     let described = Memo::new(move |_| {
         embed
             .get()
-            .described(&share.session.read_value(), share.text.get())
+            .with_fallback_text(&share.session.read_value(), share.text.get())
     });
     let code = Memo::new(move |_| {
         let [wide, narrow] = share.heights.get();
         let heights = wide.zip(narrow).map(<[u32; 2]>::from);
-        described.get().fitted(heights).code()
+        described.get().with_measured_heights(heights).code()
     });
-    let export = Callback::new(move |()| untrack(|| (embed.read().picture_file(), draw())));
+    let export = Callback::new(move |()| untrack(|| (embed.read().picture_file_name(), draw())));
     let too_long = Memo::new(move |_| {
         let error = embed.read().check_length().err()?;
         Some(say!(text, LinkTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();
-    let setup = Memo::new(move |_| embed.read().setup());
+    let setup = Memo::new(move |_| embed.read().setup_file());
     let destination = use_destination();
     let can_self_host = Memo::new(move |_| embed.read().can_self_host());
     let uses_files =

@@ -183,7 +183,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     let draw = move || async move {
         let embed = share.embed.try_get_untracked()?;
         let export = embed.picture(&share.session.read_value(), share.text.get_untracked());
-        let name = embed.picture_file();
+        let name = embed.picture_file_name();
         let file = picture::encode_file(&name, &export).await;
         if shown.is_disposed() || share.embed.try_get_untracked()? != embed {
             return None;

@@ -32,7 +32,10 @@ impl TableDraft {
     /// Makes `rows` both the author's own rows and the shown rows, and writes them to storage.
     fn save_as_own(self, rows: Vec<TableEntry>) {
         let saved = TableEntry::save(&rows, &self.this_run.read_value());
-        storage::write(ROWS_STORAGE_KEY, (!rows.is_empty()).then_some(saved.as_str()));
+        storage::write(
+            ROWS_STORAGE_KEY,
+            (!rows.is_empty()).then_some(saved.as_str()),
+        );
         self.own.set_value(rows.clone());
         self.shown.set(rows);
     }
@@ -46,7 +49,7 @@ impl TableDraft {
     /// Appends a row to `own` if it has its own scenario, or to `shown` if it only changes settings. The result is
     /// saved as the author's own rows.
     fn add_row(self, row: TableEntry) {
-        let mut rows = match row.has_content() {
+        let mut rows = match row.has_own_scenario() {
             true => self.own.get_value(),
             false => self.shown.get_untracked(),
         };
@@ -60,7 +63,7 @@ pub fn TableRows() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let this_run = TableEntry::of_session(&share.session.read_value());
     let (mut suggested, mut options) = (Vec::new(), vec![say!(text, TableOwnRows)]);
-    for (rows, name) in kind::tables(text, &share.session.read_value()) {
+    for (rows, name) in kind::suggested_tables(text, &share.session.read_value()) {
         suggested.push(TableEntry::parse_all(&rows));
         options.push(name);
     }
@@ -68,7 +71,10 @@ pub fn TableRows() -> impl IntoView {
     // Restore the saved rows only if the figure starts with a suggested table. A gallery figure keeps the rows that it
     // has.
     let own = match suggested.contains(&first) {
-        true => TableEntry::restore(&storage::read(ROWS_STORAGE_KEY).unwrap_or_default(), &this_run),
+        true => TableEntry::restore(
+            &storage::read(ROWS_STORAGE_KEY).unwrap_or_default(),
+            &this_run,
+        ),
         false => first.clone(),
     };
     if !own.is_empty() && own != first && share.form.read_untracked().figure.heading.is_empty() {
@@ -125,7 +131,8 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
         );
         checked.map_or_else(|_| run.get(), |(_, label)| label)
     });
-    let rename = move |event| draft.edit_rows(|rows| rows[index].label = event_target_value(&event));
+    let rename =
+        move |event| draft.edit_rows(|rows| rows[index].label = event_target_value(&event));
     let remove = move |_| {
         draft.edit_rows(|rows| drop(rows.remove(index)));
         if index == draft.shown.read_untracked().len() {
@@ -164,7 +171,7 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
                 typed.set(String::new());
                 error.set(None);
             }
-            Err(mistake) => error.set(widget::errors(text, &[mistake]).pop()),
+            Err(mistake) => error.set(widget::error_messages(text, &[mistake]).pop()),
         }
     };
     let submit = move |event: SubmitEvent| {

@@ -104,7 +104,9 @@ fn RunCharts(
     };
     let seek = move |at: Option<Millis>| {
         if let Some(at) = at {
-            lab.dispatch(Command::Seek(lab.peek(|session| session.settled(at))));
+            lab.dispatch(Command::Seek(
+                lab.peek(|session| session.instant_after_events_at(at)),
+            ));
         }
     };
     let keydown = move |event: KeyboardEvent| {

@@ -70,8 +70,9 @@ impl StepsState {
 
     /// Moves the playhead to the end of a row.
     pub fn seek(self, at: Millis) {
-        self.lab
-            .dispatch(Command::Seek(self.lab.peek(|session| session.settled(at))));
+        self.lab.dispatch(Command::Seek(
+            self.lab.peek(|session| session.instant_after_events_at(at)),
+        ));
     }
 
     /// Moves the playhead to a row and opens its explanation.

@@ -19,12 +19,12 @@ pub fn AdviceList(
         let (report, settings) = (report.read(), settings.read_untracked());
         Vec::from_iter(report.advice.iter().filter_map(|advice| {
             Some((
-                words::advice(text, &settings, advice)?,
+                words::describe_advice(text, &settings, advice)?,
                 advice.change.clone(),
             ))
         }))
     });
-    let no_fix = Memo::new(move |_| words::no_fix(text, &report.read()));
+    let no_fix = Memo::new(move |_| words::describe_no_fix(text, &report.read()));
     let card = move |(words, change): (AdviceText, Query)| {
         let steps = words
             .steps

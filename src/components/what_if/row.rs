@@ -37,7 +37,7 @@ pub fn FailureRow(
         let notes = row.notes(text, &report.read().ladder);
         (!row.timeouts.is_empty() || !notes.is_empty()).then_some((row.timeouts, notes))
     });
-    let link = move |script, label| view! { <ScriptLink script title=words::name(text, incident) label plays=true /> };
+    let link = move |script, label| view! { <ScriptLink script title=words::incident_name(text, incident) label plays=true /> };
     let cell = move |cell: Signal<Option<CellText>>, label: String| {
         let severity =
             move || (cell.get().and_then(|cell| cell.severity)).map_or("pending", severity_class);
@@ -63,9 +63,9 @@ pub fn FailureRow(
         <tbody>
             <tr>
                 <th scope="row">
-                    <b>{words::name(text, incident)}</b>" "
+                    <b>{words::incident_name(text, incident)}</b>" "
                     {move || script.get().map(|script| link(script, say!(text, WhatIfWatch)))}
-                    <small>{move || words::help(text, &cluster.read(), incident)}</small>
+                    <small>{move || words::incident_help(text, &cluster.read(), incident)}</small>
                 </th>
                 {cell(data.into(), say!(text, WhatIfWatchLoss))}
                 {cell(Signal::derive(move || Some(row.get()?.writes)), say!(text, WhatIfWatch))}
@@ -98,8 +98,8 @@ pub fn AddZonesRow(
         <tbody>
             <tr>
                 <th scope="row">
-                    <b>{words::name(text, incident)}</b>
-                    <small>{move || words::help(text, &cluster.read(), incident)}</small>
+                    <b>{words::incident_name(text, incident)}</b>
+                    <small>{move || words::incident_help(text, &cluster.read(), incident)}</small>
                 </th>
                 <td colspan="3" class="what-if-zones">{say!(text, WhatIfZonesHint)}{buttons}</td>
             </tr>

@@ -68,7 +68,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
     view! {
         <details class="checker-advanced" open=open>
             <summary>{say!(text, CustomTitle)}</summary>
-            <p class="quiet">{text.sentences([say!(text, CustomTableBounds), words::bounds(text)])}</p>
+            <p class="quiet">{text.sentences([say!(text, CustomTableBounds), words::describe_bounds(text)])}</p>
             <p class="quiet">{say!(text, CustomIntro)}</p>
             <SearchForm query />
             <div class="checker-run">

@@ -185,7 +185,10 @@ fn options_from_values(values: impl IntoIterator<Item = impl ToString>) -> Label
 
 /// Adds the current value to the options if it is missing, because a link may hold a value that the form does not
 /// offer.
-fn with_current_value(value: Signal<String>, options: Signal<LabelledOptions>) -> Signal<LabelledOptions> {
+fn with_current_value(
+    value: Signal<String>,
+    options: Signal<LabelledOptions>,
+) -> Signal<LabelledOptions> {
     Signal::derive(move || {
         let (value, options) = (value.get(), options.get());
         let extra = options

@@ -57,8 +57,12 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         LabelledOptions::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
     });
     let control = move |name: &'static str, label: String, options: Signal<LabelledOptions>| {
-        let value =
-            Signal::derive(move || cluster.read().get(name).unwrap_or_else(|| UNSET_OPTION.to_owned()));
+        let value = Signal::derive(move || {
+            cluster
+                .read()
+                .get(name)
+                .unwrap_or_else(|| UNSET_OPTION.to_owned())
+        });
         let on_change = Callback::new(move |value: String| match value.as_str() {
             UNSET_OPTION => query.write().remove(name),
             value => query.write().set(name, value),

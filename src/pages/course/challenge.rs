@@ -17,8 +17,8 @@ use crate::components::copy_button::CopyButton;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
 use actions::{ActionButtons, AllowedMove};
-use controls::{MoveHistory, ChallengeSettings};
-use goals::{Goals, AttemptReport};
+use controls::{ChallengeSettings, MoveHistory};
+use goals::{AttemptReport, Goals};
 use state::Game;
 
 #[component]

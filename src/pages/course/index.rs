@@ -1,7 +1,7 @@
 //! The course index: the core path, "continue" and the chapters.
 
 use highwater_i18n::say;
-use highwater_lessons::content::{Chapter, Entry, Scope};
+use highwater_lessons::content::{Chapter, Entry, RecapScope};
 use leptos::prelude::*;
 
 use super::progress::use_progress;
@@ -35,7 +35,7 @@ pub fn IndexPage(chapters: Vec<Chapter>) -> impl IntoView {
                 {(!core.is_empty()).then(|| view! { <CorePath entries=core /> })}
             </div>
             {chapters.collect_view()}
-            <RecapLink scope=Scope::Course />
+            <RecapLink scope=RecapScope::Course />
         </main>
     }
 }
@@ -94,7 +94,7 @@ fn CorePath(entries: Vec<Entry>) -> impl IntoView {
             <h2>{say!(text, CourseCorePath)}</h2>
             <p>{say!(text, CourseCoreIntro, n = minutes)}</p>
             <ol>{links.collect_view()}</ol>
-            <RecapLink scope=Scope::Core />
+            <RecapLink scope=RecapScope::Core />
         </section>
     }
 }
@@ -122,7 +122,7 @@ fn Card(entry: Entry) -> impl IntoView {
 }
 
 #[component]
-fn RecapLink(scope: Scope) -> impl IntoView {
+fn RecapLink(scope: RecapScope) -> impl IntoView {
     view! { <a class="btn course-recap" href=format!("{}/", scope.slug())>{scope.title(use_text())}</a> }
 }
 

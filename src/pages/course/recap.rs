@@ -1,8 +1,8 @@
 //! The end of the core path or of the course: the score, the questions to retry, the takeaways and the settings card.
 
 use highwater_i18n::say;
-use highwater_lessons::address::{ReturnPage, with_step};
-use highwater_lessons::content::{Card, Entry, Recap, Scope, Solution};
+use highwater_lessons::address::{ReturnPage, query_for_step};
+use highwater_lessons::content::{Card, Entry, QuestionSolution, Recap, RecapScope};
 use leptos::prelude::*;
 
 use super::index::DoneBadge;
@@ -43,7 +43,7 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
 }
 
 #[component]
-fn RecapResults(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
+fn RecapResults(scope: RecapScope, entries: Vec<Entry>) -> impl IntoView {
     let (text, progress) = (use_text(), use_progress());
     let content = move || {
         let progress = progress.with(Clone::clone);
@@ -54,7 +54,7 @@ fn RecapResults(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
             .filter(|entry| progress.is_done(&entry.slug))
             .count();
         let missed = entries.iter().flat_map(|entry| {
-            let questions = progress.to_retry(entry).into_iter();
+            let questions = progress.questions_to_retry(entry).into_iter();
             questions
                 .map(|solution| view! { <MissedQuestion scope entry=entry.clone() solution /> })
         });
@@ -71,11 +71,11 @@ fn RecapResults(scope: Scope, entries: Vec<Entry>) -> impl IntoView {
 }
 
 #[component]
-fn MissedQuestion(scope: Scope, entry: Entry, solution: Solution) -> impl IntoView {
+fn MissedQuestion(scope: RecapScope, entry: Entry, solution: QuestionSolution) -> impl IntoView {
     let (progress, slug, step) = (use_progress(), entry.slug, solution.step);
     let href = format!(
         "../{slug}/{}",
-        with_step("", step, Some(ReturnPage::Recap(scope)))
+        query_for_step("", step, Some(ReturnPage::Recap(scope)))
     );
     let forget = move |_| progress.update(|progress| progress.respond(&slug, step, None));
     view! {

@@ -2,7 +2,7 @@
 
 use highwater_i18n::mistake::mistake;
 use highwater_i18n::say;
-use highwater_lab::link::widget::errors;
+use highwater_lab::link::widget::error_messages;
 use leptos::prelude::*;
 
 use super::state::Widget;
@@ -11,7 +11,7 @@ use crate::i18n::{use_language, use_text};
 #[component]
 pub fn Errors(widget: Widget) -> impl IntoView {
     let (text, language) = (use_text(), use_language());
-    let mut errors = errors(text, &widget.options.read_value().mistakes);
+    let mut errors = error_messages(text, &widget.options.read_value().mistakes);
     widget
         .lab
         .peek(|session| errors.extend(session.errors().iter().map(|error| mistake(text, error))));

@@ -39,7 +39,7 @@ impl Widget {
         let lab = Lab::new(session);
         let load_error = recordings::load_requested(lab).await.err();
         if needs_recording && load_error.is_none() {
-            lab.update(|session| session.finish_widget(&mut options));
+            lab.update(|session| session.apply_widget_options(&mut options));
         }
         let outcomes = lab.peek(|session| Outcomes::new(session, &mut options));
         if let Some(outcomes) = &outcomes {
@@ -118,7 +118,7 @@ impl Widget {
     }
 
     fn apply_host_requests(self, requests: Vec<HostRequest>, language: Language) {
-        if !self.lab.peek(|session| session.accepts(&requests)) {
+        if !self.lab.peek(|session| session.accepts_requests(&requests)) {
             return;
         }
         for request in requests {

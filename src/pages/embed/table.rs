@@ -2,7 +2,7 @@
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading};
 use highwater_i18n::{answer, arg, say};
-use highwater_lab::export::settings_line;
+use highwater_lab::export::shared_settings;
 use leptos::prelude::*;
 
 use super::state::Widget;
@@ -16,15 +16,14 @@ pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
     let outcomes = outcomes.as_ref()?;
     let parts = widget.options.read_value().figure.parts;
     let table = outcomes.table(text, parts);
-    let settings = settings_line(text, outcomes.scenarios(), parts);
+    let settings = shared_settings(text, outcomes.scenarios(), parts);
     let is_grid = table.is_grid;
     let shares: String = table
         .columns
         .iter()
         .map(|(_, share)| format!(" {share}fr"))
         .collect();
-    let column =
-        |(heading, _)| view! { <div role="columnheader"><OutcomeHeadingView widget heading run=None /></div> };
+    let column = |(heading, _)| view! { <div role="columnheader"><OutcomeHeadingView widget heading run=None /></div> };
     let row = |(heading, cells)| view! { <OutcomeRowView widget heading cells is_grid /> };
     let hint = if is_grid {
         say!(text, TableHintCell)
@@ -60,7 +59,7 @@ fn OutcomeRowView(
             .get()
             .is_some_and(|open| runs.contains(&open))
     };
-    let cause = move || answer::cause(text, widget.lab.run.read().answer());
+    let cause = move || answer::explain_cause(text, widget.lab.run.read().answer());
     let cell = |OutcomeCell {
                     run,
                     value,
@@ -68,7 +67,8 @@ fn OutcomeRowView(
                     severity,
                 }| {
         let class = severity_class(severity);
-        let note = |note: String| view! { " "<small>{arg::breakable(&note)}</small> };
+        let note =
+            |note: String| view! { " "<small>{arg::with_break_opportunities(&note)}</small> };
         view! {
             <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run.get() == Some(run) on:click=move |_| widget.toggle_run(run)>
                 <LabelOrRunButton widget words=value run=is_grid.then_some(run) />
@@ -90,7 +90,11 @@ fn OutcomeRowView(
 }
 
 #[component]
-fn OutcomeHeadingView(widget: Widget, heading: OutcomeHeading, run: Option<usize>) -> impl IntoView {
+fn OutcomeHeadingView(
+    widget: Widget,
+    heading: OutcomeHeading,
+    run: Option<usize>,
+) -> impl IntoView {
     view! {
         <LabelOrRunButton widget words=heading.label run />
         " "<span class="outcomes-isr">{heading.isr}</span>

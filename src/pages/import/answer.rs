@@ -60,11 +60,15 @@ pub fn AnswerReasons(
     };
     let cause = labelled(
         words::cause_label(text, report.assessment.answer()),
-        text.sentences(causes.iter().map(|cause| words::cause(text, cause))),
+        text.sentences(
+            causes
+                .iter()
+                .map(|cause| words::describe_cause(text, cause)),
+        ),
     );
     let next = labelled(say!(text, ImportNext), text.sentences(steps));
     let assumptions = words::assumptions(text, &report);
-    let scope = words::scope(text, &report, &report.assessment);
+    let scope = words::describe_evidence(text, &report, &report.assessment);
     view! {
         <div class="import-reasons">
             <p>{assumptions.unwrap_or(others)}</p>
@@ -86,10 +90,9 @@ fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     let total = report
         .zones
         .iter()
-        .filter(|zone| zone.stops_anything())
+        .filter(|zone| zone.may_cause_outage())
         .count();
-    let item =
-        move |index: usize| view! { <li>{words::zone(text, &report, &report.zones[index])}</li> };
+    let item = move |index: usize| view! { <li>{words::describe_zone_loss(text, &report, &report.zones[index])}</li> };
     view! {
         {(total > 0).then(|| view! { <div class="import-zones"><Paged total first=3 item /></div> })}
         <p class="quiet">{coverage}</p>
@@ -111,7 +114,7 @@ fn SettingQuestion(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let choices = choices.collect_view();
     view! {
         <fieldset class="import-question">
-            <legend>{words::question(text, &name)}</legend>
+            <legend>{words::question_for_setting(text, &name)}</legend>
             <div class="import-buttons">{choices}</div>
             <p class="quiet">{words::how_to_find(text, &name)}</p>
         </fieldset>

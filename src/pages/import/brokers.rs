@@ -21,7 +21,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
         .get_value()
         .brokers
         .iter()
-        .all(BrokerReport::outages_agree);
+        .all(BrokerReport::stop_and_crash_agree);
     let headings = if all_outages_agree {
         vec![say!(text, ImportIfDown)]
     } else {
@@ -33,7 +33,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
     let shown = RwSignal::new(9_usize);
     let row = move |index: usize| {
         let broker = report.get_value().brokers[index].clone();
-        let agree = broker.outages_agree();
+        let agree = broker.stop_and_crash_agree();
         let BrokerReport { id, stop, crash } = broker;
         let cell = |outage, impacts: Vec<OutageImpact>| {
             let list = |impact| view! { <ImpactList report broker=id outage impact /> };
@@ -74,7 +74,7 @@ fn ImpactList(
         OutageEffect::Unknown | OutageEffect::NotSimulated => Some("warning"),
         effect => effect.is_risk().then_some("bad"),
     };
-    let summary = words::effect(use_text(), impact.effect, total).into_any();
+    let summary = words::describe_effect(use_text(), impact.effect, total).into_any();
     let item = move |position: usize| {
         let index = indexes.read_value()[position];
         view! { <li><PartitionLink report=report.get_value() index outage broker=Some(broker) /></li> }

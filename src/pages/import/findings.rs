@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::answer::AnswerReasons;
 use super::brokers::BrokerOutageTable;
 use super::paged::Paged;
-use super::partitions::{WorstPartitions, PartitionGroups};
+use super::partitions::{PartitionGroups, WorstPartitions};
 use crate::i18n::use_text;
 use crate::route::Route;
 
@@ -43,7 +43,7 @@ fn ProblemList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let total = warnings.len();
     let item = move |index: usize| {
         let (at, problem) = &warnings[index];
-        view! { <li><strong>{words::location(text, &report, *at)}</strong>": "{words::problem(text, problem)}</li> }
+        view! { <li><strong>{words::format_location(text, &report, *at)}</strong>": "{words::problem(text, problem)}</li> }
     };
     view! {
         <div class="import-problems">
@@ -78,8 +78,8 @@ fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
 fn ProfileLink(profile: Profile) -> impl IntoView {
     let text = use_text();
     let topics = words::some_names(text, profile.topics.iter().cloned());
-    let settings = words::profile(text, &profile);
-    let link = match profile.what_if() {
+    let settings = words::describe_profile(text, &profile);
+    let link = match profile.what_if_query() {
         Some(query) => {
             let mut href = Route::Import.href(&Route::Checker, text.locale());
             for (index, (name, value)) in query.pairs().enumerate() {

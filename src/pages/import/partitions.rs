@@ -15,7 +15,10 @@ const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
 /// Lists the partitions at `indexes` of the report's findings, coloured by the status of the first, which is the worst.
 #[component]
-pub fn WorstPartitions(report: StoredValue<Arc<ImportReport>>, indexes: Vec<usize>) -> impl IntoView {
+pub fn WorstPartitions(
+    report: StoredValue<Arc<ImportReport>>,
+    indexes: Vec<usize>,
+) -> impl IntoView {
     let worst = report.get_value().findings[*indexes.first()?].status;
     let row = |index| view! { <PartitionRow report=report.get_value() index /> };
     Some(view! {
@@ -98,9 +101,11 @@ fn PartitionRow(report: Arc<ImportReport>, index: usize) -> impl IntoView {
     let text = use_text();
     let finding = &report.findings[index];
     let broker = finding.weakest.map(|(broker, _)| broker);
-    let place = finding.at.map(|at| words::location(text, &report, at));
+    let place = finding
+        .at
+        .map(|at| words::format_location(text, &report, at));
     let (state, remarks) = (
-        words::state(&report, finding),
+        words::format_partition_state(&report, finding),
         words::remarks(text, &report, finding),
     );
     view! {

@@ -19,7 +19,7 @@ pub fn SettingsPanel(
     view! {
         <section class="import-settings" aria-labelledby="import-settings">
             <h2 id="import-settings">{say!(text, ImportSettings)}</h2>
-            <p class="quiet">{move || words::formats(text, &report.get())}</p>
+            <p class="quiet">{move || words::describe_formats(text, &report.get())}</p>
             <p class="quiet">{say!(text, ImportSettingsHelp)}</p>
             <ul>
                 <For each=rows key=|row| (row.name.clone(), row.target.clone()) let:initial>
@@ -29,7 +29,7 @@ pub fn SettingsPanel(
             <Show when=move || !edits.read().is_empty()>
                 <button class="btn" on:click=move |_| edits.write().clear()>{say!(text, ImportReset)}</button>
             </Show>
-            <p class="quiet">{move || words::epochs(text, &report.get())}</p>
+            <p class="quiet">{move || words::describe_epochs(text, &report.get())}</p>
             <p class="quiet">{move || report.get().has_partitions().then(|| say!(text, ImportLagAssumption))}</p>
         </section>
     }
@@ -85,7 +85,7 @@ fn Setting(
     };
     let source = move || {
         let row = row.read();
-        let origin = words::origin(text, &report.get(), &row.name, row.origin);
+        let origin = words::describe_origin(text, &report.get(), &row.name, row.origin);
         match words::some_names(text, row.topics.iter().cloned()).as_str() {
             "" => origin,
             topics => format!("{topics} · {origin}"),

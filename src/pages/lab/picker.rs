@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_i18n::{Key, Locale, say};
 use highwater_lab::link;
-use highwater_lab::search::{self, DocumentKind, Search};
+use highwater_lab::search::{self, DocumentKind, SearchIndex};
 use highwater_lab::session::{Command, library, naming};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -35,7 +35,7 @@ pub fn PickerDialog() -> impl IntoView {
     let expanded = move || show_all.get() || !is_blank();
 
     // The index is requested once, when it is first needed.
-    let index = RwSignal::new(None::<Result<Arc<Search>, String>>);
+    let index = RwSignal::new(None::<Result<Arc<SearchIndex>, String>>);
     Effect::new(move |requested: Option<bool>| {
         if requested != Some(true) && expanded() {
             spawn_local(async move {
@@ -73,7 +73,8 @@ pub fn PickerDialog() -> impl IntoView {
     let lists = move || match found.get() {
         Some((items, _)) if !items.is_empty() => view! { <SearchResultLists items /> }.into_any(),
         nothing => {
-            view! { {nothing.map(|_| view! { <ExampleQueries query /> })} <FeaturedScenarios /> }.into_any()
+            view! { {nothing.map(|_| view! { <ExampleQueries query /> })} <FeaturedScenarios /> }
+                .into_any()
         }
     };
     view! {
@@ -99,15 +100,15 @@ pub fn PickerDialog() -> impl IntoView {
     }
 }
 
-async fn load_search_index(locale: Locale) -> Result<Arc<Search>, DataFileError> {
-    let file = fetch::text(&search::path(locale)).await?;
-    Ok(Arc::new(Search::new(serde_json::from_str(&file)?)))
+async fn load_search_index(locale: Locale) -> Result<Arc<SearchIndex>, DataFileError> {
+    let file = fetch::text(&search::index_path(locale)).await?;
+    Ok(Arc::new(SearchIndex::new(serde_json::from_str(&file)?)))
 }
 
 #[component]
 fn FeaturedScenarios() -> impl IntoView {
     let text = use_text();
-    let entries = library::FEATURED.into_iter().filter_map(library::find);
+    let entries = library::FEATURED_IDS.into_iter().filter_map(library::find);
     let items = entries.map(|entry| PickerItem {
         kind: DocumentKind::Scenario,
         id: entry.id.to_owned(),
@@ -145,7 +146,9 @@ fn SearchResultLists(items: Vec<PickerItem>) -> impl IntoView {
     }
     let list = |(kind, heading): (DocumentKind, Key)| {
         let items = items.iter().filter(|item| item.kind == kind).cloned();
-        let choices: Vec<_> = items.map(|item| view! { <PickerItemView item /> }).collect();
+        let choices: Vec<_> = items
+            .map(|item| view! { <PickerItemView item /> })
+            .collect();
         let heading = text.fill(heading, &[]);
         (!choices.is_empty()).then(|| {
             view! {

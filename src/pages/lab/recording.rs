@@ -59,7 +59,11 @@ pub fn RecordingView() -> impl IntoView {
     }
 }
 
-fn recorded_value_row(text: &Text, row: &RecordedValue, step: Option<String>) -> impl IntoView + use<> {
+fn recorded_value_row(
+    text: &Text,
+    row: &RecordedValue,
+    step: Option<String>,
+) -> impl IntoView + use<> {
     let differs = row.differs();
     let mark = match row.values {
         None if row.name.is_empty() => say!(text, AgainstNotRead),

@@ -24,7 +24,7 @@ pub fn LabShareDialog() -> impl IntoView {
         _ => FigureKind::of(&session),
     };
     let mut form = EmbedForm::new(text.locale());
-    form.choose(kind, &session);
+    form.choose_kind(kind, &session);
     if kind == FigureKind::Story {
         form.style = session.style.unwrap_or(form.style);
     }

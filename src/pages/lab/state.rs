@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use highwater_i18n::Text;
-use highwater_lab::link::FRONT_SCENARIO;
+use highwater_lab::link::FRONT_PAGE_SCENARIO_ID;
 use highwater_lab::session::{Command, Session, naming};
 use leptos::prelude::*;
 
@@ -89,7 +89,8 @@ impl Page {
         let wants_front = RwSignal::new(is_bare);
         let has_front_scenario = |session: &Session| {
             let entry = naming::library_entry(session).filter(|_| session.errors().is_empty());
-            entry.is_some_and(|entry| entry.id == FRONT_SCENARIO) && session.compared().is_none()
+            entry.is_some_and(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
+                && session.compared().is_none()
         };
         let is_front =
             Memo::new(move |_| wants_front.get() && lab.with_content(has_front_scenario));

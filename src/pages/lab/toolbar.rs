@@ -14,10 +14,12 @@ pub fn Toolbar() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let lab = page.lab;
     let comparing = move || page.comparing.get();
-    let name = Memo::new(move |_| match naming::older_release(&lab.settings.read()) {
-        Some(release) => format!("{release} · {}", page.name.get()),
-        None => page.name.get(),
-    });
+    let name = Memo::new(
+        move |_| match naming::older_release_name(&lab.settings.read()) {
+            Some(release) => format!("{release} · {}", page.name.get()),
+            None => page.name.get(),
+        },
+    );
     let new = move |_| {
         lab.dispatch(Command::New);
         page.select_tab(Tab::Timelines);

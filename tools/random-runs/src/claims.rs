@@ -184,7 +184,8 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// Fails if that send waits longer.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = SummarizedRun::simulate(scenario).filter(|found| found.outage_acks() != Acks::None)
+    let Some(before) =
+        SummarizedRun::simulate(scenario).filter(|found| found.outage_acks() != Acks::None)
     else {
         return Ok(0);
     };

@@ -100,7 +100,9 @@ fn random_set_lines(random: &mut Random, acks: &str) -> String {
 }
 
 fn random_fault_and_repair(random: &mut Random) -> (String, String) {
-    let (fault, repair) = random.pick(&FAULTS_AND_REPAIRS).unwrap_or(FAULTS_AND_REPAIRS[0]);
+    let (fault, repair) = random
+        .pick(&FAULTS_AND_REPAIRS)
+        .unwrap_or(FAULTS_AND_REPAIRS[0]);
     let broker = pick(random, &["1", "1", "2", "3"]);
     (fault.replace('#', broker), repair.replace('#', broker))
 }

@@ -111,7 +111,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_occasional_sends,
         claims::check_named_settings,
     ),
-    experiment("prevented by", 8, random::scenario, prevention::check_prevented_by),
+    experiment(
+        "prevented by",
+        8,
+        random::scenario,
+        prevention::check_prevented_by,
+    ),
     experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(
         "roles in incidents",

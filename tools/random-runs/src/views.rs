@@ -63,7 +63,13 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
                     cell.fill == Some(Fill::Down),
                     cell.line == Some(Line::Leader),
                 );
-                compare_role("Steps", id, row.at, shown, at(row.at).is_down_and_is_leader(id))?;
+                compare_role(
+                    "Steps",
+                    id,
+                    row.at,
+                    shown,
+                    at(row.at).is_down_and_is_leader(id),
+                )?;
             }
         }
     }
@@ -122,7 +128,7 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     }
     let all = Vec::from_iter(story.rows.iter().flat_map(|row| client_labels(row)));
     let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
-    let lost = views.summary.answer.data.lost().iter().copied();
+    let lost = views.summary.answer.data.lost_records().iter().copied();
     compare_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
     let duplicated = views
         .verdict

@@ -67,7 +67,11 @@ impl Controller {
 
     /// Removes the brokers that have no session from the ISR, as a new controller does (`ReplicaStateMachine.startup`).
     /// Before Kafka 2.3 it removes them only if some replica can be elected.
-    pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+    pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
         let (rules, isr) = (context.rules(), self.partition.isr.clone());
         let (_, winner, _) = self.offline_election(rules, isr.clone());
         if winner.is_none() && !context.settings.release().clears_absent_leader_at_startup() {

@@ -77,9 +77,12 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
 /// Whether writes resume in every variant of the failure. For the loss of a zone, it also requires that no zone can
 /// acknowledge a record alone.
 fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
-    let resumes = |script: &String| Simulated::of(script).is_some_and(|run| !run.writes_stay_stopped());
+    let resumes =
+        |script: &String| Simulated::of(script).is_some_and(|run| !run.writes_stay_stopped());
     (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())
-        && scripts::variant_scripts(incident, cluster).iter().all(resumes)
+        && scripts::variant_scripts(incident, cluster)
+            .iter()
+            .all(resumes)
 }
 
 /// The changes that the ladder tries against a loss, extended with a broker and a rack for each new replica.

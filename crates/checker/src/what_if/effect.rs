@@ -79,7 +79,9 @@ fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
 }
 
 fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
-    let (Some([old_writes, old_reads]), Some([writes, reads])) = (write_and_read_delays(old), write_and_read_delays(new)) else {
+    let (Some([old_writes, old_reads]), Some([writes, reads])) =
+        (write_and_read_delays(old), write_and_read_delays(new))
+    else {
         return Vec::new();
     };
     let is_endless = |delay: Millis| delay.0 == u64::MAX;

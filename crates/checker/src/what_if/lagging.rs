@@ -42,7 +42,7 @@ impl Lagging {
         let mut offline = None;
         for (zone, inside) in zones {
             let run = Simulated::of(&lagging_script(cluster, verb, zone, &inside))?;
-            if !run.answer.data.lost().is_empty() {
+            if !run.answer.data.lost_records().is_empty() {
                 return Some(Lagging::Lost(run.script));
             }
             // A zone that is cut off together with a majority of the voters goes on serving.

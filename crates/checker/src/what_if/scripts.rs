@@ -65,7 +65,9 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
                 .concat()
         }
         Incident::Two => (representative_pairs(cluster).iter())
-            .flat_map(|pair| scripts_for_both_expiry_orders(cluster, pair, &format!("kill {}", format_ids(pair))))
+            .flat_map(|pair| {
+                scripts_for_both_expiry_orders(cluster, pair, &format!("kill {}", format_ids(pair)))
+            })
             .collect(),
         Incident::Zone => zone_failure_scripts(cluster, "kill"),
         Incident::Split => extend_past_metadata_refresh(zone_failure_scripts(cluster, "isolate")),
@@ -101,7 +103,11 @@ fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     let mut in_zones = brokers_with_roles(cluster);
     in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
     for broker in unique_by_key(in_zones, |broker| role_flags(cluster, *broker)) {
-        scripts.push(script_with_sends(cluster, "", &[format!("{verb} {broker}")]));
+        scripts.push(script_with_sends(
+            cluster,
+            "",
+            &[format!("{verb} {broker}")],
+        ));
     }
     scripts
 }
@@ -148,7 +154,11 @@ pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> 
 
 /// Returns a script for `fault`, in which the session of the lowest id in `brokers` expires first. With several brokers,
 /// adds one that delays that broker's heartbeats, because Kafka expires sessions in no fixed order.
-fn scripts_for_both_expiry_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<String> {
+fn scripts_for_both_expiry_orders(
+    cluster: &Script,
+    brokers: &[BrokerId],
+    fault: &str,
+) -> Vec<String> {
     let mut preludes = vec![String::new()];
     if let (Some(lowest), 2..) = (brokers.iter().min(), brokers.len()) {
         let latency = time::print(cluster.settings().link_latency.plus(Millis(1)));

@@ -61,8 +61,10 @@ impl Simulated {
 
     /// Whether records are acknowledged, but consumers do not get them.
     pub fn hides_new_records(&self) -> bool {
-        let late = self.answer.reads.late();
-        !self.writes_stay_stopped() && !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
+        let late = self.answer.reads.wait_longer_than_stop();
+        !self.writes_stay_stopped()
+            && !self.answer.cut_off
+            && late.is_some_and(|wait| wait.end.is_none())
     }
 
     /// Whether writes are still stopped at the end.
@@ -82,7 +84,11 @@ pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<Str
     let measure = |script: &String| {
         let run = Simulated::of(script)?;
         let delays = [Part::Writes, Part::Reads].map(|part| run.delay(part));
-        Some((!run.answer.data.lost().is_empty(), delays, run.script))
+        Some((
+            !run.answer.data.lost_records().is_empty(),
+            delays,
+            run.script,
+        ))
     };
     // Delays are compared to a tenth of a second, and a tie goes to the first script, which is the simplest.
     let runs = Vec::from_iter(scripts.iter().rev().filter_map(measure));

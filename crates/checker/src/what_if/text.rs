@@ -62,7 +62,8 @@ pub fn describe_settings_change<'a>(
     let changed = Vec::from_iter(names.filter_map(|name| {
         let value = after.get(name);
         // `client` is the only setting that can lack a value, which means the Java client.
-        (before.get(name) != value).then(|| format_setting(text, name, value.as_deref().unwrap_or("java")))
+        (before.get(name) != value)
+            .then(|| format_setting(text, name, value.as_deref().unwrap_or("java")))
     }));
     (!changed.is_empty()).then_some(())?;
     let mut sentences = effect_sentences(text, effects);
@@ -86,8 +87,9 @@ fn format_setting(text: &Text, name: &str, value: &str) -> String {
 /// One sentence for each kind of effect, listing the affected rows. `effects` must be sorted by kind.
 fn effect_sentences(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
     let sentence = |rows: &[(RowChange, Incident)]| {
-        let quoted =
-            |(_, row): &(RowChange, Incident)| say!(text, WhatIfQuoted, name = incident_name(text, *row));
+        let quoted = |(_, row): &(RowChange, Incident)| {
+            say!(text, WhatIfQuoted, name = incident_name(text, *row))
+        };
         let list = list(text, rows.iter().map(quoted).collect());
         match rows[0].0 {
             RowChange::PreventsLoss => say!(text, WhatIfPreventsLoss, list),

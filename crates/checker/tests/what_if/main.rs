@@ -89,7 +89,7 @@ fn five_placements_lose_their_worst_zone() {
     ] {
         let (row, run) = row(Incident::Zone, &settings);
         assert_eq!(stops(&run), expected, "{settings}");
-        assert!(run.answer.data.lost().is_empty());
+        assert!(run.answer.data.lost_records().is_empty());
         let notes =
             worded(Incident::Zone, &settings).notes(&Text::english(), &LadderReport::default());
         assert!(
@@ -198,7 +198,7 @@ fn a_loss_is_retold_without_manual_steps() {
                     "{settings}: {script}"
                 );
                 let run = Simulated::of(&script).expect("a valid script");
-                assert!(!run.answer.data.lost().is_empty(), "{script}");
+                assert!(!run.answer.data.lost_records().is_empty(), "{script}");
                 losses += 1;
             }
         }

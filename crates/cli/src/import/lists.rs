@@ -14,12 +14,15 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     if let Some(stop) = &results.stop {
         writer.print_heading(summary::stop_heading(text, stop));
         writer.print_impacts(Outage::Stop, &stop.brokers, &stop.impacts);
-        writer.print_line(1, summary::describe_stopped_voters(results).unwrap_or_default());
+        writer.print_line(
+            1,
+            summary::describe_stopped_voters(results).unwrap_or_default(),
+        );
     }
-    writer.print_heading(words::scope(text, report, results.assessment()));
+    writer.print_heading(words::describe_evidence(text, report, results.assessment()));
     summary::print_zone_outages(writer, results, usize::MAX);
     for (at, problem) in words::warnings(report, results.assessment()) {
-        let place = words::location(text, report, *at);
+        let place = words::format_location(text, report, *at);
         let problem = words::problem(text, problem);
         writer.print_line(0, format!("warning: {place}: {problem}"));
     }
@@ -61,7 +64,7 @@ impl ReportWriter<'_> {
     fn print_broker_outages(&mut self) {
         for broker in &self.report.brokers {
             let id = broker.id;
-            if broker.outages_agree() {
+            if broker.stop_and_crash_agree() {
                 self.print_heading(format!("If broker {id} is stopped or crashes"));
             } else {
                 self.print_heading(format!("If broker {id} is stopped"));
@@ -76,16 +79,18 @@ impl ReportWriter<'_> {
         let (report, text) = (self.report, self.text);
         for OutageImpact { effect, partitions } in impacts {
             let names = words::some_names(text, report.names(partitions));
-            let effect = words::effect(text, *effect, partitions.len());
+            let effect = words::describe_effect(text, *effect, partitions.len());
             self.print_line(1, format!("{effect}: {names}"));
-            self.print_link(|| report.script(&report.findings[*partitions.first()?], outage, brokers));
+            self.print_link(|| {
+                report.script(&report.findings[*partitions.first()?], outage, brokers)
+            });
         }
     }
 
     fn print_durability(&mut self, profile: &Profile, ladder: Option<&LadderReport>) {
         let text = self.text;
         self.print_line(1, words::some_names(text, profile.topics.iter().cloned()));
-        self.print_line(1, words::profile(text, profile));
+        self.print_line(1, words::describe_profile(text, profile));
         let Some(ladder) = ladder else {
             return self.print_line(2, words::no_ladder(text, profile));
         };
@@ -105,17 +110,17 @@ impl ReportWriter<'_> {
 
     fn print_settings(&mut self) {
         let (report, text) = (self.report, self.text);
-        self.print_heading(words::formats(text, report));
+        self.print_heading(words::describe_formats(text, report));
         for row in &report.settings {
             let setting = kafka_names::setting(text, &row.name, row.known_value().unwrap_or("?"));
             let topics = words::some_names(text, row.topics.iter().cloned());
-            let origin = words::origin(text, report, &row.name, row.origin);
+            let origin = words::describe_origin(text, report, &row.name, row.origin);
             self.print_line(1, format!("{setting:<42} {origin}  {topics}"));
         }
         for (name, source) in &report.software {
             self.print_line(1, format!("Read as {name} ({source})"));
         }
-        self.print_line(1, words::epochs(text, report).unwrap_or_default());
+        self.print_line(1, words::describe_epochs(text, report).unwrap_or_default());
         if report.has_partitions() {
             self.print_line(1, say!(text, ImportLagAssumption));
         }

@@ -17,8 +17,12 @@ const MAX_ZONES: usize = 2;
 /// Formats one reason for an "at risk" or "unknown" answer, followed by what the user can do about it, if anything.
 pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
     let text = &Text::english();
-    let sentence = words::reason(text, report, reason);
-    text.sentences([sentence].into_iter().chain(describe_next_step(report, reason)))
+    let sentence = words::describe_reason(text, report, reason);
+    text.sentences(
+        [sentence]
+            .into_iter()
+            .chain(describe_next_step(report, reason)),
+    )
 }
 
 fn describe_next_step(report: &ImportReport, reason: &Reason) -> Option<String> {
@@ -38,7 +42,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let summary = print_answer(writer, results, false);
     if let Some(stop) = &results.stop {
         let effects = stop.impacts.iter().map(|impact| {
-            let effect = words::effect(text, impact.effect, impact.partitions.len());
+            let effect = words::describe_effect(text, impact.effect, impact.partitions.len());
             format!("{effect}.")
         });
         let effects = text.sentences(effects.chain(describe_stopped_voters(results)));
@@ -48,7 +52,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     }
     print_examples(writer, &summary, results.stop.as_ref());
 
-    writer.print_heading(words::scope(text, report, results.assessment()));
+    writer.print_heading(words::describe_evidence(text, report, results.assessment()));
     print_mildest_loss(writer, results);
     print_zone_outages(writer, results, MAX_ZONES);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
@@ -75,7 +79,7 @@ pub fn print_answer(
 ) -> ImportSummary {
     let (report, text, assessment) = (writer.report, writer.text, results.assessment());
     let limit = |max| if is_full { usize::MAX } else { max };
-    let label = words::answer(text, report, assessment.answer()).map(|label| label + ".");
+    let label = words::answer_label(text, report, assessment.answer()).map(|label| label + ".");
     let reasons = assessment.reasons.iter();
     let mut reasons = reasons.map(|reason| words::located_reason(text, report, reason));
     let first_line = match (reasons.next(), &results.stop) {
@@ -95,7 +99,12 @@ pub fn print_answer(
     }
 
     let summary = ImportSummary::new(report, results.stop.as_ref());
-    let causes = text.sentences(summary.causes.iter().map(|cause| words::cause(text, cause)));
+    let causes = text.sentences(
+        summary
+            .causes
+            .iter()
+            .map(|cause| words::describe_cause(text, cause)),
+    );
     if !causes.is_empty() {
         let label = words::cause_label(text, assessment.answer());
         writer.print_line(0, format!("{label} {causes}"));
@@ -133,7 +142,7 @@ fn print_examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Opti
 }
 
 pub fn stop_heading(text: &Text, stop: &PlannedStop) -> String {
-    let ids = words::some_ids(text, &stop.brokers);
+    let ids = words::format_first_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),
         zones => format!(" (zone {})", words::some_names(text, zones.iter().cloned())),
@@ -157,10 +166,10 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
     let losses = report.zones.iter();
-    let losses = losses.filter(|zone| zone.stops_anything() && stopped != [zone.name.as_str()]);
+    let losses = losses.filter(|zone| zone.may_cause_outage() && stopped != [zone.name.as_str()]);
     let hidden = losses.clone().count().saturating_sub(limit);
     for zone in losses.take(limit) {
-        writer.print_line(0, words::zone(text, report, zone));
+        writer.print_line(0, words::describe_zone_loss(text, report, zone));
     }
     let more = match hidden {
         0 => String::new(),

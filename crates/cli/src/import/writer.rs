@@ -61,9 +61,12 @@ impl<'a> ReportWriter<'a> {
         let (report, text) = (self.report, self.text);
         let place = finding
             .at
-            .map(|at| format!("({})", words::location(text, report, at)))
+            .map(|at| format!("({})", words::format_location(text, report, at)))
             .unwrap_or_default();
-        let (name, state) = (finding.partition.name(), words::state(report, finding));
+        let (name, state) = (
+            finding.partition.name(),
+            words::format_partition_state(report, finding),
+        );
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 

@@ -39,7 +39,11 @@ pub fn send_rows(
 
 /// Returns a row for each broker whose HW lagged the leader's between `from` and `to`, with a bar for each period of
 /// lag.
-pub fn lag_rows(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<LabelledBar> {
+pub fn lag_rows(
+    timeline: &Timeline,
+    (from, to): (Millis, Millis),
+    text: &Text,
+) -> Vec<LabelledBar> {
     let row = |&broker| {
         let (mut intervals, mut peak) = (Vec::new(), 0);
         for span in timeline.spans_of(broker) {

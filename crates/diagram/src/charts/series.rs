@@ -197,8 +197,10 @@ impl Chart {
                 .filter(|send| latency(send).err() == why && (why.is_some() || send.lost));
             let count = failed.clone().map(|send| send.records.count).sum();
             if count > 0 {
-                let name =
-                    why.map_or_else(|| say!(text, ChartLost), |why| missing_latency_label(text, why));
+                let name = why.map_or_else(
+                    || say!(text, ChartLost),
+                    |why| missing_latency_label(text, why),
+                );
                 self.series.push(Series {
                     style: SeriesStyle::Symbol(symbol),
                     class: class.to_owned(),

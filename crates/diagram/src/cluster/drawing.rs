@@ -114,7 +114,9 @@ impl Canvas<'_> {
             (self.left, self.width) = (self.left + inset, self.width - inset);
             for row in group {
                 y = match *row {
-                    Row::Zone(index) => self.draw_zone_heading(&snapshot.zones.all[index], y + inset),
+                    Row::Zone(index) => {
+                        self.draw_zone_heading(&snapshot.zones.all[index], y + inset)
+                    }
                     Row::Node(node) => {
                         ports.push((node, y + CONNECTION_Y_OFFSET));
                         self.draw_card(node, y) + ZONE_INSET
@@ -138,8 +140,8 @@ impl Canvas<'_> {
         let name = say!(self.text, ClusterZone, name = zone.name);
         self.write_text("cl-name", self.left + 4, top + 14, &name);
         let after_name = self.left + PADDING + text_width(14, &name);
-        let voters =
-            (self.parts.has(FigurePart::Controller)).then(|| labels::zone_voter_labels(self.text, zone));
+        let voters = (self.parts.has(FigurePart::Controller))
+            .then(|| labels::zone_voter_labels(self.text, zone));
         self.draw_pills(&voters.unwrap_or_default(), after_name, top)
     }
 
@@ -148,7 +150,12 @@ impl Canvas<'_> {
         let (text, snapshot, parts, left) = (self.text, self.snapshot, self.parts, self.left);
         let start = self.out.len();
         let name = labels::name(text, node);
-        self.write_text("cl-name", left + PADDING, top + CONNECTION_Y_OFFSET + 4, &name);
+        self.write_text(
+            "cl-name",
+            left + PADDING,
+            top + CONNECTION_Y_OFFSET + 4,
+            &name,
+        );
         let after_name = left + 2 * PADDING + text_width(14, &name);
         let roles = labels::role_labels(text, snapshot, node, parts);
         let status = labels::status_and_timer_labels(text, snapshot, node, parts);
@@ -180,7 +187,10 @@ impl Canvas<'_> {
 
     /// Draws a log with lines at its LSO, HW and LEO, and their values beside it. Returns its bottom edge.
     fn draw_log(&mut self, replica: &Replica, top: i32) -> i32 {
-        let (left, marks) = (self.left + PADDING, labels::offset_marks(replica, self.parts));
+        let (left, marks) = (
+            self.left + PADDING,
+            labels::offset_marks(replica, self.parts),
+        );
         let longest = self.snapshot.brokers.iter().map(|other| other.leo).max();
         let marks_width = match marks.is_empty() {
             true => 0,

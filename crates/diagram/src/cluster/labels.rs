@@ -162,7 +162,8 @@ pub fn describe_cluster(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -
         .tree
         .then(|| sentence(say!(text, ClusterTopic), topic_labels(text, snapshot), None));
     let of_nodes = snapshot.rows(parts).into_iter().map(|node| {
-        let labels = [role_labels, status_and_timer_labels].map(|labels| labels(text, snapshot, node, parts));
+        let labels = [role_labels, status_and_timer_labels]
+            .map(|labels| labels(text, snapshot, node, parts));
         let log = snapshot
             .replica(node)
             .map(|replica| describe_log(text, replica, parts));

@@ -38,7 +38,11 @@ impl Timer {
 
 /// Returns the broker's session and lag timers. Each is included only if a fault keeps the broker from resetting it, or at
 /// least half of its timeout has passed.
-pub(super) fn running_timers(simulation: &Simulation, replica: &Replica, now: Millis) -> Vec<Timer> {
+pub(super) fn running_timers(
+    simulation: &Simulation,
+    replica: &Replica,
+    now: Millis,
+) -> Vec<Timer> {
     let (cluster, network) = (&simulation.cluster, &simulation.network);
     let (settings, node) = (&cluster.settings, Node::Broker(replica.id));
     let is_silent_to = |other: Node| {

@@ -55,7 +55,8 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
             .map(|heading| lane_width_shares(heading).sum::<u32>())
             .max();
         // A narrow picture has no room for a column of times, so each time goes on a line above its row.
-        let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
+        let has_times =
+            TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
         let left = if has_times { TIME_WIDTH } else { 0 };
         let available = width - left;
         let side_by_side = available * BROKER_WIDTH_SHARE >= shares * PREFERRED_LANE_WIDTH;
@@ -93,8 +94,13 @@ struct Columns {
 impl Columns {
     fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
         let lanes: u32 = lane_width_shares(heading).sum();
-        let has_story = width * BROKER_WIDTH_SHARE >= (lanes + DESCRIPTION_WIDTH_SHARE) * PREFERRED_LANE_WIDTH;
-        let story = if has_story { DESCRIPTION_WIDTH_SHARE } else { 0 };
+        let has_story =
+            width * BROKER_WIDTH_SHARE >= (lanes + DESCRIPTION_WIDTH_SHARE) * PREFERRED_LANE_WIDTH;
+        let story = if has_story {
+            DESCRIPTION_WIDTH_SHARE
+        } else {
+            0
+        };
         let width = width.max(lanes * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE);
         let mut used = 0;
         let edges = [story]
@@ -250,7 +256,11 @@ impl<'a> TableLayout<'a> {
                 }
             }
             for (cell, (x, width)) in cells.iter().zip(columns.lanes()) {
-                content.place(&self.draw_labels(&cell.labels, width - INDENT), x + INDENT, 0);
+                content.place(
+                    &self.draw_labels(&cell.labels, width - INDENT),
+                    x + INDENT,
+                    0,
+                );
             }
         }
         if self.runs.iter().any(|columns| columns.left < TIME_WIDTH) {

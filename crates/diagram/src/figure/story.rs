@@ -119,8 +119,9 @@ impl Grid {
             row.height + PADDING
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
-            let lane =
-                |column: Column| (self.width - self.title) * column.width_share() / total_width_share(line);
+            let lane = |column: Column| {
+                (self.width - self.title) * column.width_share() / total_width_share(line)
+            };
             let cells: Vec<Figure> = line
                 .iter()
                 .map(|c| content(*c, lane(*c) - CELL_INDENT - PADDING))

@@ -140,7 +140,10 @@ impl MessageIndex {
                 continue;
             };
             let result = (rejection_error(&message.body), message.body.send());
-            let previous = last.insert((message.from, message.to, message_category(&message.body)), result);
+            let previous = last.insert(
+                (message.from, message.to, message_category(&message.body)),
+                result,
+            );
             if result.0.is_some() && previous == Some(result) {
                 self.is_significant[request.0 as usize] = false;
                 self.is_significant[record.id.0 as usize] = false;

@@ -136,7 +136,9 @@ impl Diagram {
 
     /// The height of the rows, without the heading.
     pub fn height(&self) -> u32 {
-        self.rows.last().map_or(Diagram::ROLE_STRIP_HEIGHT, |row| row.bottom)
+        self.rows
+            .last()
+            .map_or(Diagram::ROLE_STRIP_HEIGHT, |row| row.bottom)
     }
 
     /// The rows that overlap the y range from `top` to `bottom`.
@@ -188,7 +190,11 @@ impl Diagram {
             let sentence = say!(text, TimelineDetail, a = route, b = row.label.as_str());
             Some(say!(text, FullStop, sentence))
         });
-        text.sentences([about].into_iter().chain(messages.take(MAX_DESCRIBED_MESSAGES)))
+        text.sentences(
+            [about]
+                .into_iter()
+                .chain(messages.take(MAX_DESCRIBED_MESSAGES)),
+        )
     }
 
     pub(super) fn lifeline_x(&self, node: Node) -> u32 {

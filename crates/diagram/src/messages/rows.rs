@@ -10,7 +10,7 @@ use highwater_core::sim::{MessageRecord, Run};
 use highwater_i18n::{Text, say};
 use highwater_summary::ClusterStatus;
 
-use super::changes::{NoteWriter, BrokerRoles};
+use super::changes::{BrokerRoles, NoteWriter};
 use super::idle::MessageIndex;
 use super::layout::Layout;
 use crate::clock::{Clock, Segment, SegmentKind};
@@ -311,7 +311,9 @@ impl RowCollector<'_> {
         if wait > LONG_PAUSE || (wait > MIN_SHOWN_DELAY && n > 0) {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));
-            if let Some(reason) = pause::describe_ending_timer(text, self.run, self.latest, next.event) {
+            if let Some(reason) =
+                pause::describe_ending_timer(text, self.run, self.latest, next.event)
+            {
                 label = say!(text, TimelineDetail, a = label, b = reason);
             }
             if n > 0 {

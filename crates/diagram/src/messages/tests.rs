@@ -386,7 +386,10 @@ fn a_range_starts_with_the_roles_of_its_time_and_a_question_hides_the_rest() {
             .event,
         elected.event
     );
-    assert_eq!(whole.y_after_events(elected.event.0 as usize + 1), elected.bottom);
+    assert_eq!(
+        whole.y_after_events(elected.event.0 as usize + 1),
+        elected.bottom
+    );
 }
 
 #[test]

@@ -119,7 +119,11 @@ impl Diagram {
                 self.write_message(out, row, arrow, &lines);
                 return row.top + 4;
             }
-            RowKind::Note(broker) => ("seq-note", self.lifeline_x(Node::Broker(broker)), row.top + 3),
+            RowKind::Note(broker) => (
+                "seq-note",
+                self.lifeline_x(Node::Broker(broker)),
+                row.top + 3,
+            ),
             RowKind::Step | RowKind::Pause(_) => {
                 let class = if row.kind == RowKind::Step {
                     "seq-step"
@@ -140,7 +144,11 @@ impl Diagram {
     }
 
     fn write_message(&self, out: &mut String, row: &MessageRow, arrow: Arrow, lines: &[&str]) {
-        let (from, to, y) = (self.lifeline_x(arrow.from), self.lifeline_x(arrow.to), row.bottom - 5);
+        let (from, to, y) = (
+            self.lifeline_x(arrow.from),
+            self.lifeline_x(arrow.to),
+            row.bottom - 5,
+        );
         let span = from.abs_diff(to);
         let along = |distance: u32| {
             if from < to {
@@ -168,7 +176,13 @@ impl Diagram {
         let offset = (max_line_width(BOLD_FONT, lines) / 2 + 2 * PADDING)
             .max(self.lane_spacing / 2)
             .min(span / 2);
-        self.write_label(out, "seq-label", BOLD_FONT, (along(offset), row.top + 4), lines);
+        self.write_label(
+            out,
+            "seq-label",
+            BOLD_FONT,
+            (along(offset), row.top + 4),
+            lines,
+        );
         let tip = along(span.saturating_sub(if arrow.end == ArrowEnd::Arrived {
             2
         } else {

@@ -57,7 +57,10 @@ impl Steps {
         let own = sources
             .chunks(1)
             .map(|one| build_heading(one[0].name.clone(), one, &lanes, text));
-        let mut sections = vec![build_section(shared, rows), build_section(own.collect(), apart)];
+        let mut sections = vec![
+            build_section(shared, rows),
+            build_section(own.collect(), apart),
+        ];
         sections.retain(|section| !section.rows.is_empty());
         Steps { sections }
     }

@@ -151,7 +151,9 @@ impl<'a> Labeller<'a> {
             None => state,
         };
         Some(match span.kind {
-            SpanKind::HwLag(n) => strong_label(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n))),
+            SpanKind::HwLag(n) => {
+                strong_label(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n)))
+            }
             kind => plain_label(lasting(incident(self.text, kind)?)),
         })
     }
@@ -204,7 +206,9 @@ impl<'a> Labeller<'a> {
                     say!(text, TimelineAfter, wait = format_waits(wait)),
                 ),
             },
-            MarkKind::Duplicated => strong_label(Tone::Warning, say!(text, TimelineDuplicated, records)),
+            MarkKind::Duplicated => {
+                strong_label(Tone::Warning, say!(text, TimelineDuplicated, records))
+            }
             MarkKind::Lost => strong_label(Tone::Lost, say!(text, TimelineLost, records)),
             MarkKind::LostUnnamed(loss) => unnamed_loss_label(text, loss),
             MarkKind::Leads(epoch) => label(
@@ -223,7 +227,9 @@ impl<'a> Labeller<'a> {
                 self.marker(mark).unwrap_or(records),
                 format!("LEO\u{a0}{leo}"),
             ),
-            MarkKind::Dropped(_) if named => strong_label(Tone::Lost, say!(text, TimelineDrops, records)),
+            MarkKind::Dropped(_) if named => {
+                strong_label(Tone::Lost, say!(text, TimelineDrops, records))
+            }
             MarkKind::Dropped(leo) => label(
                 Tone::Lost,
                 say!(text, TimelineTruncates),
@@ -280,7 +286,9 @@ impl<'a> Labeller<'a> {
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {
-            MarkKind::NotAcked(None, _) => return Some(plain_label(say!(text, PauseDeliveryTimeout))),
+            MarkKind::NotAcked(None, _) => {
+                return Some(plain_label(say!(text, PauseDeliveryTimeout)));
+            }
             MarkKind::Retried(outcome) | MarkKind::NotAcked(Some(outcome), _) => outcome,
             _ => return None,
         };
@@ -300,9 +308,13 @@ impl<'a> Labeller<'a> {
                     reason.unwrap_or_default(),
                 )
             }
-            Outcome::NoAnswer | Outcome::ResponseLost => plain_label(say!(text, TimelineNoResponse)),
+            Outcome::NoAnswer | Outcome::ResponseLost => {
+                plain_label(say!(text, TimelineNoResponse))
+            }
             Outcome::ConnectionClosed => plain_label(say!(text, TimelineDisconnected)),
-            Outcome::LeaderDown | Outcome::NoLeader => plain_label(say!(text, TimelineNobodyToSendTo)),
+            Outcome::LeaderDown | Outcome::NoLeader => {
+                plain_label(say!(text, TimelineNobodyToSendTo))
+            }
         })
     }
 

@@ -9,7 +9,9 @@ use highwater_summary::Service;
 
 use super::context::SceneContext;
 use super::{ClientCell, outages};
-use crate::steps::labels::{duration, label, plain_label, strong_label, unnamed_loss_label, unreadable_reason};
+use crate::steps::labels::{
+    duration, label, plain_label, strong_label, unnamed_loss_label, unreadable_reason,
+};
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
@@ -145,8 +147,8 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let readable = group(|kind| matches!(kind, MarkKind::Readable(_)));
     let duplicated = group(|kind| *kind == MarkKind::Duplicated);
     let lost = group(|kind| *kind == MarkKind::Lost);
-    let delay =
-        (readable.format_long_wait()).map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
+    let delay = (readable.format_long_wait())
+        .map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
     let labels = [
         (read.to_label(text, Tone::Hw, Key::StoryReads, &delay)).or(readable.to_label(
             text,

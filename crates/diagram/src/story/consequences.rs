@@ -23,14 +23,18 @@ const MAX_PHRASES: usize = 3;
 /// Describes the effects of a whole scene in one line. May be empty.
 pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    join_phrases(text, consequence_phrases(text, run, index, scene, events, true, &[]))
+    join_phrases(
+        text,
+        consequence_phrases(text, run, index, scene, events, true, &[]),
+    )
 }
 
 /// Describes the effects shown in one row. It omits an ISR change if the row has a separate line for the ISR.
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
-    let mut all =
-        Vec::from_iter(describe_script_wait(context, scene).or_else(|| outages::describe_cause(context, scene)));
+    let mut all = Vec::from_iter(
+        describe_script_wait(context, scene).or_else(|| outages::describe_cause(context, scene)),
+    );
     all.extend(consequence_phrases(
         context.text,
         context.run(),

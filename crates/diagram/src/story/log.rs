@@ -85,8 +85,8 @@ fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<En
         let mut from = batch.base.max(broker.log.log_start());
         for border in borders {
             if let Some(batch) = batch.starting_at(from).and_then(|rest| rest.up_to(border)) {
-                let mark =
-                    RecordMark::of(broker, committed, from).with_transaction_state(&broker.log, &batch);
+                let mark = RecordMark::of(broker, committed, from)
+                    .with_transaction_state(&broker.log, &batch);
                 push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),

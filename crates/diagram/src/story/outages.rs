@@ -18,14 +18,19 @@ pub fn overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
 ) -> impl Iterator<Item = &'a ServiceStop> {
-    context.index().stops.long(service).filter(move |stop| {
-        let (period, times) = (&stop.period, &context.times);
-        let is_known = !context.hides_future || period.end.is_some_and(|end| end <= context.limit);
-        is_known
-            && !times.is_empty()
-            && period.start < times.end
-            && period.end.is_none_or(|end| times.start <= end)
-    })
+    context
+        .index()
+        .stops
+        .long_stops(service)
+        .filter(move |stop| {
+            let (period, times) = (&stop.period, &context.times);
+            let is_known =
+                !context.hides_future || period.end.is_some_and(|end| end <= context.limit);
+            is_known
+                && !times.is_empty()
+                && period.start < times.end
+                && period.end.is_none_or(|end| times.start <= end)
+        })
 }
 
 /// Labels each outage of `service` that begins or ends in a row. An ongoing outage is labelled again in the last row,
@@ -75,7 +80,9 @@ pub fn outage_labels(
             _ => strong_label(Tone::Wait, words),
         })
     };
-    overlapping_row(context, service).filter_map(label).collect()
+    overlapping_row(context, service)
+        .filter_map(label)
+        .collect()
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.
@@ -83,7 +90,7 @@ pub fn describe_cause(context: &SceneContext<'_>, scene: &Scene) -> Option<Strin
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };
-    let mut stops = context.index().stops.long(service);
+    let mut stops = context.index().stops.long_stops(service);
     outage_cause(
         context.text,
         stops.find(|stop| stop.period.end == Some(scene.start.at))?,

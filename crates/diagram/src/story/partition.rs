@@ -4,7 +4,7 @@ use highwater_core::kafka::event::{ChangeReason, Election, EventKind};
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
-use highwater_i18n::arg::{broker_list, isr_path};
+use highwater_i18n::arg::{broker_list, format_isr_history};
 use highwater_i18n::{Text, say};
 use highwater_summary::scenes::{Opening, Scene};
 
@@ -29,7 +29,7 @@ pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>)
     let isr = &context.status.partition.isr;
     match last.replace(isr.clone()) {
         before if !context.shows_offsets() || before.as_ref() == Some(isr) => String::new(),
-        before => isr_path(before.iter().chain([isr])),
+        before => format_isr_history(before.iter().chain([isr])),
     }
 }
 

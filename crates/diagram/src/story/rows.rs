@@ -35,7 +35,12 @@ impl Story {
         let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
         let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
         let places = |input: &StorySource<'_>| {
-            Vec::from_iter(input.scenes.places().take(input.scenes.index_at(limit) + 1))
+            Vec::from_iter(
+                input
+                    .scenes
+                    .script_positions()
+                    .take(input.scenes.index_at(limit) + 1),
+            )
         };
         // Scenes of two runs share a number if they have the same position in the script.
         let mut all = Vec::from_iter(sources.iter().flat_map(places));

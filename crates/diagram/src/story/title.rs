@@ -15,7 +15,13 @@ use highwater_summary::scenes::{Opening, Scene, ZoneChange};
 use highwater_summary::{RunIndex, Service};
 
 /// The title of a scene, covering its steps up to `until`.
-pub fn scene_title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Instant) -> String {
+pub fn scene_title(
+    text: &Text,
+    run: &Run,
+    index: &RunIndex,
+    scene: &Scene,
+    until: Instant,
+) -> String {
     if let Some((change, zone)) = &scene.zone {
         let phrase = match change {
             ZoneChange::Kill => Key::SceneZoneKill,

@@ -11,7 +11,11 @@ use super::{
     Lane, Mark, MarkKind, Missing, RecordRange, SendLatency, Span, SpanKind, Timeline, VisibleRun,
 };
 
-pub(super) fn add_record_visibility(timeline: &mut Timeline, visible_run: &VisibleRun<'_>, calls: &[ProduceCall]) {
+pub(super) fn add_record_visibility(
+    timeline: &mut Timeline,
+    visible_run: &VisibleRun<'_>,
+    calls: &[ProduceCall],
+) {
     // Group the records by batch and also by loss, because only part of a batch may be lost.
     let write_of = |record: &RecordVerdict| visible_run.impact.record(record.record);
     let key = |record: &RecordVerdict| {

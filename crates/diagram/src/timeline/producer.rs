@@ -103,9 +103,12 @@ impl ProduceCall {
             ),
         };
         timeline.spans[self.span].end = Some(event.at);
-        timeline
-            .marks
-            .push(Mark::from_event(Lane::Producer, event, kind, Some(self.records)));
+        timeline.marks.push(Mark::from_event(
+            Lane::Producer,
+            event,
+            kind,
+            Some(self.records),
+        ));
     }
 }
 

@@ -109,7 +109,10 @@ fn update_spans(
 ) {
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
     for (replica, open) in replicas.iter().zip(open) {
-        for (kind, open) in current_span_kinds(replica, leader, status).into_iter().zip(open) {
+        for (kind, open) in current_span_kinds(replica, leader, status)
+            .into_iter()
+            .zip(open)
+        {
             if open.map(|index| spans[index].kind) == kind {
                 continue;
             }
@@ -222,8 +225,9 @@ impl ReplicaLog {
                     let write = visible_run.impact.record(records.first);
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
                 });
-                let read =
-                    |records| Mark::from_event(Lane::Consumer, event, MarkKind::Read(from, to), records);
+                let read = |records| {
+                    Mark::from_event(Lane::Consumer, event, MarkKind::Read(from, to), records)
+                };
                 if batches.is_empty() {
                     marks.push(read(None));
                 }

@@ -188,7 +188,7 @@ fn durations_match_the_events() {
             );
             assert_eq!(
                 send.lost,
-                answer.data.lost().contains(&record.record),
+                answer.data.lost_records().contains(&record.record),
                 "{context}"
             );
             if let (Some(ack), Ok(wait)) = (ack, send.ack) {

@@ -9,7 +9,7 @@ use highwater_core::scenario::trace::Observation;
 use highwater_core::scenario::value::Action;
 use highwater_i18n::Key;
 
-use super::{Claim, SupportingRecording, PlaceholderValues, record_names, release_sort_key};
+use super::{Claim, PlaceholderValues, SupportingRecording, record_names, release_sort_key};
 use crate::facts::{RecordingFacts, RefusedAfterAppend};
 use crate::history::Replay;
 
@@ -67,7 +67,10 @@ pub const CLAIMS: &[Claim] = &[
 fn split_by_release<'r, 'a>(
     recordings: &'r [SupportingRecording<'a>],
     shows: impl Fn(&RecordingFacts) -> bool,
-) -> Result<(Vec<&'r SupportingRecording<'a>>, Vec<&'r SupportingRecording<'a>>)> {
+) -> Result<(
+    Vec<&'r SupportingRecording<'a>>,
+    Vec<&'r SupportingRecording<'a>>,
+)> {
     let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| shows(&r.facts));
     ensure!(!old.is_empty(), "no recording shows it");
     ensure!(!new.is_empty(), "every recording shows it");
@@ -349,7 +352,9 @@ fn recorded_actions(replay: &Replay) -> impl Iterator<Item = &Action> {
 }
 
 fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
-    recorded_actions(replay).filter(|action| wanted(action)).count()
+    recorded_actions(replay)
+        .filter(|action| wanted(action))
+        .count()
 }
 
 /// Whether every killed broker that was in the ELR left it on restart. False if there was no such broker.

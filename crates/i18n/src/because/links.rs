@@ -97,7 +97,9 @@ const FOLDERS: [(&str, &[&str]); 12] = [
 pub fn for_event(event: &Event) -> Vec<SourceLink> {
     match (&event.kind, event.cause.rule) {
         (EventKind::ProduceCalled { .. }, _) => for_source("KafkaProducer.send", None),
-        (EventKind::MessageLost { .. }, _) => for_source("NetworkClient.processDisconnection", None),
+        (EventKind::MessageLost { .. }, _) => {
+            for_source("NetworkClient.processDisconnection", None)
+        }
         (EventKind::BrokerStopped { how, .. }, Rule::Script) => for_rule(match how {
             Stop::Clean => Rule::HwCheckpoint,
             _ => Rule::SessionExpired,

@@ -10,7 +10,12 @@ use crate::{Text, kafka_names, say};
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
     let cause = describe_condition(text, &found.cause);
     match &found.limit {
-        Some(found) => say!(text, CauseWithLimit, cause, limit = describe_limit(text, found)),
+        Some(found) => say!(
+            text,
+            CauseWithLimit,
+            cause,
+            limit = describe_limit(text, found)
+        ),
         None => cause,
     }
 }

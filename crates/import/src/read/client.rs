@@ -223,7 +223,9 @@ pub fn read_framework(
         is_uncertain = false;
         layer.channel = channel.map(Rc::from);
     } else if path.contains("spring.kafka.") || path.contains("spring.cloud.stream.") {
-        let group = SPRING_KEY_PREFIXES.iter().rposition(|group| path.contains(group));
+        let group = SPRING_KEY_PREFIXES
+            .iter()
+            .rposition(|group| path.contains(group));
         layer.spring_rank = Some(group.unwrap_or(SPRING_KEY_PREFIXES.len()) as u8);
         if path.contains("kafka.streams.") {
             layer.channel = Some("streams".into());

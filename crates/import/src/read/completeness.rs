@@ -36,7 +36,8 @@ const ERROR_PHRASES: [&str; 9] = [
 /// Parts of a command line that make `kafka-topics.sh --describe` list only some topics.
 const TOPIC_FILTER_MARKERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
 /// The programs that drop no line of their input. Any other program in a pipeline may be a filter.
-const PASS_THROUGH_PROGRAMS: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
+const PASS_THROUGH_PROGRAMS: [&str; 7] =
+    ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
 
 /// Finds the `--describe` commands that list only part of a cluster.
 pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
@@ -84,7 +85,9 @@ fn has_filter(command: &str) -> bool {
         path.and_then(|path| path.rsplit('/').next())
             .is_some_and(|program| PASS_THROUGH_PROGRAMS.contains(&program))
     };
-    TOPIC_FILTER_MARKERS.iter().any(|filter| command.contains(filter))
+    TOPIC_FILTER_MARKERS
+        .iter()
+        .any(|filter| command.contains(filter))
         || !arguments
             .replace("||", ";")
             .split('|')

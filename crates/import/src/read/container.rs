@@ -42,7 +42,9 @@ fn image_name_node(node: &Node) -> Option<&Node> {
 
 /// The name of a container's image, whether or not the import knows that image.
 pub fn image_name(node: &Node) -> Option<&str> {
-    image_name_node(node)?.scalar().filter(|name| !name.is_empty())
+    image_name_node(node)?
+        .scalar()
+        .filter(|name| !name.is_empty())
 }
 
 /// The known image that a container or chart runs as a broker, its tag, and the node that has the tag.
@@ -61,7 +63,8 @@ pub fn runs_broker(node: &Node) -> bool {
         let last = name.rsplit('/').next().unwrap_or_default();
         last.split([':', '@']).next() == Some("kafka")
     };
-    let mounts_file = mounts_with_targets(node).any(|(_, target)| target.ends_with("/server.properties"));
+    let mounts_file =
+        mounts_with_targets(node).any(|(_, target)| target.ends_with("/server.properties"));
     (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_tool(node)
 }
 
@@ -73,7 +76,12 @@ pub fn runs_tool(node: &Node) -> bool {
                 .iter()
                 .any(|word| variable.contains(word))
         });
-    !is_broker && commands(node).any(|command| TOOL_COMMAND_MARKERS.iter().any(|tool| command.contains(tool)))
+    !is_broker
+        && commands(node).any(|command| {
+            TOOL_COMMAND_MARKERS
+                .iter()
+                .any(|tool| command.contains(tool))
+        })
 }
 
 /// Whether a container calls `kafka-server-start`, bypassing the image's script that turns variables into settings.

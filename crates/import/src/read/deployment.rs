@@ -158,7 +158,12 @@ impl Deployment<'_> {
             let count = node
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));
-            self.add_pool(self.single_deployment_id(node), "", count, BROKER_ONLY_ROLES);
+            self.add_pool(
+                self.single_deployment_id(node),
+                "",
+                count,
+                BROKER_ONLY_ROLES,
+            );
             self.warn_if_ephemeral_storage(node.get("spec/kafka/storage"));
         }
     }

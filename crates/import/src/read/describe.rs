@@ -33,7 +33,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             index += 1;
             continue;
         }
-        let (joined, count) = unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED_LINES)]);
+        let (joined, count) =
+            unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED_LINES)]);
         for mut record in records(&joined) {
             if let Some(name) = record.get(Field::Topic).and_then(topic_name) {
                 name.clone_into(&mut topic);

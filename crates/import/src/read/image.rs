@@ -1,6 +1,6 @@
 //! Container images of brokers: their names, the release in their tags, and where they keep logs.
 
-use super::release::{strip_scala_version, leading_version};
+use super::release::{leading_version, strip_scala_version};
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;

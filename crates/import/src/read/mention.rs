@@ -97,7 +97,9 @@ pub fn component_topic(key: &str) -> Option<&'static str> {
 /// The settings that a text seems to be about.
 pub fn settings(text: &str) -> Vec<&'static str> {
     let words = format!(".{}.", keys::dotted(text));
-    let found = SETTING_PHRASES.iter().filter(|(phrase, _)| words.contains(phrase));
+    let found = SETTING_PHRASES
+        .iter()
+        .filter(|(phrase, _)| words.contains(phrase));
     let mut names = Vec::from_iter(found.map(|(_, name)| *name));
     names.dedup();
     if builds_topic(text) && !names.contains(&REPLICATION_FACTOR) {

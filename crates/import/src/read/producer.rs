@@ -11,7 +11,12 @@ use crate::reading::Reading;
 /// The constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
 /// Substrings of code that creates a producer or a config whose default may not be `acks=all`.
-const CONSTRUCTOR_MARKERS: [&str; 4] = [PYTHON_CONSTRUCTOR, "kafka.Writer{", WRITER_CONFIG_MARKER, "sarama.NewConfig("];
+const CONSTRUCTOR_MARKERS: [&str; 4] = [
+    PYTHON_CONSTRUCTOR,
+    "kafka.Writer{",
+    WRITER_CONFIG_MARKER,
+    "sarama.NewConfig(",
+];
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for section in lines.chunk_by(|a, b| a.section == b.section) {
@@ -59,7 +64,9 @@ fn count_producers(code: &str) -> usize {
     }
     let has_no_config =
         code.contains("sarama.New") && code.contains("Producer(") && code.contains(", nil)");
-    let counts = CONSTRUCTOR_MARKERS.iter().map(|mark| code.matches(mark).count());
+    let counts = CONSTRUCTOR_MARKERS
+        .iter()
+        .map(|mark| code.matches(mark).count());
     counts.sum::<usize>() + usize::from(has_no_config)
 }
 

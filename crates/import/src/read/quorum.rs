@@ -150,7 +150,12 @@ fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
 
 /// Records the number of addresses in `controller.quorum.bootstrap.servers`, keeping the largest in the input. Returns
 /// whether the dotted `key` is that setting.
-pub fn read_bootstrap_controllers(key: &str, value: &str, at: Location, reading: &mut Reading) -> bool {
+pub fn read_bootstrap_controllers(
+    key: &str,
+    value: &str,
+    at: Location,
+    reading: &mut Reading,
+) -> bool {
     if !key.ends_with(BOOTSTRAP_CONTROLLERS) {
         return false;
     }

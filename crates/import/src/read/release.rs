@@ -19,9 +19,11 @@ const BROKER_LOG_MARKERS: [&str; 4] = [
 ];
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    let has_broker_log = lines
-        .iter()
-        .any(|line| BROKER_LOG_MARKERS.iter().any(|mark| line.text.contains(mark)));
+    let has_broker_log = lines.iter().any(|line| {
+        BROKER_LOG_MARKERS
+            .iter()
+            .any(|mark| line.text.contains(mark))
+    });
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);

@@ -73,9 +73,11 @@ fn parse_document(
         visit(root, lines, reading);
     }
     let has_marker = || {
-        lines
-            .iter()
-            .any(|line| KAFKA_CONFIG_MARKERS.iter().any(|marker| line.text.contains(marker)))
+        lines.iter().any(|line| {
+            KAFKA_CONFIG_MARKERS
+                .iter()
+                .any(|marker| line.text.contains(marker))
+        })
     };
     let Some(error) = parsed.error else {
         if let Some(at) = first_tab_indented_entry(lines).filter(|_| !is_json && has_marker()) {

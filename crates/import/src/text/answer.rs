@@ -4,7 +4,7 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::format_location;
 use super::problem::problem;
-use super::summary::{located_reason, format_first_ids, weak_acks};
+use super::summary::{format_first_ids, located_reason, weak_acks};
 use super::{quorum, some_names};
 use crate::answer::{ImportAnswer, Reason};
 use crate::finding::{Status, described_partitions};
@@ -90,12 +90,20 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
             ImportUnknownSoftware,
             place = format_location(text, report, *at)
         ),
-        Reason::UnknownRacks(ids) => say!(text, ImportUnknownRacks, names = format_first_ids(text, ids)),
+        Reason::UnknownRacks(ids) => say!(
+            text,
+            ImportUnknownRacks,
+            names = format_first_ids(text, ids)
+        ),
         Reason::Hazard(hazard) => problem(text, hazard),
         Reason::UncertainConfig(_, kind) => problem(text, &Problem::UncertainConfig(*kind)),
         Reason::NoPartitions => say!(text, ImportNoPartitions),
         Reason::Damaged => say!(text, ImportDamaged),
-        Reason::Filtered(at) => say!(text, ImportFiltered, place = format_location(text, report, *at)),
+        Reason::Filtered(at) => say!(
+            text,
+            ImportFiltered,
+            place = format_location(text, report, *at)
+        ),
         Reason::OnlyLogs => say!(text, ImportOnlyLogs),
         Reason::AllIgnored => say!(text, ImportAllIgnored),
         Reason::UnknownSetting(name) => describe_unknown_setting(text, name),

@@ -25,13 +25,22 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
 }
 
 /// Describes the voters that are missing now, and then the effect of `trigger` on the majority.
-pub(super) fn describe_majority(text: &Text, quorum: &Quorum, trigger: Trigger, majority: Majority) -> String {
+pub(super) fn describe_majority(
+    text: &Text,
+    quorum: &Quorum,
+    trigger: Trigger,
+    majority: Majority,
+) -> String {
     let effect = match (trigger, majority) {
         (_, Majority::Uncounted | Majority::Kept) => return describe_unknown_setting(text, VOTERS),
         (Trigger::Now, Majority::Lost) => say!(text, ImportQuorumDown),
         (Trigger::Now, Majority::InDoubt) => say!(text, ImportQuorumMayBeDown),
         (Trigger::Stop, Majority::Lost) => {
-            say!(text, ImportQuorumLost, brokers = to_broker_ids(&quorum.voters))
+            say!(
+                text,
+                ImportQuorumLost,
+                brokers = to_broker_ids(&quorum.voters)
+            )
         }
         (Trigger::Stop, Majority::InDoubt) => say!(text, ImportQuorumMayBeLost),
         (Trigger::Failure, Majority::Lost) => say!(text, ImportQuorumNoSpare),
@@ -43,7 +52,11 @@ pub(super) fn describe_majority(text: &Text, quorum: &Quorum, trigger: Trigger, 
 pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
     let absent = [&quorum.down[..], &quorum.behind].concat();
     if !absent.is_empty() {
-        say!(text, ImportNextVoterCatchUp, brokers = to_broker_ids(&absent))
+        say!(
+            text,
+            ImportNextVoterCatchUp,
+            brokers = to_broker_ids(&absent)
+        )
     } else if !quorum.suspects.is_empty() {
         say!(text, ImportNextReplication)
     } else {

@@ -6,7 +6,7 @@ use highwater_i18n::{Text, say};
 
 use super::answer::{assumptions, describe_unknown_setting, premises};
 use super::location::format_location;
-use super::{describe_effect, problem, describe_quorum, describe_reason, some_names};
+use super::{describe_effect, describe_quorum, describe_reason, problem, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};
 use crate::finding::Status;
 use crate::keys::{ACKS, VOTERS};
@@ -53,7 +53,11 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
         CommonCause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
         CommonCause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
         CommonCause::ManyBehind(ids) => {
-            say!(text, ImportCauseManyBehind, names = format_first_ids(text, ids))
+            say!(
+                text,
+                ImportCauseManyBehind,
+                names = format_first_ids(text, ids)
+            )
         }
         CommonCause::SingleReplica(names) => {
             say!(text, ImportCauseSingle, names = format_topics(text, names))

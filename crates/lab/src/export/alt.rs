@@ -46,8 +46,8 @@ pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) 
     let moment = (!figure.answer && !figure.has_diagram()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
     let describe = |scene: &Scene| {
-        let title = story::title(text, run, index, scene, scene.end);
-        let sentence = match story::consequences(text, run, index, scene) {
+        let title = story::scene_title(text, run, index, scene, scene.end);
+        let sentence = match story::describe_consequences(text, run, index, scene) {
             effects if effects.is_empty() => title,
             effects => say!(text, TimelineDetail, a = title, b = effects),
         };
@@ -70,7 +70,7 @@ fn describe_offsets(text: &Text, run: &Run, instant: Instant, parts: Parts) -> S
     let snapshot = ClusterSnapshot::new(run, instant, COLUMNS);
     let nodes = snapshot.rows(parts).into_iter();
     let brokers = nodes.filter_map(|node| {
-        let marks = labels::marks(snapshot.replica(node)?, parts).into_iter();
+        let marks = labels::offset_marks(snapshot.replica(node)?, parts).into_iter();
         let marks = marks
             .rev()
             .map(|mark| format!(" {} {}", mark.name, mark.offset));

@@ -62,7 +62,7 @@ pub fn draw(
             false => say!(text, ClusterAt, time = millis(session.playhead().at)),
         };
         blocks.push(each_run(&mut |side| {
-            let (figure, description) = cluster::figure(
+            let (figure, description) = cluster::draw_cluster(
                 text,
                 &results[side].script,
                 &results[side].run,
@@ -106,7 +106,7 @@ pub fn draw(
             }));
         }
         Style::Story => {
-            blocks.push(figure::story(
+            blocks.push(figure::draw_story(
                 text,
                 &query::story_from_timelines(text, session, &query::timelines(session), parts),
                 panels,
@@ -119,7 +119,7 @@ pub fn draw(
                 playhead: Some(session.playhead().at),
                 record: session.selected(),
             };
-            blocks.push(figure::steps(
+            blocks.push(figure::draw_steps(
                 text,
                 &query::steps(text, session, panels),
                 highlight,
@@ -132,8 +132,8 @@ pub fn draw(
 }
 
 fn draw_verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
-    let parts = Part::ALL.map(|part| answer::part(text, result.answer(), part));
-    let mut cause = answer::cause(text, result.answer());
+    let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
+    let mut cause = answer::explain_cause(text, result.answer());
     if result.answer().reasons == [Finding::SendHint] {
         // Omit the hint to send a record, because a picture has no controls.
         cause.clear();
@@ -150,10 +150,12 @@ fn draw_verdict(text: &Text, session: &Session, result: &RunResult, width: u32) 
     let prevented_by = (session.compared().is_none())
         .then(|| Prevention::of(&result.script, &result.verdict, result.answer()))
         .flatten()
-        .map_or_else(String::new, |found| prevention::line(text, &found));
+        .map_or_else(String::new, |found| {
+            prevention::prevented_by_line(text, &found)
+        });
     let blocks = [
-        figure::answer(&parts, width),
-        Figure::paragraph(TextStyle::LEAD, &cause, width),
+        figure::draw_answer(&parts, width),
+        Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width),
         Figure::paragraph(TextStyle::BODY, &prevented_by, width),
         Figure::paragraph(TextStyle::BODY, &warnings, width),
     ];

@@ -40,7 +40,7 @@ pub fn draw(
         height: height + 8,
     };
     let blocks = [
-        diagram.heading(),
+        diagram.draw_heading(),
         drawing,
         Figure::paragraph(TextStyle::BODY, &note, width),
     ];

@@ -31,7 +31,8 @@ impl IndexedImage {
         seen.sort_unstable_by_key(|colour| u32::MAX - counts[bucket_index(colour)]);
         let mut palette: Vec<Colour> = Vec::new();
         for colour in &seen {
-            let is_new = |entry: &Colour| max_channel_difference(entry, colour) >= MIN_COLOUR_DISTANCE;
+            let is_new =
+                |entry: &Colour| max_channel_difference(entry, colour) >= MIN_COLOUR_DISTANCE;
             if palette.len() < MAX_COLOURS && palette.iter().all(is_new) {
                 palette.push(*colour);
             }
@@ -45,7 +46,10 @@ impl IndexedImage {
         let mut scanlines = Vec::new();
         for row in rgba.chunks_exact(4 * width) {
             scanlines.push(0);
-            scanlines.extend(row.chunks_exact(4).map(|pixel| indices[bucket_index(pixel)]));
+            scanlines.extend(
+                row.chunks_exact(4)
+                    .map(|pixel| indices[bucket_index(pixel)]),
+            );
         }
         IndexedImage { palette, scanlines }
     }
@@ -95,8 +99,15 @@ mod tests {
             .next_frame(&mut decoded)
             .unwrap();
         for (index, (found, expected)) in decoded.as_chunks().0.iter().zip(&colours).enumerate() {
-            let limit = if index < 4 * 256 { 0 } else { MIN_COLOUR_DISTANCE + 3 };
-            assert!(max_channel_difference(found, expected) <= limit, "{found:?} {expected:?}");
+            let limit = if index < 4 * 256 {
+                0
+            } else {
+                MIN_COLOUR_DISTANCE + 3
+            };
+            assert!(
+                max_channel_difference(found, expected) <= limit,
+                "{found:?} {expected:?}"
+            );
         }
     }
 }

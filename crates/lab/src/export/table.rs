@@ -12,7 +12,7 @@ use crate::session::outcomes::Outcomes;
 pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
     let table = outcomes.table(text, parts);
     let blocks = [
-        figure::outcomes(&table, width),
+        figure::draw_outcomes(&table, width),
         Figure::paragraph(TextStyle::BODY, &table.common, width),
     ];
     let runs = outcomes.labels(text).into_iter().zip(&outcomes.runs);
@@ -22,7 +22,8 @@ pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figu
 
 /// Describes one run in a sentence: its label, what happened to its data, and any other result that is a warning.
 fn describe_run(text: &Text, label: &str, run: &Session) -> String {
-    let [data, others @ ..] = Part::ALL.map(|part| answer::cell(text, run.result().answer(), part));
+    let [data, others @ ..] =
+        Part::ALL.map(|part| answer::format_table_cell(text, run.result().answer(), part));
     let warnings = others.iter().filter(|p| p.severity >= Severity::Warning);
     let lines = warnings.map(|part| say!(text, AnswerLine, name = part.name, value = part.value));
     let parts: Vec<String> = [data.value].into_iter().chain(lines).collect();

@@ -185,7 +185,7 @@ fn the_default_picture_has_the_answer_and_every_scene() {
         ] {
             let session = Session::from_link(link);
             let story = query::story(&text, &session);
-            let cause = highwater_i18n::answer::cause(&text, session.result().answer());
+            let cause = highwater_i18n::answer::explain_cause(&text, session.result().answer());
             for width in [280, 368, 668, WIDTH] {
                 let export = export_widget(&text, link, width);
                 well_formed(&export.svg);

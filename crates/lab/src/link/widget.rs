@@ -161,10 +161,12 @@ pub fn read(address: &str) -> WidgetOptions {
         // repairs a damaged link.
         match *name {
             "caption" => {
-                options.figure.caption = truncate_and_report(&mut options, name, &query::plain(address, name))
+                options.figure.caption =
+                    truncate_and_report(&mut options, name, &query::plain(address, name))
             }
             "heading" => {
-                options.figure.heading = truncate_and_report(&mut options, name, &query::plain(address, name))
+                options.figure.heading =
+                    truncate_and_report(&mut options, name, &query::plain(address, name))
             }
             "rows" => options.figure.rows = query::plain(address, name).trim().to_owned(),
             "columns" => options.figure.columns = query::plain(address, name).trim().to_owned(),
@@ -214,7 +216,9 @@ fn set_question(options: &mut WidgetOptions, value: &str) {
     let kind = kind.trim();
     let is_named = |asks: &PredictionKind| kind.eq_ignore_ascii_case(QUESTIONS[*asks as usize]);
     match PredictionKind::ALL.into_iter().find(is_named) {
-        Some(asks) => options.figure.question = Some((asks, truncate_and_report(options, "question", words))),
+        Some(asks) => {
+            options.figure.question = Some((asks, truncate_and_report(options, "question", words)))
+        }
         None => reject_attribute(options, "question", kind, Expected::OneOf(QUESTIONS)),
     }
 }
@@ -222,16 +226,19 @@ fn set_question(options: &mut WidgetOptions, value: &str) {
 fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     match name {
         "show" => {
-            let shown = parse_parts(options, name, word, PartView::IN_SHOW);
+            let shown = parse_parts(options, name, word, PartView::IN_SHOW_ATTRIBUTE);
             if !shown.is_empty() {
-                options.figure.parts = options.figure.parts.only(PartView::IN_SHOW, &shown);
+                options.figure.parts = options
+                    .figure
+                    .parts
+                    .only(PartView::IN_SHOW_ATTRIBUTE, &shown);
             }
             if shown.contains(&FigurePart::Requests) {
                 options.figure.set_part(FigurePart::Requests, true);
             }
         }
         "hide" => {
-            let hidden = parse_parts(options, name, word, PartView::IN_HIDE);
+            let hidden = parse_parts(options, name, word, PartView::IN_HIDE_ATTRIBUTE);
             options.figure.parts = options.figure.parts.without(hidden);
         }
         "controls" => {

@@ -83,8 +83,13 @@ impl Session {
             return;
         }
         let scenes = &self.result.scenes;
-        let place = before.scenes.places().nth(before.scenes.index_at(playhead));
-        let earlier = scenes.places().take_while(|other| Some(*other) <= place);
+        let place = before
+            .scenes
+            .script_positions()
+            .nth(before.scenes.index_at(playhead));
+        let earlier = scenes
+            .script_positions()
+            .take_while(|other| Some(*other) <= place);
         let index = earlier.count().saturating_sub(1);
         let target = match before.scenes.ends_around(playhead) {
             (_, None) => self.end(),

@@ -39,8 +39,13 @@ impl Session {
     }
 
     fn add_statement(&mut self, action: String, at: Millis) {
-        let (text, index) =
-            statements::insert_action(&self.text, &self.current_script(), &self.result.times, action, at);
+        let (text, index) = statements::insert_action(
+            &self.text,
+            &self.current_script(),
+            &self.result.times,
+            action,
+            at,
+        );
         self.play_new_step(text, |script| script.statements()[index].steps.start);
     }
 

@@ -12,7 +12,7 @@ use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::Flight;
 use highwater_summary::Prominence;
-use highwater_summary::scenes::has_traffic;
+use highwater_summary::scenes::has_steady_traffic;
 
 use super::pace::is_turning_point;
 
@@ -110,7 +110,7 @@ fn is_send(event: &Event) -> bool {
 fn steady_traffic(run: &Run) -> Range<Millis> {
     let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
     match sends[..] {
-        [_, second, .., last] if has_traffic(run) => second.at..last.at,
+        [_, second, .., last] if has_steady_traffic(run) => second.at..last.at,
         _ => Range::default(),
     }
 }

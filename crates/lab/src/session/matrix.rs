@@ -55,7 +55,9 @@ impl Matrix {
     /// combinations of them.
     pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
-        if now.all != self.all || now.scenario_ignoring_toggles() != self.scenario_ignoring_toggles() {
+        if now.all != self.all
+            || now.scenario_ignoring_toggles() != self.scenario_ignoring_toggles()
+        {
             *self = now;
         }
     }
@@ -85,7 +87,7 @@ pub fn describe(text: &Text, answer: &Answer) -> MatrixCell {
     let others = [Part::Copies, Part::Writes, Part::Reads].into_iter();
     let warnings: Vec<String> = others
         .filter(|part| answer.severity(*part) >= Severity::Warning)
-        .map(|part| answer::short_line(text, answer, part))
+        .map(|part| answer::format_short_line(text, answer, part))
         .collect();
     let tone = match answer.severity(Part::Data) {
         Severity::Loss => CellTone::Bad,
@@ -94,7 +96,7 @@ pub fn describe(text: &Text, answer: &Answer) -> MatrixCell {
         Severity::Neutral => CellTone::Muted,
     };
     MatrixCell {
-        data: answer::part(text, answer, Part::Data).value,
+        data: answer::format_part(text, answer, Part::Data).value,
         warnings,
         tone,
     }

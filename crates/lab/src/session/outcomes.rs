@@ -199,7 +199,9 @@ impl TableVariant {
         if !self.entry.label.is_empty() {
             return self.entry.label.clone();
         }
-        let name = self.has_own_scenario.then(|| naming::name(text, &self.session));
+        let name = self
+            .has_own_scenario
+            .then(|| naming::name(text, &self.session));
         let parts = name.into_iter().chain(self.describe_changes(text));
         parts.collect::<Vec<_>>().join(" · ")
     }

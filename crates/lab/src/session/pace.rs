@@ -25,7 +25,11 @@ impl Pace {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
         Pace {
             turning_points: turning_points.map(|event| event.at).collect(),
-            waits: run.events.iter().filter_map(expired_timeout_period).collect(),
+            waits: run
+                .events
+                .iter()
+                .filter_map(expired_timeout_period)
+                .collect(),
         }
     }
 

@@ -147,7 +147,9 @@ impl Session {
     }
 
     fn previous_hop(&self) -> Instant {
-        let now = self.playhead.min(self.instant_after_events_at(self.playhead.at));
+        let now = self
+            .playhead
+            .min(self.instant_after_events_at(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
             let past = run.hops.split(now).0.iter();
             past.map(|hop| self.position_of_hop(hop))

@@ -124,7 +124,7 @@ pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
     parts.tree &= session.compared().is_none();
     match parts.tree {
-        true => parts.as_tree(session.scenario().all_replicas().len()),
+        true => parts.with_tree_layout(session.scenario().all_replicas().len()),
         false => parts,
     }
 }

@@ -55,7 +55,11 @@ pub(super) fn insert_action(
 }
 
 /// Splits a script into its header, its statements, and the comments after the last.
-fn split_script(text: &str, script: &Script, times: &[Millis]) -> (String, Vec<TimedStatement>, String) {
+fn split_script(
+    text: &str,
+    script: &Script,
+    times: &[Millis],
+) -> (String, Vec<TimedStatement>, String) {
     let (mut header, mut entries, mut comments) = (String::new(), Vec::new(), String::new());
     let mut statements = script.statements().iter().peekable();
     for (line, number) in text.lines().zip(1..) {

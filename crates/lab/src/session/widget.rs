@@ -171,7 +171,7 @@ impl Session {
         let span = i64::from(to.saturating_sub(from));
         let scaled = i64::from(place) * span / i64::from(length.max(1));
         let scaled = Tenths::try_from(scaled).unwrap_or_default();
-        self.instant_after_events_at(self.clock.time(from.saturating_add(scaled)))
+        self.instant_after_events_at(self.clock.time_at(from.saturating_add(scaled)))
     }
 
     /// The positions of the visible time range's start and end on the slider's time scale.

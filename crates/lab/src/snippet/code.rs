@@ -2,7 +2,7 @@
 
 use highwater_i18n::{Key, Text, say};
 
-use super::hosting::{Addresses, FOLDER, DEFAULT_FOLDER_URL};
+use super::hosting::{Addresses, DEFAULT_FOLDER_URL, FOLDER};
 use super::{Embed, Platform};
 use crate::link::widget::{self, NARROW_BREAKPOINT};
 

@@ -53,13 +53,13 @@ impl Embed {
             let description = alt.strip_prefix(&self.title).unwrap_or(&alt);
             return vec![description.trim_start_matches([':', '：', ' ']).to_owned()];
         }
-        let lines = answer::lines(text, run.result().answer());
+        let lines = answer::format_lines(text, run.result().answer());
         let Some(compared) = run.compared() else {
             return lines;
         };
         let runs = [
             ("A", lines),
-            ("B", answer::lines(text, compared.result.answer())),
+            ("B", answer::format_lines(text, compared.result.answer())),
         ];
         Vec::from(runs.map(|(run, lines)| say!(text, InRun, run, text = lines.join(" · "))))
     }

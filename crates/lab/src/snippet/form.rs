@@ -1,6 +1,6 @@
 //! The author's choices in the Share dialog.
 
-use highwater_diagram::part::{FigurePart, NOT_IN_TREE, PartView, Parts};
+use highwater_diagram::part::{FigurePart, HIDDEN_IN_TREE, PartView, Parts};
 use highwater_diagram::view::Style;
 use highwater_i18n::Locale;
 
@@ -110,10 +110,12 @@ impl EmbedForm {
             FigureKind::Story | FigureKind::Charts | FigureKind::Table => {
                 FigureSpec::default().parts
             }
-            FigureKind::Messages => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
+            FigureKind::Messages => {
+                Parts::ALL.only(PartView::IN_SHOW_ATTRIBUTE, &[FigurePart::Requests])
+            }
             // A lesson is embedded as a page, but its saved picture shows the cluster view.
             FigureKind::Cluster | FigureKind::Step | FigureKind::Question | FigureKind::Lesson => {
-                Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Cluster])
+                Parts::ALL.only(PartView::IN_SHOW_ATTRIBUTE, &[FigurePart::Cluster])
             }
         };
         self.style = match kind {
@@ -154,7 +156,7 @@ impl EmbedForm {
     pub fn optional_parts(&self) -> Vec<FigurePart> {
         let (parts, is_run) = (self.figure.parts, self.has_diagram_options());
         let is_offered = |part: &FigurePart| match part.view() {
-            _ if parts.tree && NOT_IN_TREE.contains(part) => false,
+            _ if parts.tree && HIDDEN_IN_TREE.contains(part) => false,
             _ if *part == FigurePart::Offsets && parts.has(FigurePart::Lateness) => false,
             PartView::Timelines | PartView::Diagrams => false,
             PartView::Nodes => is_run && parts.has_any(&[PartView::Diagrams]),
@@ -163,7 +165,7 @@ impl EmbedForm {
             PartView::Table => self.kind == FigureKind::Table,
             PartView::Heading => !self.kind.is_lesson(),
         };
-        FigurePart::of(PartView::IN_HIDE)
+        FigurePart::of(PartView::IN_HIDE_ATTRIBUTE)
             .filter(is_offered)
             .collect()
     }

@@ -96,7 +96,7 @@ pub(super) fn relevant_toggles(session: &Session) -> Vec<(Toggle, Part)> {
             Some(AnswerDiff::new(result.answer(), &answer))
         }));
         let differs = |part: &Part| diffs.iter().any(|diff| diff.differs(*part));
-        AnswerDiff::BY_WEIGHT.into_iter().find(differs)
+        AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find(differs)
     };
     (Toggle::ALL.into_iter())
         .filter(|toggle| toggle.exists_in(settings))
@@ -113,7 +113,7 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     let relevant_toggles = relevant_toggles(session);
     let with =
         |part| (relevant_toggles.iter()).find(|found| found.0 != Toggle::Acks && found.1 == part);
-    let found = AnswerDiff::BY_WEIGHT.into_iter().find_map(with);
+    let found = AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find_map(with);
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 
@@ -127,7 +127,9 @@ pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
 /// Returns a `rows` attribute with one row for run A and one for run B. `None` if there is no run B, or if it has the
 /// same settings as A.
 pub(super) fn compared_rows(session: &Session) -> Option<String> {
-    let changed = session.compared()?.changed_settings(&session.result().script);
+    let changed = session
+        .compared()?
+        .changed_settings(&session.result().script);
     let row = |side: usize| {
         let pairs = changed
             .iter()

@@ -35,8 +35,10 @@ fn defaults_are_left_out() {
 fn the_widget_reads_back_every_choice() {
     let caption = "50% + \"m3\" & #4? %41 啊.";
     let embed = embed(Platform::Frame, |form| {
-        form.figure.parts =
-            Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Lag, FigurePart::Cluster]);
+        form.figure.parts = Parts::ALL.only(
+            PartView::IN_SHOW_ATTRIBUTE,
+            &[FigurePart::Lag, FigurePart::Cluster],
+        );
         (form.figure.heading, form.figure.answer) = (caption.into(), false);
         form.figure.controls.clear();
         (form.figure.question, form.figure.theme) = (
@@ -239,7 +241,7 @@ fn dev_to_gets_a_frame_only_from_netlify() {
 #[test]
 fn the_last_view_stays() {
     let mut figure = EmbedForm::new(Locale::En).figure;
-    FigurePart::of(PartView::IN_SHOW).for_each(|part| figure.set_part(part, false));
+    FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).for_each(|part| figure.set_part(part, false));
     assert_eq!(figure.attributes(), [("show", "visibility".to_owned())]);
     figure.set_part(FigurePart::Requests, true);
     assert_eq!(figure.attributes(), [("show", "messages".to_owned())]);

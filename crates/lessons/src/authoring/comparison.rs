@@ -56,7 +56,7 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
 
 /// Formats a setting as Markdown: as code if it has the form `name=value`, and otherwise as plain words.
 pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
-    let words = highwater_i18n::prevention::setting(text, name, value);
+    let words = highwater_i18n::prevention::setting_label(text, name, value);
     match words.contains('=') && !words.contains(' ') {
         true => format!("`{words}`"),
         false => words,
@@ -64,7 +64,12 @@ pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
 }
 
 /// Labels two compared runs: with their titles if both have one, or else with their values of the settings that differ.
-pub fn run_labels(titles: &Titles, show: &[String], runs: [&RunResult; 2], text: &Text) -> [String; 2] {
+pub fn run_labels(
+    titles: &Titles,
+    show: &[String],
+    runs: [&RunResult; 2],
+    text: &Text,
+) -> [String; 2] {
     [0, 1].map(|side| match titles.get(&show[side]) {
         Some(title) if show.iter().all(|name| titles.contains_key(name)) => {
             title.get(text.locale()).get_ref().clone()

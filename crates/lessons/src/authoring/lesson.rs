@@ -139,7 +139,12 @@ pub fn load_runs(
 }
 
 /// Loads the script of a `[runs]` entry such as `scenario.hw acks=1`, and applies the settings after the file name.
-fn script_for_run(root: &Path, slug: &str, run: &Expression, source: &mut Source) -> Option<Script> {
+fn script_for_run(
+    root: &Path,
+    slug: &str,
+    run: &Expression,
+    source: &mut Source,
+) -> Option<Script> {
     let mut words = run.get_ref().split_whitespace();
     let mut script = source.include(load_script(root, slug, words.next().unwrap_or_default()))?;
     for setting in words {

@@ -57,7 +57,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         ..link::View::default()
     });
     SvgFile {
-        figure: figure::steps(text, &steps, highlight, WIDTH),
+        figure: figure::draw_steps(text, &steps, highlight, WIDTH),
         title: &lesson.prose[&text.locale()].sections[index]
             .heading
             .replace('`', ""),

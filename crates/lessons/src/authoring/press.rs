@@ -4,7 +4,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
-use highwater_i18n::step::step_words;
+use highwater_i18n::step::describe_action;
 use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
 
@@ -86,13 +86,19 @@ impl ButtonPress {
 
     pub fn label(&self, text: &Text) -> String {
         match &self.button {
-            ButtonAction::Send(number) => say!(text, LessonPressSend, record = format!("m{number}")),
+            ButtonAction::Send(number) => {
+                say!(text, LessonPressSend, record = format!("m{number}"))
+            }
             ButtonAction::FailZone(zone) => say!(text, LessonPressZone, name = *zone),
             ButtonAction::CutPower(broker) => say!(text, LessonPressPower, broker = *broker),
             ButtonAction::CutAllPower => say!(text, LessonPressPowerAll),
             ButtonAction::Unplug(broker) => say!(text, LessonPressUnplug, broker = *broker),
             ButtonAction::Other(action) => {
-                say!(text, LessonPress, action = step_words(text, action, None))
+                say!(
+                    text,
+                    LessonPress,
+                    action = describe_action(text, action, None)
+                )
             }
         }
     }

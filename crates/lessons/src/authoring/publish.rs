@@ -16,7 +16,9 @@ use super::question::{AnswerKey, Pick, QuestionKind};
 use super::step::Step;
 use super::{comparison, narration, recap};
 use crate::clip::LessonClip;
-use crate::content::{self, Chapter, Entry, Link, Page, Prediction, RecapScope, QuestionSolution, TraceLine};
+use crate::content::{
+    self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
+};
 
 /// Settings that configure the simulator and do not exist in Kafka. A step's caption omits them.
 const SIMULATOR_SETTINGS: [&str; 14] = [

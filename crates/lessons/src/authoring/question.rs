@@ -211,12 +211,13 @@ fn candidate(pick: Pick, correct: bool, reasons: Vec<Reason>) -> Candidate {
 impl Builder<'_> {
     fn build(&self, table: &Spanned<Ask>, source: &mut Source) -> Option<BuiltQuestion> {
         let ask = table.get_ref();
-        let mut kind = |field: &Option<Expression>,
-                        build: fn(&Self, &str) -> Result<BuiltQuestion, Mismatch>| {
-            field
-                .as_ref()
-                .map(|field| source.take(field, build(self, field.get_ref())))
-        };
+        let mut kind =
+            |field: &Option<Expression>,
+             build: fn(&Self, &str) -> Result<BuiltQuestion, Mismatch>| {
+                field
+                    .as_ref()
+                    .map(|field| source.take(field, build(self, field.get_ref())))
+            };
         let kinds = [
             kind(&ask.offset, Self::offset),
             kind(&ask.record, Self::record),

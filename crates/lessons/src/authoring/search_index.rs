@@ -2,7 +2,7 @@
 
 use highwater_i18n::Text;
 use highwater_lab::recording::IndexEntry;
-use highwater_lab::search::{Document, DocumentKind, Index};
+use highwater_lab::search::{Document, DocumentKind, IndexFile};
 use highwater_lab::session::library;
 
 use crate::content::{Entry, Page};
@@ -12,7 +12,7 @@ const IGNORED_WORDS: &str = include_str!("../../../../search/ignored.txt");
 const KEYWORDS: &str = include_str!("../../../../search/keywords.txt");
 
 /// The search index of one language. `pages` must be in that language.
-pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> Index {
+pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> IndexFile {
     let english = Text::english();
     let scenarios = library::by_prominence().map(|entry| Document {
         kind: DocumentKind::Scenario,
@@ -32,10 +32,12 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
         body: String::new(),
     });
     let lessons = pages.iter().filter_map(lesson_document);
-    Index {
+    IndexFile {
         documents: scenarios.chain(lessons).chain(recordings).collect(),
         synonyms: non_comment_lines(SYNONYMS).map(str::to_owned).collect(),
-        ignored: non_comment_lines(IGNORED_WORDS).collect::<Vec<_>>().join(","),
+        ignored: non_comment_lines(IGNORED_WORDS)
+            .collect::<Vec<_>>()
+            .join(","),
     }
 }
 
@@ -57,7 +59,10 @@ fn lesson_document(page: &Page) -> Option<Document> {
             (&challenge.entry, parts.collect())
         }
     };
-    let parts: Vec<String> = parts.into_iter().map(|part| without_html_tags(part)).collect();
+    let parts: Vec<String> = parts
+        .into_iter()
+        .map(|part| without_html_tags(part))
+        .collect();
     Some(Document {
         kind: DocumentKind::Lesson,
         id: entry.slug.clone(),

@@ -88,7 +88,7 @@ impl Step {
             .ask
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
-        let mut spoilers = parse_part_names(hide, PartView::IN_CLUSTER, source);
+        let mut spoilers = parse_part_names(hide, PartView::IN_CLUSTER_VIEW, source);
         let printed = question.iter().flat_map(|question| question.printed_in);
         spoilers.extend(printed.copied());
         let views = resolve_views(spec, show.len() == 2, source);
@@ -195,7 +195,7 @@ fn parse_part_names(
 
 /// Returns the parts of the cluster view to show: the leader's log plus those in `names`, or all if `names` lists none.
 pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
-    let listed = parse_part_names(names, PartView::IN_CLUSTER, source);
+    let listed = parse_part_names(names, PartView::IN_CLUSTER_VIEW, source);
     let mut parts = if listed.is_empty() {
         Parts::ALL
     } else {

@@ -140,7 +140,10 @@ mod tests {
             (13_012, "13 s"),
             (9_960, "10 s"),
         ] {
-            assert_eq!(format_duration(Millis(time)), expected.replace(' ', "\u{a0}"));
+            assert_eq!(
+                format_duration(Millis(time)),
+                expected.replace(' ', "\u{a0}")
+            );
         }
     }
 }

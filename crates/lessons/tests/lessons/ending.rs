@@ -111,7 +111,10 @@ fn the_core_path_and_the_course_lead_to_their_recaps() {
             .unwrap();
         assert!(acks.contains("16\u{a0}ms"), "{acks}");
     }
-    assert_eq!(recap(RecapScope::Course).lessons.len(), lessons(&PAGES).count());
+    assert_eq!(
+        recap(RecapScope::Course).lessons.len(),
+        lessons(&PAGES).count()
+    );
     assert!(
         recap(RecapScope::Core)
             .lessons

@@ -4,12 +4,12 @@ use std::sync::LazyLock;
 
 use highwater_i18n::Locale::{self, En, Ko, Zh};
 use highwater_lab::recording::IndexEntry;
-use highwater_lab::search::{Document, DocumentKind, Search};
+use highwater_lab::search::{Document, DocumentKind, SearchIndex};
 use highwater_lessons::authoring::search_index;
 
 use super::COURSE;
 
-static SEARCHES: LazyLock<Vec<Search>> = LazyLock::new(|| {
+static SEARCHES: LazyLock<Vec<SearchIndex>> = LazyLock::new(|| {
     let recording = |id: &str, kafka: &str, title: &str| IndexEntry {
         id: id.to_owned(),
         kafka: kafka.to_owned(),
@@ -21,7 +21,7 @@ static SEARCHES: LazyLock<Vec<Search>> = LazyLock::new(|| {
     ];
     let texts = highwater_i18n::every_language();
     let index = |text| search_index(text, &COURSE.pages(text), &recordings);
-    texts.iter().map(index).map(Search::new).collect()
+    texts.iter().map(index).map(SearchIndex::new).collect()
 });
 
 fn name(document: &Document) -> String {

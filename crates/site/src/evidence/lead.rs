@@ -6,7 +6,7 @@ use highwater_core::scenario::trace::{Ack, LogEntry, Observation};
 use highwater_evidence::claim::release_sort_key;
 use highwater_evidence::history::{History, Moment, Replay};
 use highwater_i18n::arg::record_range;
-use highwater_i18n::step::step_words;
+use highwater_i18n::step::describe_action;
 use highwater_i18n::{Text, say};
 use leptos::prelude::*;
 use thousands::Separable;
@@ -96,7 +96,7 @@ fn describe_moment(text: &Text, history: &History, at: usize) -> String {
     let steps = moment
         .actions
         .iter()
-        .map(|action| step_words(text, action, None));
+        .map(|action| describe_action(text, action, None));
     say!(
         text,
         TimelineStep,

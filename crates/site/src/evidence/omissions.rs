@@ -10,7 +10,10 @@ use leptos::prelude::*;
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn OmissionsSection<'a>(replays: &'a [Replay], measured: &'a TestResults) -> impl IntoView + use<> {
+pub fn OmissionsSection<'a>(
+    replays: &'a [Replay],
+    measured: &'a TestResults,
+) -> impl IntoView + use<> {
     let text = use_text();
     let row = |source: String, reason: String, lang: Option<&'static str>, value: u64| {
         view! { <tr><th scope="row">{source}</th><td lang=lang>{reason}</td><NumberCell value /></tr> }

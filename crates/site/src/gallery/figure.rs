@@ -140,7 +140,7 @@ impl GalleryFigure {
     pub fn snippet_html(&self, text: &Text, root: &str) -> String {
         let embed = Embed::new(&self.session, text, root, self.form.clone());
         let embed = embed.with_gallery_picture(&self.id);
-        embed.described(&self.session, text).code()
+        embed.with_fallback_text(&self.session, text).code()
     }
 
     /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a blog column's.

@@ -66,7 +66,11 @@ impl Data {
     }
 
     /// Describes the loss of `records`, together with any lost records that were committed before the first step.
-    pub(super) fn from_lost_records(facts: Facts<'_>, records: Records, acknowledged: bool) -> Data {
+    pub(super) fn from_lost_records(
+        facts: Facts<'_>,
+        records: Records,
+        acknowledged: bool,
+    ) -> Data {
         let initial = facts.verdict.lost_initial_count();
         let first_initial = facts.verdict.lost_initial.first().map(|range| range.start);
         let has_initial = |log: &Log| {

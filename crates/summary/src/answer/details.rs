@@ -1,10 +1,10 @@
 //! Lists the findings of the full verdict: each problem with its causes, the most serious first.
 
 use super::failures::failed_send_findings;
-use super::record_problem::RecordProblem;
 use super::leader_changes::{is_handover, leader_lost_contact_findings};
 use super::loss::lossless_election_finding;
 use super::reason::cause_findings;
+use super::record_problem::RecordProblem;
 use super::service::ServiceDelays;
 use super::{Data, Part, notes};
 use crate::cause::Cause;
@@ -57,7 +57,10 @@ impl FullVerdict {
         title.extend(problems.next());
         let notes = lossless_election_finding(facts).into_iter();
         let mut details = Vec::new();
-        for finding in problems.chain(notes).chain(notes::informational_findings(facts, uneventful)) {
+        for finding in problems
+            .chain(notes)
+            .chain(notes::informational_findings(facts, uneventful))
+        {
             if !title.contains(&finding) && !details.contains(&finding) {
                 details.push(finding);
             }

@@ -60,8 +60,12 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
         .outages
         .iter()
         .filter(|outage| is_brief_leader_change(outage));
-    let (broker, at) =
-        brief.find_map(|outage| Some((leader_with_expired_session(facts, outage)?, outage.wait.start)))?;
+    let (broker, at) = brief.find_map(|outage| {
+        Some((
+            leader_with_expired_session(facts, outage)?,
+            outage.wait.start,
+        ))
+    })?;
     let (status, node) = (facts.index.at(at), Node::Broker(broker));
     let followers = facts
         .partition_at(at.since(Millis(1)))

@@ -98,7 +98,11 @@ fn explain_committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
 
 /// Finds why the record at `offset` was lost, searching backwards from the loss, which is the last of `events`. If the
 /// loss is a leader change, only the new leader's history is considered.
-fn explain_loss_at_offset(events: &[Event], offset: Offset, records: Records) -> Option<Vec<Finding>> {
+fn explain_loss_at_offset(
+    events: &[Event],
+    offset: Offset,
+    records: Records,
+) -> Option<Vec<Finding>> {
     let new_leader = match events.last()?.kind {
         EventKind::BecameLeader { broker, .. } => Some(broker),
         _ => None,

@@ -5,10 +5,10 @@ use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
 use super::failures::failed_send_findings;
-use super::record_problem::RecordProblem;
 use super::leader_changes::handover_finding;
 use super::loss::lossless_election_finding;
 use super::notes;
+use super::record_problem::RecordProblem;
 use super::service::ServiceDelays;
 use crate::cause::{Cause, WaitCause};
 use crate::facts::{Facts, NOTICEABLE};

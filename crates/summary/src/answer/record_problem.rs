@@ -89,7 +89,10 @@ fn uses_idempotence(facts: Facts<'_>) -> bool {
 
 fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.duplicated)?;
-    let (copies, idempotent) = (facts.most_copies_in_a_log(&records), uses_idempotence(facts));
+    let (copies, idempotent) = (
+        facts.most_copies_in_a_log(&records),
+        uses_idempotence(facts),
+    );
     let timeout = facts.settings().request_timeout;
     let wait = (facts.impact.record(records[0])).and_then(|write| write.ack.as_ref());
     let outlasted_timeout = wait.is_some_and(|wait| {
@@ -101,7 +104,10 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
             idempotence_off: facts.settings().rules.idempotence && !idempotent,
         },
     };
-    Some(RecordProblem::new(Data::Duplicated(records, copies), [cause]))
+    Some(RecordProblem::new(
+        Data::Duplicated(records, copies),
+        [cause],
+    ))
 }
 
 fn find_reordered_records(facts: Facts<'_>) -> Option<RecordProblem> {

@@ -87,7 +87,8 @@ impl<'a> ServiceDelays<'a> {
             longest_wait: wait.map(|wait| wait.period),
             limit: None,
         };
-        let late = (availability.wait_longer_than_stop().and(wait)).map(|wait| (wait.period, explain(wait)));
+        let late = (availability.wait_longer_than_stop().and(wait))
+            .map(|wait| (wait.period, explain(wait)));
         let stopped = stop.map(|stop| (stop.period, stop.causes.clone()));
         let limiting = stopped.as_ref().or(late.as_ref());
         availability.limit = limiting.and_then(|(_, causes)| causes.first()?.limit);

@@ -21,7 +21,9 @@ pub fn explain_send_to_former_leader(
     // A produce step can have its own timeout, and then the setting is not the cause.
     let setting = facts.settings().request_timeout;
     let limit = timeout
-        .filter(|event| recorded_duration(event, Quantity::RequestTimeout).is_none_or(|t| t == setting))
+        .filter(|event| {
+            recorded_duration(event, Quantity::RequestTimeout).is_none_or(|t| t == setting)
+        })
         .map(|_| Limit::new("request.timeout.ms", setting));
     let timed_out = timeout.is_some();
     Cause::WrongLeader { broker, timed_out }.limited_by(limit)

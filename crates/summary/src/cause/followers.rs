@@ -104,10 +104,15 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
 }
 
 /// The fetch wait or fetch back-off setting, if it delayed the follower until the second half of the interval.
-fn fetch_delaying_limit(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Option<Limit> {
+fn fetch_delaying_limit(
+    facts: Facts<'_>,
+    interval: &Interval,
+    follower: BrokerId,
+) -> Option<Limit> {
     let settings = facts.settings();
     let wait = Limit::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);
-    if wait.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Broker(follower)) {
+    if wait.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Broker(follower))
+    {
         return Some(wait);
     }
     let backoff = settings.replica_fetch_backoff;

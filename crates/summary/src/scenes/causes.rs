@@ -11,7 +11,13 @@ use crate::answer::Data;
 use crate::losses::loss_event;
 use crate::{Answer, Cause, Finding, Part, Severity, Summary};
 
-pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, summary: &Summary) {
+pub fn assign_roles(
+    scenes: &mut Scenes,
+    run: &Run,
+    verdict: &Verdict,
+    impact: &Impact,
+    summary: &Summary,
+) {
     let answer = &summary.answer;
     let mut mark = |event: EventId, role: Role| {
         let index = scenes

@@ -9,7 +9,9 @@ use highwater_core::sim::impact::{Blocker, OutageKind};
 use super::ServiceStop;
 use crate::cause::{Cause, HangingTransaction, explain_stopped_reads};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
-use crate::interval::{FOREVER, Gap, Interval, Period, remove_overlaps, intervals_of_waits, parts_outside};
+use crate::interval::{
+    FOREVER, Gap, Interval, Period, intervals_of_waits, parts_outside, remove_overlaps,
+};
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
 const FETCH_RESPONSE_MARGIN: Millis = Millis(1_000);
@@ -31,7 +33,9 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
         .map(|gap| ServiceStop::new(facts, gap, explain_stopped_reads))
         .collect();
     if let Some(mut hanging) = hanging_transaction_stop(facts, reads.last().copied()) {
-        while let Some(stop) = stops.pop_if(|stop| stop.period.end_or_forever() >= hanging.period.start) {
+        while let Some(stop) =
+            stops.pop_if(|stop| stop.period.end_or_forever() >= hanging.period.start)
+        {
             hanging.period.start = hanging.period.start.min(stop.period.start);
         }
         stops.push(hanging);
@@ -78,7 +82,10 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         })
         .collect();
     let deposed = (facts.index).spans(|status| Some(status.replaced.clone()));
-    let longest_normal_fetch = facts.settings().consumer_fetch_wait_max.plus(FETCH_RESPONSE_MARGIN);
+    let longest_normal_fetch = facts
+        .settings()
+        .consumer_fetch_wait_max
+        .plus(FETCH_RESPONSE_MARGIN);
     let mut waits = Vec::new();
     for (index, &(start, broker)) in requests.iter().enumerate() {
         let end = requests.get(index + 1).map(|(next, _)| *next);
@@ -100,7 +107,9 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
             }
             // A slow response without a fault during the request is due to an earlier fault, such as held messages,
             // unless the configured link latency is high enough to explain it.
-            None if is_late && facts.settings().link_latency < FETCH_RESPONSE_MARGIN => waits.push(request),
+            None if is_late && facts.settings().link_latency < FETCH_RESPONSE_MARGIN => {
+                waits.push(request)
+            }
             None if end.is_none() && is_consumer_stuck(facts, broker) => waits.push(request),
             None if let Some(replica) =
                 unresponsive_read_replica(facts).filter(|_| end.is_none()) =>

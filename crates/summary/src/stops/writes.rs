@@ -13,7 +13,9 @@ use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::index::ClusterStatus;
-use crate::interval::{FOREVER, Gap, Interval, Period, remove_overlaps, intervals_of_waits, overlay};
+use crate::interval::{
+    FOREVER, Gap, Interval, Period, intervals_of_waits, overlay, remove_overlaps,
+};
 
 pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let waits_for_isr = facts.uses_acks_all();
@@ -42,7 +44,10 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
             ..ServiceStop::new(facts, gap, explain)
         }
     };
-    gaps_counting_as_stops(facts, &writes).iter().map(stop).collect()
+    gaps_counting_as_stops(facts, &writes)
+        .iter()
+        .map(stop)
+        .collect()
 }
 
 /// The periods without an ack that count as service stops. The shorter a period, the stronger the evidence of an outage

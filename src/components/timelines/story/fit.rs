@@ -56,7 +56,11 @@ impl Folding {
                         return;
                     }
                     folded = match folded {
-                        0 => count_rows_to_fold(&story.folding_order(), &row_heights(&element), excess),
+                        0 => count_rows_to_fold(
+                            &story.folding_order(),
+                            &row_heights(&element),
+                            excess,
+                        ),
                         _ => folded + 1,
                     };
                     count.set(folded);

@@ -6,9 +6,9 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, Produce};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_diagram::part::{FigurePart, Parts};
-use highwater_i18n::step::step_words;
+use highwater_i18n::step::describe_action;
 use highwater_i18n::{Key, say};
-use highwater_lessons::challenge::{is_pointless, present};
+use highwater_lessons::challenge::{has_no_effect, present};
 use leptos::prelude::*;
 
 use super::state::Game;
@@ -37,7 +37,11 @@ impl AllowedMove {
             });
             let label = match button {
                 Some((_, key)) => text.fill(key, &[]),
-                None => say!(text, LessonPress, action = step_words(text, &action, None)),
+                None => say!(
+                    text,
+                    LessonPress,
+                    action = describe_action(text, &action, None)
+                ),
             };
             moves
                 .entry(button.map(|(node, _)| node))
@@ -88,7 +92,7 @@ pub fn ActionButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
         let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);
         let useful = moves
             .iter()
-            .filter(|each| !is_pointless(&each.action, &cluster));
+            .filter(|each| !has_no_effect(&each.action, &cluster));
         useful.cloned().collect::<Vec<_>>()
     });
     // Each button is keyed by its position from the right, so that Crash keeps the focus when it turns into Restart.

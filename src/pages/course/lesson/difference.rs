@@ -20,7 +20,7 @@ pub fn AnswerComparison(
     let has_ended = runs.iter().all(|run| run.end() <= shown);
     let result = |side: usize, letter: char| {
         let lines = parts.iter().map(|part| {
-            let words = answer::part(text, runs[side].answer(), *part);
+            let words = answer::format_part(text, runs[side].answer(), *part);
             let line = say!(text, AnswerLine, name = words.name, value = words.value);
             // A note describes the end of the run, so omit it while the figure shows an earlier instant.
             let note = has_ended.then(|| view! { " "<small>{words.note}</small> });

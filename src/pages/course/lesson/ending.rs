@@ -2,7 +2,7 @@
 
 use highwater_i18n::say;
 use highwater_lessons::address::ReturnPage;
-use highwater_lessons::content::Solution;
+use highwater_lessons::content::QuestionSolution;
 use highwater_lessons::progress::Grade;
 use leptos::prelude::*;
 
@@ -30,9 +30,9 @@ pub fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoVi
 }
 
 #[component]
-fn ResultRow(navigator: Navigator, solution: Solution) -> impl IntoView {
+fn ResultRow(navigator: Navigator, solution: QuestionSolution) -> impl IntoView {
     let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
-    let Solution {
+    let QuestionSolution {
         step,
         heading,
         prompt,
@@ -54,7 +54,7 @@ fn ResultRow(navigator: Navigator, solution: Solution) -> impl IntoView {
                 say!(text, LessonMissed),
                 Some(say!(text, LessonRetry)),
             ),
-            Grade::Open => (
+            Grade::Unanswered => (
                 "",
                 "○",
                 say!(text, LessonOpen),

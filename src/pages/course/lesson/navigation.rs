@@ -65,7 +65,7 @@ impl Navigator {
             return;
         }
         event.prevent_default();
-        let url = address::with_step(&location().search().unwrap_or_default(), step, retry);
+        let url = address::query_for_step(&location().search().unwrap_or_default(), step, retry);
         // A sandboxed frame may not change its URL. The step changes anyway.
         let _ = window()
             .history()

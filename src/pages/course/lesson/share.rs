@@ -35,7 +35,7 @@ pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
             ..EmbedForm::new(text.locale())
         };
         form.figure.heading = step.heading.replace('`', "");
-        form.choose(FigureKind::Step, &session);
+        form.choose_kind(FigureKind::Step, &session);
         Some(view! { <ShareDialog session form link on_close /> })
     };
     view! {

@@ -78,8 +78,8 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
             scroll::reveal(element);
         }
     });
-    let outcome =
-        (!IS_IN_BROWSER && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
+    let outcome = (!IS_IN_BROWSER && player.waiting.get_untracked())
+        .then(|| view! { <StaticOutcome figure /> });
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
     let stop_instant = match clip.pause == clip.outcome {
         true => player.lab.playhead.get_untracked(),

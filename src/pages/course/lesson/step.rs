@@ -57,9 +57,9 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         clip,
         number,
         waiting: unanswered.into(),
-        hw_guess: asked
-            .as_ref()
-            .and_then(|(prediction, answer)| answer.hw_guess_callback(prediction.hw_choices.clone())),
+        hw_guess: asked.as_ref().and_then(|(prediction, answer)| {
+            answer.hw_guess_callback(prediction.hw_choices.clone())
+        }),
     };
     let player = StepPlayer::new(
         clip,
@@ -74,7 +74,8 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         Some(_) => unanswered.get().then_some(CueTarget::Question),
         None => (!has_watch_button).then_some(CueTarget::Content),
     });
-    let ending = (number == lesson.steps.len()).then(|| view! { <ScoreSummary navigator finished /> });
+    let ending =
+        (number == lesson.steps.len()).then(|| view! { <ScoreSummary navigator finished /> });
     view! {
         <section
             class="lesson-step"

@@ -103,7 +103,7 @@ impl RowText {
                     .chain(b.map(|b| line(say!(text, AnswerReads), b))),
             ),
         };
-        let differences = |client| other_clients::differences(text, client, &run.run);
+        let differences = |client| other_clients::describe_differences(text, client, &run.run);
         Some(RowText {
             incident: row.incident,
             writes,
@@ -213,7 +213,7 @@ fn availability_cell(
         // reported as a delay of reads.
         answer.reads.longest_wait = None;
     }
-    let words = answer::part(text, &answer, part);
+    let words = answer::format_part(text, &answer, part);
     let mut cell = CellText::new(words.value, words.note, words.severity);
     if is_writes && run.answer.failed > 0 {
         // The number of failed sends is omitted, because it reflects the table's script and not an application's
@@ -221,7 +221,7 @@ fn availability_cell(
         cell.note = say!(text, WhatIfSendsFail);
     }
     if let Some(client) = client.filter(|client| *client != Client::Java)
-        && (is_client_timeout || is_writes && other_clients::spends_retries(client, &run.run))
+        && (is_client_timeout || is_writes && other_clients::would_use_up_retries(client, &run.run))
     {
         cell.value = say!(text, WhatIfDependsOnClient, name = client.name());
         (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
@@ -233,7 +233,7 @@ fn availability_cell(
 /// Describes a timeout. A new active controller restarts every session, so after a controller failover the text puts
 /// the election time before the session timeout.
 fn describe_timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
-    let words = headline::limit(text, &limit);
+    let words = headline::describe_limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
     match has_election && limit.setting == "broker.session.timeout.ms" {
@@ -247,7 +247,12 @@ fn describe_timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     }
 }
 
-fn simulated_notes(text: &Text, cluster: &Script, row: &WhatIfRow, run: &Simulated) -> Vec<NoteText> {
+fn simulated_notes(
+    text: &Text,
+    cluster: &Script,
+    row: &WhatIfRow,
+    run: &Simulated,
+) -> Vec<NoteText> {
     let mut notes = Vec::new();
     let mut add = |text, script: Option<&str>| {
         notes.push(NoteText {

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use highwater_i18n::say;
 
-use super::{Canvas, LINE_HEIGHT, PADDING, CONNECTION_Y_OFFSET, text_width};
+use super::{CONNECTION_Y_OFFSET, Canvas, LINE_HEIGHT, PADDING, text_width};
 use crate::cluster::{TreeBox, labels, tree_levels};
 
 /// The height of the gap between two levels of the tree, in which the arrows are drawn.
@@ -28,7 +28,10 @@ impl Canvas<'_> {
             .first()
             .map_or(middle, |(_, y)| *y);
         let start = bottom;
-        for (branch, (x, y)) in below.iter().zip(self.draw_level(&below, start + ARROW_HEIGHT)) {
+        for (branch, (x, y)) in below
+            .iter()
+            .zip(self.draw_level(&below, start + ARROW_HEIGHT))
+        {
             self.draw_arrow(branch, x, start + ARROW_HEIGHT, start);
             bottom = bottom.max(y);
         }

@@ -6,7 +6,7 @@ use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
 use crate::cluster::{Cell, ClusterSnapshot, Replica};
-use crate::marks::{LegendEntry, RecordMark, LegendSample};
+use crate::marks::{LegendEntry, LegendSample, RecordMark};
 use crate::part::{FigurePart, Parts};
 
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
@@ -159,7 +159,8 @@ pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
         .filter(|_| parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant())
         .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
     let notations = cells.clone().filter_map(notation).chain(epoch);
-    let marks = LegendEntry::for_record_marks(text, cells.filter_map(|cell| drawn_mark(cell, parts)));
+    let marks =
+        LegendEntry::for_record_marks(text, cells.filter_map(|cell| drawn_mark(cell, parts)));
     let notations = notations.map(|meaning| LegendEntry::new(LegendSample::Notation, meaning));
     LegendEntry::merge(marks.into_iter().chain(notations))
 }

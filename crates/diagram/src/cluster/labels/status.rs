@@ -17,7 +17,12 @@ use crate::cluster::{ClusterSnapshot, Records, Replica, SendState, Sent, Zone};
 use crate::part::{FigurePart, Parts};
 
 /// The labels next to a node's name.
-pub fn role_labels(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
+pub fn role_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    node: Node,
+    parts: Parts,
+) -> Vec<Label> {
     match node {
         Node::Broker(id) => broker_role_labels(text, snapshot, id, parts),
         Node::Controller => isr_and_elr_labels(text, snapshot, parts),
@@ -29,7 +34,12 @@ pub fn role_labels(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: P
 }
 
 /// Labels a broker as leader or follower, as a member of the ISR or ELR, and as a controller quorum voter.
-fn broker_role_labels(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Parts) -> Vec<Label> {
+fn broker_role_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    id: BrokerId,
+    parts: Parts,
+) -> Vec<Label> {
     let (partition, node) = (&snapshot.partition, Node::Broker(id));
     let mut labels = Vec::new();
     if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
@@ -82,7 +92,12 @@ fn voter_label(text: &Text, is_available: bool, is_active: bool) -> Label {
 }
 
 /// Labels for a node's current state.
-pub fn status_labels(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
+pub fn status_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    node: Node,
+    parts: Parts,
+) -> Vec<Label> {
     match node {
         Node::Producer => producer_status_labels(text, snapshot, parts),
         Node::Consumer => consumer_status_labels(text, snapshot, parts),

@@ -24,9 +24,20 @@ impl Deployment<'_> {
         if has_groups {
             self.read_node_groups(node);
         } else if count.is_none() && self.context.is(&BITNAMI_CHART_23) {
-            self.add_nodes(self.single_deployment_id(node), node, "", 1, BROKER_ONLY_ROLES);
+            self.add_nodes(
+                self.single_deployment_id(node),
+                node,
+                "",
+                1,
+                BROKER_ONLY_ROLES,
+            );
         } else {
-            self.add_pool(self.single_deployment_id(node), "", count, BROKER_ONLY_ROLES);
+            self.add_pool(
+                self.single_deployment_id(node),
+                "",
+                count,
+                BROKER_ONLY_ROLES,
+            );
         }
         for group in chart_groups(node) {
             let enabled = group.get("persistence/enabled");
@@ -78,12 +89,34 @@ impl Deployment<'_> {
         let controllers = node.get("controller/replicaCount");
         let brokers = node.get("broker/replicaCount");
         match controllers {
-            Some(_) => self.add_pool(self.single_deployment_id(node), "controller", controllers, roles),
-            None => self.add_nodes(self.single_deployment_id(node), node, "controller", 3, roles),
+            Some(_) => self.add_pool(
+                self.single_deployment_id(node),
+                "controller",
+                controllers,
+                roles,
+            ),
+            None => self.add_nodes(
+                self.single_deployment_id(node),
+                node,
+                "controller",
+                3,
+                roles,
+            ),
         }
         match brokers {
-            Some(_) => self.add_pool(self.single_deployment_id(node), "broker", brokers, BROKER_ONLY_ROLES),
-            None => self.add_nodes(self.single_deployment_id(node), node, "broker", 0, BROKER_ONLY_ROLES),
+            Some(_) => self.add_pool(
+                self.single_deployment_id(node),
+                "broker",
+                brokers,
+                BROKER_ONLY_ROLES,
+            ),
+            None => self.add_nodes(
+                self.single_deployment_id(node),
+                node,
+                "broker",
+                0,
+                BROKER_ONLY_ROLES,
+            ),
         }
 
         // A setting that only one group of nodes states leaves the other group at Kafka's default.

@@ -36,7 +36,12 @@ impl Deployment<'_> {
             }
             return;
         }
-        self.add_pool(self.single_deployment_id(node), "", count, BROKER_ONLY_ROLES);
+        self.add_pool(
+            self.single_deployment_id(node),
+            "",
+            count,
+            BROKER_ONLY_ROLES,
+        );
         self.read_release(version);
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));

@@ -6,7 +6,8 @@ use proptest::prelude::*;
 use super::*;
 
 fn shown(options: &WidgetOptions) -> String {
-    let parts = FigurePart::of(PartView::IN_SHOW).filter(|part| options.figure.parts.has(*part));
+    let parts =
+        FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).filter(|part| options.figure.parts.has(*part));
     Vec::from_iter(parts.map(FigurePart::name)).join(",")
 }
 

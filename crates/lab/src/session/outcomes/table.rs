@@ -3,7 +3,7 @@
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::{self, Answer, Part, Severity};
-use highwater_i18n::arg::isr_path;
+use highwater_i18n::arg::format_isr_history;
 use highwater_i18n::{Text, say};
 
 use super::{Outcomes, TableVariant};
@@ -15,7 +15,8 @@ const GRID_COLUMN_SHARE: u32 = 44;
 impl Outcomes {
     /// Builds the table's text, with the result columns that `drawn` selects. If it selects none, all four are shown.
     pub fn table(&self, text: &Text, drawn: Parts) -> OutcomeTable {
-        let words = |run: &Session, part| answer::cell(text, run.result.answer(), part);
+        let words =
+            |run: &Session, part| answer::format_table_cell(text, run.result.answer(), part);
         let is_alike = |part: &Part| {
             (self.runs.windows(2)).all(|pair| words(&pair[0], *part) == words(&pair[1], *part))
         };
@@ -111,7 +112,7 @@ impl Outcomes {
 
 /// Builds the cell that shows one part of a run's answer.
 fn part_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
-    let words = answer::cell(text, answer, part);
+    let words = answer::format_table_cell(text, answer, part);
     OutcomeCell {
         run,
         value: words.value,
@@ -133,7 +134,7 @@ fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Outcom
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())
         .filter(|part| *part != lead && (*part != Part::Copies || answer.copies.is_some()));
-    let other = |part| line(part, &answer::cell(text, answer, part).value);
+    let other = |part| line(part, &answer::format_table_cell(text, answer, part).value);
     cell.notes.extend(others.map(other));
     cell
 }
@@ -166,7 +167,7 @@ fn describe_isr(text: &Text, session: &Session) -> String {
     let isrs = index.spans(|status| Some(status.partition.isr.clone()));
     let smallest = (isrs.iter().map(|span| &span.value)).min_by_key(|isr| isr.len());
     let dip = smallest.filter(|isr| isr.len() < first.isr.len().min(last.isr.len()));
-    let isr = isr_path(
+    let isr = format_isr_history(
         [Some(&first.isr), dip, Some(&last.isr)]
             .into_iter()
             .flatten(),

@@ -10,7 +10,8 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Instant, Run, run, verdict};
 use highwater_diagram::cluster::{
-    Branch, COLUMNS, ClusterSnapshot, FlightState, LinkState, SendState, TimerKind, labels, tree,
+    COLUMNS, ClusterSnapshot, FlightState, LinkState, SendState, TimerKind, TreeBox, labels,
+    tree_levels,
 };
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::Parts;
@@ -23,12 +24,12 @@ fn simulate(script: &str) -> Run {
 }
 
 fn status(snapshot: &ClusterSnapshot, node: Node) -> Vec<String> {
-    let labels = labels::status(&Text::english(), snapshot, node, Parts::ALL);
+    let labels = labels::status_labels(&Text::english(), snapshot, node, Parts::ALL);
     labels.into_iter().map(|label| label.text).collect()
 }
 
 fn names(snapshot: &ClusterSnapshot, row: usize) -> String {
-    let cells = labels::cells(
+    let cells = labels::cell_labels(
         &Text::english(),
         snapshot,
         &snapshot.brokers[row],
@@ -200,11 +201,12 @@ fn messages_show_what_they_carry_and_idle_connections_what_they_are_for() {
         at(ms)
             .flights
             .iter()
-            .map(|flight| labels::flight(&Text::english(), flight, Parts::ALL).text)
+            .map(|flight| labels::flight_label(&Text::english(), flight, Parts::ALL).text)
             .collect()
     };
     let links = at(99).links.into_iter();
-    let links = Vec::from_iter(links.map(|link| (labels::link(&Text::english(), &link), link.to)));
+    let links =
+        Vec::from_iter(links.map(|link| (labels::link_label(&Text::english(), &link), link.to)));
     let leader = Node::Broker(BrokerId(1));
     assert_eq!(
         links,
@@ -264,7 +266,7 @@ fn a_crash_shows_the_timer_then_the_decision_then_the_new_leader() {
                 .filter(|event| !event.idle && event.at.0 > 0)
                 .map(|event| {
                     let snapshot = ClusterSnapshot::new(&run, run.after(event.id), COLUMNS);
-                    let roles = labels::roles(
+                    let roles = labels::role_labels(
                         &Text::english(),
                         &snapshot,
                         Node::Broker(BrokerId(2)),
@@ -410,7 +412,7 @@ fn long_logs_fold_around_every_marker() {
     let start = checked(&run, Instant::default());
     assert_eq!(start.brokers[0].cells.len() as u64, COLUMNS);
     assert_eq!(start.brokers[0].leo, Offset(1_239_742_830));
-    let cells = labels::cells(&Text::english(), &start, &start.brokers[1], Parts::ALL);
+    let cells = labels::cell_labels(&Text::english(), &start, &start.brokers[1], Parts::ALL);
     assert_eq!(names(&start, 1), "⋯ ⋯");
     assert_eq!([&cells[0].offset, &cells[1].offset], ["0–4", "5–6"]);
     assert!(cells[1].tooltip.ends_with(", leader epoch 0"));
@@ -473,8 +475,8 @@ fn the_tree_follows_the_leader() {
     let levels = |script: &str| {
         let run = simulate(script);
         let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
-        let levels = tree(&Text::english(), &snapshot, Parts::ALL.as_tree(3));
-        let branch = |branch: Branch| (branch.node, branch.arrow.map(|(state, _)| state));
+        let levels = tree_levels(&Text::english(), &snapshot, Parts::ALL.with_tree_layout(3));
+        let branch = |branch: TreeBox| (branch.node, branch.arrow.map(|(state, _)| state));
         levels.map(|level| Vec::from_iter(level.into_iter().map(branch)))
     };
     let (broker, open) = (|id| Some(Node::Broker(BrokerId(id))), Some(LinkState::Open));
@@ -492,7 +494,7 @@ fn the_tree_follows_the_leader() {
         leaderless.iter().all(|(_, arrow)| arrow.is_none()),
         "{leaderless:?}"
     );
-    assert_eq!(Parts::ALL.as_tree(4), Parts::ALL);
+    assert_eq!(Parts::ALL.with_tree_layout(4), Parts::ALL);
 }
 
 #[test]
@@ -519,7 +521,7 @@ fn only_the_records_of_an_open_transaction_are_marked() {
 
 #[test]
 fn in_the_tree_the_leader_says_whom_an_ack_waits_for() {
-    let parts = Parts::ALL.as_tree(3);
+    let parts = Parts::ALL.with_tree_layout(3);
     let words = |acks: &str, at: u64| {
         let steps = "at 0ms pause-fetch 3\nat 1s produce\nat 3s resume-fetch 3\nat 5s check";
         let run = simulate(&format!("set acks={acks}\n{steps}"));
@@ -527,7 +529,7 @@ fn in_the_tree_the_leader_says_whom_an_ack_waits_for() {
             at: Millis(at),
             position: 0,
         };
-        labels::describe(
+        labels::describe_cluster(
             &Text::english(),
             &ClusterSnapshot::new(&run, instant, COLUMNS),
             parts,

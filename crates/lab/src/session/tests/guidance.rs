@@ -40,8 +40,10 @@ fn the_remark_says_what_became_of_the_record() {
     let remark = |mut session: Session, name, value| {
         session.apply(set(name, value));
         match session.remark()? {
-            Remark::Prevented(harm, costs) => Some(prevention::prevented(&text, harm, costs)),
-            Remark::Record(change) => Some(prevention::record_change(&text, *change)),
+            Remark::Prevented(harm, costs) => {
+                Some(prevention::describe_prevented_harm(&text, harm, costs))
+            }
+            Remark::Record(change) => Some(prevention::describe_record_change(&text, *change)),
             Remark::NoEffect(note) => Some(text.fill(note.reason, &[])),
         }
     };

@@ -88,7 +88,7 @@ fn the_hw_scenarios_show_the_leos_that_decide_the_hw() {
     assert_eq!((leos, brokers[0].hw.0), (vec![6, 4, 5], 4));
 
     let old = snapshot(&Session::from_link("?scenario=hw-6-4-5&at=1700&v=1"));
-    let words = labels::describe(&Text::english(), &old, Parts::ALL);
+    let words = labels::describe_cluster(&Text::english(), &old, Parts::ALL);
     assert!(
         words.contains("leader sees LEO 4") && words.contains("leader sees LEO 5"),
         "{words}"

@@ -118,8 +118,9 @@ fn a_step_on_a_zone_is_one_scene() {
     );
     let RunResult { run, scenes, .. } = &**session.result();
     let index = session.result().index();
-    let title =
-        |scene| highwater_diagram::story::title(&Text::english(), run, index, scene, run.end());
+    let title = |scene| {
+        highwater_diagram::story::scene_title(&Text::english(), run, index, scene, run.end())
+    };
     assert_eq!(
         Vec::from_iter(scenes.all().iter().map(title))[..4],
         [

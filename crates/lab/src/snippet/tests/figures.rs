@@ -67,7 +67,9 @@ fn a_cluster_shows_the_marked_moment_unless_the_user_chose_another() {
         "{alt}"
     );
     // The end is the lab's default, which its links omit. A widget would go to the marked moment instead.
-    let (last, _) = kind::playhead_choices(&text, &session).pop().expect("a scene");
+    let (last, _) = kind::playhead_choices(&text, &session)
+        .pop()
+        .expect("a scene");
     let mut form = embed.form;
     form.playhead = Some(last);
     let url = Embed::new(&session, &text, SITE, form).frame_url();
@@ -163,7 +165,7 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
         }
         assert_eq!(draw(&form), whole);
     }
-    for part in FigurePart::of(PartView::IN_HIDE) {
+    for part in FigurePart::of(PartView::IN_HIDE_ATTRIBUTE) {
         assert!(offered.contains(&part), "{part:?}");
     }
 }
