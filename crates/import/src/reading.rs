@@ -19,6 +19,8 @@ use crate::software::Software;
 
 /// The most warnings of one kind that are kept. More would tell the user nothing new.
 const MAX_WARNINGS: usize = 1_000;
+/// Text counts as one extra value per this many bytes, because every reference to it reads it again.
+pub(crate) const BYTES_PER_VALUE: usize = 32;
 
 /// A supported format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

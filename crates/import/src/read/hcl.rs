@@ -15,7 +15,7 @@ use super::line::{Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
 use crate::limit::InputLimit;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
+use crate::reading::{BYTES_PER_VALUE, Format, Reading};
 
 const BLOCK_STARTS: [&str; 7] = [
     "resource \"",
@@ -145,7 +145,7 @@ impl Converter<'_> {
             .and_then(|span| text.get(span))
             .unwrap_or_default()
             .trim();
-        self.reading.values += 1 + source.len() / 32;
+        self.reading.values += 1 + source.len() / BYTES_PER_VALUE;
         let value = match expression {
             Expression::Null(_) | Expression::Bool(_) | Expression::Number(_) => {
                 Value::Scalar(source.into())

@@ -9,12 +9,10 @@ use saphyr_parser::{Event, Input, Parser, ScalarStyle, Span};
 
 use crate::limit::InputLimit;
 use crate::read::tree::{EXPRESSION, Node, Value};
-use crate::reading::Reading;
+use crate::reading::{BYTES_PER_VALUE, Reading};
 
 /// Deeper nesting counts as a syntax error, which bounds the recursion.
 const MAX_DEPTH: usize = 40;
-/// A string counts as one extra value per this many bytes, because every alias of it is read again.
-const BYTES_PER_VALUE: usize = 32;
 
 pub struct ParsedYaml {
     pub root: Option<Node>,
