@@ -273,8 +273,8 @@ fn find_emptied_elr(history: &History) -> Option<EmptiedElr> {
             .all(|moment| moment.state.leader == Some(None));
         let members: BTreeSet<BrokerId> =
             before.state.elr.iter().flat_map(|elr| elr.iter()).collect();
-        let left = after.state.elr.as_ref()?.iter().next();
-        if !changed || !is_leaderless || members.is_empty() || left.is_some() {
+        let is_emptied = (after.state.elr.as_ref()).is_some_and(|elr| elr.iter().next().is_none());
+        if !changed || !is_leaderless || members.is_empty() || !is_emptied {
             continue;
         }
         let mut back = BTreeSet::new();
