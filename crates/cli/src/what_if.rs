@@ -121,7 +121,7 @@ impl FinishedTable {
     fn caveats(&self) -> Vec<String> {
         let ladder = &self.report.ladder;
         let mut caveats = words::caveats(&self.text, &self.cluster, &self.rows, ladder);
-        caveats.extend((!ladder.unacknowledged).then(|| ladder_words::bounds(&self.text)));
+        caveats.extend((!ladder.unacknowledged).then(|| ladder_words::describe_bounds(&self.text)));
         caveats
     }
 
