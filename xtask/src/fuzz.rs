@@ -51,6 +51,15 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     .run()?)
 }
 
+/// Type-checks the fuzz targets, which the workspace's lints do not reach.
+pub fn check_targets(sh: &Shell) -> Result<()> {
+    Ok(cmd!(
+        sh,
+        "cargo check --quiet --locked --manifest-path tools/fuzz/Cargo.toml --target-dir target"
+    )
+    .run()?)
+}
+
 fn fuzz_parser(sh: &Shell, target: &str, longest: &str, executions: &str) -> Result<()> {
     let _dir = sh.push_dir("tools/fuzz");
     let pin = sh.read_file("rust-toolchain.toml")?;

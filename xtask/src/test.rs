@@ -8,7 +8,7 @@ use xshell::{Shell, cmd};
 
 use crate::report::{Counts, TestReport};
 use crate::tools::{self, WASM_TARGET};
-use crate::{browser, build, evidence, library, package, paths};
+use crate::{browser, build, evidence, fuzz, library, package, paths};
 
 #[derive(Args)]
 pub struct Options {
@@ -122,6 +122,7 @@ fn run_native_tests(sh: &Shell, report: &mut TestReport, full: bool) {
     if full {
         evidence::run_full_suites(sh, report);
         report.check("API compatibility", || library::check_api(sh));
+        report.check("fuzz targets", || fuzz::check_targets(sh));
         report.tests("core as a git dependency", || {
             library::test_as_dependency(sh)
         });
