@@ -10,12 +10,12 @@ use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
-/// The commit that relative budgets refer to.
+/// The commit whose measurements are the baseline for `TimesBaseline` budgets.
 const BASELINE_COMMIT: &str = "bd2b9009";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
-/// The budget of a figure that must not get worse. The margin allows for noise.
+/// The budget of a measurement that must not get worse than the baseline. The 10% margin allows for noise.
 const NO_WORSE: Budget = TimesBaseline(1.1);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_WORSE);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_WORSE);
@@ -141,7 +141,8 @@ fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Uses the `fuzz` profile, which is the same in the baseline and the current checkout: optimized, with overflow checks.
+/// Returns the command that benchmarks the core in `checkout`. It uses the `fuzz` profile (optimized, with overflow
+/// checks), which is the same in the baseline and the current checkout.
 fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     let manifest = checkout.join("core/Cargo.toml");
     cmd!(
@@ -151,7 +152,7 @@ fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     .env_remove("CARGO_TARGET_DIR")
 }
 
-/// One round of the browser benchmarks on a built site.
+/// Returns the command that runs one round of the browser benchmarks on a built site.
 fn page_benchmark_command<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
     Ok(browser::node(sh, site)?.arg("e2e/bench/run.js"))
 }

@@ -13,7 +13,7 @@ use anyhow::{Context, Result, ensure};
 
 const BINDGEN_NAME: &str = "wasm-bindgen";
 /// The environment variable that holds the path of the real wasm-bindgen.
-pub const REAL_PROGRAM_VARIABLE: &str = "HIGHWATER_WASM_BINDGEN";
+pub const REAL_BINDGEN_VARIABLE: &str = "HIGHWATER_WASM_BINDGEN";
 
 /// Copies this program into `folder` under wasm-bindgen's name.
 pub fn install(folder: &Path) -> Result<()> {
@@ -26,9 +26,9 @@ pub fn install(folder: &Path) -> Result<()> {
 }
 
 /// The path of the real wasm-bindgen, if this process is the copy that [`install`] made.
-pub fn real_program() -> Option<PathBuf> {
+pub fn real_bindgen_path() -> Option<PathBuf> {
     let is_copy = env::current_exe().ok()?.file_stem()? == BINDGEN_NAME;
-    env::var_os(REAL_PROGRAM_VARIABLE)
+    env::var_os(REAL_BINDGEN_VARIABLE)
         .filter(|_| is_copy)
         .map(PathBuf::from)
 }
@@ -57,7 +57,7 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     Ok(())
 }
 
-/// The module that wasm-bindgen reads, and the one that it writes.
+/// Returns the paths of the wasm modules that wasm-bindgen reads and writes when called with `arguments`.
 fn input_and_output_paths(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
     let words = || arguments.iter().filter_map(|word| word.to_str());
     let value = |flag| words().find_map(|word| word.strip_prefix(flag));

@@ -11,12 +11,13 @@ use xshell::{Shell, cmd};
 use crate::phases::Phases;
 use crate::tools::{self, Trunk, WASM_TARGET};
 
-/// Trunk's minifier cannot parse the `export { … as default }` of wasm-bindgen's scripts and copies them unchanged.
-/// Trunk has no option to exempt them, so this one warning is left out of its output.
+/// A Trunk warning that is filtered from the build output. Trunk's minifier cannot parse the `export { … as default }`
+/// of wasm-bindgen's scripts, so it copies them unchanged; no option exempts them.
 const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
-/// Appends `--cfg=erase_components` to any rustflags variable that is set, because it overrides `.cargo/config.toml`.
+/// Appends `--cfg=erase_components` to any rustflags variable that is set, because such a variable overrides the flags
+/// in `.cargo/config.toml`.
 pub fn extend_rustflags(sh: &Shell) {
     for (variable, separator) in [("RUSTFLAGS", " "), ("CARGO_ENCODED_RUSTFLAGS", "\x1f")] {
         if let Ok(flags) = sh.var(variable) {

@@ -23,7 +23,7 @@ const SETTINGS: [(usize, usize); 10] = [
     (5, 3),
 ];
 
-/// Times the `highwater` binary at this path, and returns the results as `name: value` lines.
+/// Times `highwater import` on generated topics, using the binary at `highwater`. Returns `name: value` lines.
 pub fn measure(sh: &Shell, highwater: &Path) -> Result<String> {
     let input: String = (0..TOPICS).map(describe).collect();
     let time = |options: &[&str]| -> Result<u128> {

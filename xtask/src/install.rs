@@ -90,7 +90,8 @@ impl Tool<'_> {
         )
     }
 
-    /// Downloads only from the tool's own releases, not from binstall's third-party builds.
+    /// Returns the `cargo binstall` command, if binstall is on PATH. It downloads only from the tool's own releases,
+    /// not from third-party builds.
     fn binstall_command<'s>(&self, sh: &'s Shell, root: &Path) -> Option<Cmd<'s>> {
         let (package, version) = (self.package, self.version);
         let binstall = find_on_path(sh, "cargo-binstall").next()?;

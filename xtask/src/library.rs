@@ -27,7 +27,7 @@ pub fn check_docs(sh: &Shell) -> Result<()> {
 
 /// Runs the released programs in a crate outside the checkout that depends on the last commit through git.
 pub fn test_as_dependency(sh: &Shell) -> Result<Counts> {
-    // These versions differ from our lock file, so the build fails if the core's version ranges are too narrow.
+    // The pinned versions differ from `Cargo.lock`, so the build fails if the core's version ranges are too narrow.
     let manifest = format!(
         r#"[package]
 name = "dependent"

@@ -89,7 +89,7 @@ struct Forwarded {
 }
 
 fn main() -> ExitCode {
-    let result = match bindgen_cache::real_program() {
+    let result = match bindgen_cache::real_bindgen_path() {
         Some(program) => bindgen_cache::run(&program, &Vec::from_iter(std::env::args_os().skip(1))),
         None => run(Command::parse()),
     };

@@ -41,7 +41,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
 /// Runs `trunk serve`, leaving the release build in `dist/` alone.
 pub fn watch(sh: &Shell, port: &Port, page: &str) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
-    let trunk = Trunk::for_watching(sh)?;
+    let trunk = Trunk::find_or_install_for_watch(sh)?;
     let port = server::listen(port.port)?.local_addr()?.port().to_string();
     println!("Highwater is at http://127.0.0.1:{port}/{page} once it is built (Ctrl-C stops it)");
     Ok(trunk

@@ -14,7 +14,7 @@ pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const TRUNK_VERSION: &str = "0.21.14";
 const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 
-/// Trunk and the wasm-bindgen that matches `Cargo.lock`.
+/// The Trunk program, and the wasm-bindgen that matches `Cargo.lock`.
 pub struct Trunk {
     program: PathBuf,
     bindgen: PathBuf,
@@ -23,26 +23,27 @@ pub struct Trunk {
 }
 
 impl Trunk {
-    /// The tools for a single build.
+    /// Finds or installs Trunk and wasm-bindgen for a single build.
     pub fn find_or_install(sh: &Shell) -> Result<Trunk> {
-        Trunk::with_bindgen(sh, false)
+        Trunk::find_or_install_with_bindgen(sh, false)
     }
 
-    /// The tools for `--watch`, with an optimized, cached wasm-bindgen. Its speed matters more than its install time.
-    pub fn for_watching(sh: &Shell) -> Result<Trunk> {
-        let trunk = Trunk::with_bindgen(sh, true)?;
+    /// Finds or installs Trunk and wasm-bindgen for `--watch`. Rebuild speed matters more than install time there, so
+    /// wasm-bindgen is optimized and skips unchanged modules.
+    pub fn find_or_install_for_watch(sh: &Shell) -> Result<Trunk> {
+        let trunk = Trunk::find_or_install_with_bindgen(sh, true)?;
         let folder = paths::target().join("watch-tools");
         bindgen_cache::install(&folder)?;
         let path = prepend_to_path(sh, folder)?;
         Ok(Trunk { path, ..trunk })
     }
 
-    fn with_bindgen(sh: &Shell, optimized: bool) -> Result<Trunk> {
+    fn find_or_install_with_bindgen(sh: &Shell, optimized: bool) -> Result<Trunk> {
         let id = cmd!(sh, "cargo pkgid --locked wasm-bindgen").read()?;
         let (_, version) = id
             .rsplit_once('@')
             .context("Cargo.lock has no wasm-bindgen version")?;
-        // Neither tool needs its default features, which are TLS and an update check.
+        // Neither Trunk nor wasm-bindgen needs its default features, which are TLS and an update check.
         let tool = |package, program, version, optimized| Tool {
             package,
             program,
@@ -65,7 +66,7 @@ impl Trunk {
         sh.cmd(&self.program)
             .arg("--skip-version-check")
             .env("PATH", &self.path)
-            .env(bindgen_cache::REAL_PROGRAM_VARIABLE, &self.bindgen)
+            .env(bindgen_cache::REAL_BINDGEN_VARIABLE, &self.bindgen)
             // Trunk rejects the usual NO_COLOR=1.
             .env_remove("NO_COLOR")
     }

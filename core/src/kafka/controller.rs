@@ -115,7 +115,7 @@ struct Step<'a, S> {
     /// A broker whose disk was replaced. It cannot be elected, because the partition's metadata still refers to the log
     /// directory on the old disk.
     new_disk: Option<BrokerId>,
-    /// Whether a controller exists. With ZooKeeper it runs on a broker, so there is none while all brokers have failed.
+    /// Whether a controller exists. False only with ZooKeeper, while no broker can act as the controller.
     has_controller: bool,
 }
 

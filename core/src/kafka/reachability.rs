@@ -14,7 +14,7 @@ pub(crate) struct Reachability {
     pub cut: BrokerSet,
     /// The brokers whose connections stay open but deliver no response.
     pub silent: BrokerSet,
-    /// The silent brokers that do not even accept a new connection.
+    /// The brokers whose packets are all dropped, so that even a new connection hangs.
     pub blackholed: BrokerSet,
     /// The blackholed broker that the client is connecting to, and the time at which that attempt times out.
     pub connecting: Option<(BrokerId, Millis)>,

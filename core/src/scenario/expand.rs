@@ -16,8 +16,8 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// The maximum number of times that a script is simulated during parsing to learn the voters' state. After that, every
-/// step is assumed to succeed.
+/// The maximum number of times that a script is simulated during parsing to learn the voters' state. Beyond this limit,
+/// every step is assumed to succeed.
 const MAX_TRIAL_RUNS: u32 = 32;
 
 /// Expands a script's step lines in order, and tracks their effect on the controller quorum.
@@ -37,10 +37,11 @@ pub(super) struct Expander {
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The brokers whose last `start` or `stop` has not been confirmed by a trial run. Only voters are checked.
+    /// The brokers for which no simulation has yet confirmed that their last `start` or `stop` took effect. Only voters
+    /// are ever confirmed.
     unconfirmed: BrokerSet,
-    /// The previous active controller, if it still runs but is silent or cut off. It may return before the election
-    /// ends.
+    /// The previous active controller, after a failover. It becomes active again if it is only unresponsive or cut off,
+    /// and returns before the election ends.
     previous_active: Option<Host>,
     trial_run_count: u32,
     actions: Vec<Action>,
@@ -75,7 +76,7 @@ impl Expander {
         std::mem::take(&mut self.actions)
     }
 
-    /// Returns a bit mask of the voters that are down, unresponsive or cut off from the majority.
+    /// Returns a bit mask, by voter index, of the voters that are down, unresponsive or cut off from the majority.
     pub fn failed_voters(&self) -> u16 {
         let majority = self.quorum.majority();
         let has_failed = |voter| {
@@ -230,7 +231,7 @@ impl Expander {
             return self.actions.push(action);
         }
         match &mut action {
-            // `sync_controller_with_quorum` turns these into actions, if the voters allow it.
+            // `sync_controller_with_quorum` adds the controller's kill or start later, depending on the voters' state.
             Action::KillController => return self.is_killed_by_script = true,
             Action::StartController => return self.is_killed_by_script = false,
             Action::CutController(broker)
@@ -368,8 +369,8 @@ impl Expander {
         Some(run.at(Instant::end_of(at)))
     }
 
-    /// Simulates the script up to `when`, to learn which voters run. A `start` can fail: a node exits if it cannot
-    /// register within a minute, and cannot start while it is shutting down.
+    /// With KRaft, simulates the script up to `when` to learn which voters are running. A `start` can fail: a node
+    /// exits if it cannot register within a minute, and cannot start while it is shutting down.
     fn confirm_voter_states(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
         let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));

@@ -52,16 +52,16 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
         File::Scenario(scenario) => *scenario,
         File::Trace(trace) => trace.scenario(),
     });
-    script.setup.client = read_client_setting(&repair(&text));
+    script.setup.client = client_library_from_json(&repair(&text));
     Ok(script)
 }
 
-fn read_client_setting(text: &str) -> Option<Client> {
+fn client_library_from_json(text: &str) -> Option<Client> {
     let root: serde_json::Value = serde_json::from_str(text).ok()?;
     let settings = root.get("settings")?.as_object()?;
     let (_, id) = settings
         .iter()
-        .find(|(name, _)| names::is_client_setting(name))?;
+        .find(|(name, _)| names::is_client_library_setting(name))?;
     Client::from_id(&normalize::keyword(id.as_str()?))
 }
 

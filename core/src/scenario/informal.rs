@@ -353,7 +353,7 @@ fn without_broker_prefix(value: &str) -> &str {
         .unwrap_or(value)
 }
 
-/// The text after `zone:`, which may be in any letter case.
+/// Returns the text after the prefix `zone:`. The prefix may be in any letter case.
 fn zone_name(item: &str) -> Option<&str> {
     let (prefix, name) = item.split_at_checked(ZONE_PREFIX.len())?;
     prefix.eq_ignore_ascii_case(ZONE_PREFIX).then_some(name)

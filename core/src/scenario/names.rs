@@ -260,7 +260,7 @@ pub fn find(name: &str) -> Option<&'static Setting> {
 /// Whether a name is that of a setting, modelled or not.
 pub(super) fn is_known(name: &str) -> bool {
     find(name).is_some()
-        || is_client_setting(name)
+        || is_client_library_setting(name)
         || is_voters_setting(name)
         || unmodelled::find(name).is_some()
 }
@@ -269,7 +269,7 @@ pub(super) fn is_voters_setting(name: &str) -> bool {
     name.eq_ignore_ascii_case(VOTERS)
 }
 
-pub(super) fn is_client_setting(name: &str) -> bool {
+pub(super) fn is_client_library_setting(name: &str) -> bool {
     matches!(setting_name(name).as_str(), CLIENT | "client.defaults")
 }
 
@@ -277,7 +277,7 @@ pub(super) fn is_client_setting(name: &str) -> bool {
 /// version-dependent rule, but keeps a non-default `rule.controller`. If this changes the defaults of other settings,
 /// those that still have their old default take the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
-    if is_client_setting(name) {
+    if is_client_library_setting(name) {
         return set_client(settings, value);
     }
     let setting = find(name).ok_or_else(|| unknown_setting(name))?;
@@ -349,7 +349,7 @@ fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
 /// a position.
 fn rank(name: &str) -> Option<usize> {
     let position = |name| ALL.iter().position(|setting| setting.name == name);
-    if is_client_setting(name) {
+    if is_client_library_setting(name) {
         // `client` must be applied after `kafka.version` and before the producer's settings. The position of
         // `replication.factor` in `ALL` is between them, and is free because that setting is ranked as `replicas`.
         return position("replication.factor");
@@ -399,11 +399,12 @@ pub fn get(settings: &Settings, name: &str) -> Option<String> {
 /// The settings that differ from the defaults of their version, in canonical order.
 pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     let client = implicit_idempotence_client(settings, &settings.baseline());
-    entries_with_client(settings, client)
+    entries_with_client_library(settings, client)
 }
 
-/// Like [`entries`], but includes a `client` entry and compares the producer's settings with that client's defaults.
-pub(super) fn entries_with_client(
+/// Like [`entries`], but names the client library in a `client` entry and compares the producer's settings with that
+/// library's defaults.
+pub(super) fn entries_with_client_library(
     settings: &Settings,
     client: Option<Client>,
 ) -> Vec<(&'static str, String)> {

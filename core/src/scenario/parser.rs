@@ -166,7 +166,7 @@ fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
 }
 
 /// Parses a valid script again, with `setup` in place of its own settings. Does not validate the result.
-pub(super) fn expand_again(source: &Arc<str>, setup: Setup) -> Result<Script, Vec<ScriptError>> {
+pub(super) fn reparse_with_setup(source: &Arc<str>, setup: Setup) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
     parser.parsed.scenario.settings = setup.settings.clone();
     parser.setup = setup;
@@ -196,7 +196,7 @@ struct Parser {
     setup: Setup,
     /// Whether a setting is invalid. The zones are then unknown, so errors about them are suppressed.
     has_invalid_setting: bool,
-    /// The expander, which is created at the first step because it needs the start section.
+    /// Expands step lines into actions. It is created at the first step, because it needs the script's start section.
     expander: Option<Expander>,
     statements: Vec<Statement>,
     mentions_zones: bool,

@@ -14,7 +14,7 @@ use crate::kafka::settings::Settings;
 /// The prefix of a zone's name in a list of brokers or voters.
 pub(super) const ZONE_PREFIX: &str = "zone:";
 
-/// Marks the active controller in the `voters` setting, as in `1:active,2,3`.
+/// The suffix that marks the active controller in the `voters` setting, as in `1:active,2,3`.
 const ACTIVE_SUFFIX: &str = ":active";
 
 /// A member of the controller quorum, or of the ZooKeeper ensemble.
@@ -36,7 +36,7 @@ impl fmt::Display for Voter {
     }
 }
 
-/// The zone of each broker, and the voters.
+/// The zone of each broker, and the members of the controller quorum (voters).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Placement {
     pub(super) brokers: Vec<BrokerId>,
@@ -232,7 +232,7 @@ fn suggest_voter(item: &str) -> Option<String> {
 }
 
 /// Leaks a zone's name, because [`Expected::Words`] holds static strings and that public enum cannot gain a variant.
-/// Only errors call this, and the number of leaked names is limited.
+/// Used only to build errors. Returns a placeholder once `MAX_WORDS` names have been leaked.
 fn intern(word: String) -> &'static str {
     const MAX_WORDS: usize = 4_096;
     static WORDS: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());

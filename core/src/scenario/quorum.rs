@@ -60,7 +60,7 @@ impl Quorum {
         &self.voters
     }
 
-    /// Applies an action to `host`, instead of the broker that the action names.
+    /// Records the effect of a fault or repair on `host`, which takes the place of the broker that `action` names.
     pub fn apply(&mut self, action: &Action, host: Host) {
         match action {
             // A frozen process does not react to SIGTERM.
@@ -148,8 +148,8 @@ impl Quorum {
                 .any(|place| self.has_connected_group(peers[place], &peers[place + 1..], size - 1))
     }
 
-    /// Replaces an active controller that is outside the majority by the next voter that is inside it. Returns the
-    /// controller that was replaced.
+    /// Replaces an active controller that is outside `majority` by the next voter inside it, and returns the replaced
+    /// one. Does nothing if `majority` is empty.
     pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
@@ -168,7 +168,7 @@ impl Quorum {
     }
 }
 
-/// The broker whose process or links an action changes.
+/// The broker whose process, or whose links to other brokers, an action changes. For a single link, its first end.
 pub(super) fn affected_broker(action: &Action) -> Option<BrokerId> {
     match *action {
         Action::Stop(broker)

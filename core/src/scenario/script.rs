@@ -36,17 +36,17 @@ pub struct Script {
     pub(super) mentions_zones: bool,
 }
 
-/// One step as it was written. A `repeat` line has one for each repetition.
+/// One script step as it was written, before expansion. A `repeat` line has one statement for each repetition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Statement {
-    /// When the first of its steps runs.
+    /// When the statement's first expanded step runs.
     pub when: When,
     /// The action and its arguments, such as `kill zone:a`.
     pub action: Arc<str>,
-    /// The line in the script, from 1.
+    /// The statement's line number in the script, counted from 1.
     pub line: u32,
-    /// The indices of the steps that it expands to. Never empty.
+    /// The indices of the scenario steps that the statement expands to. Never empty.
     pub steps: Range<usize>,
     pub(super) failed_voters: u16,
     pub(super) active_voter: Option<usize>,
@@ -65,7 +65,7 @@ pub enum StepOrigin<'a> {
     /// The step is part of a statement that acts on one whole zone.
     #[non_exhaustive]
     Zone {
-        /// The zone's name.
+        /// The zone's name, without the `zone:` prefix.
         name: &'a str,
         /// The statement's action. Its broker id is a placeholder.
         action: &'a Action,
@@ -107,8 +107,8 @@ impl Statement {
         (!zone.contains(',')).then_some((verb, zone))
     }
 
-    /// Returns the origin of the statement's steps. It does not apply to steps added for the quorum; see
-    /// [`Script::origin_of`].
+    /// Returns whether the statement's steps were written out or come from a zone. Never returns
+    /// [`StepOrigin::Quorum`]; use [`Script::origin_of`] to identify those steps.
     pub fn origin(&self) -> StepOrigin<'_> {
         match (self.zone_action(), &self.on_zone) {
             (Some((_, name)), Some(action)) => StepOrigin::Zone { name, action },
@@ -133,7 +133,7 @@ impl Script {
         &self.setup.settings
     }
 
-    /// The zones and voters.
+    /// The zone of each broker, and the members of the controller quorum.
     pub fn placement(&self) -> &Placement {
         &self.setup.placement
     }
@@ -143,7 +143,7 @@ impl Script {
         self.setup.client
     }
 
-    /// The steps as they were written.
+    /// The script's steps as they were written, before zones and shorthand were expanded.
     pub fn statements(&self) -> &[Statement] {
         &self.statements
     }
@@ -185,7 +185,7 @@ impl Script {
         if names::is_voters_setting(name) {
             return Some(self.placement().print_voters());
         }
-        if names::is_client_setting(name) {
+        if names::is_client_library_setting(name) {
             return self.client().map(|client| client.id().to_owned());
         }
         names::get(self.settings(), name)
@@ -214,7 +214,7 @@ impl Script {
             self.setup = setup;
             return Ok(());
         }
-        *self = parser::expand_again(&self.source, setup).map_err(|mut errors| {
+        *self = parser::reparse_with_setup(&self.source, setup).map_err(|mut errors| {
             let ScriptError {
                 found,
                 expected,

@@ -1,4 +1,4 @@
-//! A script's settings, including those that [`Settings`] cannot hold.
+//! A script's settings, including the two that [`Settings`] cannot hold: the voters and the client library.
 
 use super::error::{Expected, SettingError};
 use super::names;
@@ -72,7 +72,7 @@ impl Setup {
         }
 
         for &(name, value) in pairs {
-            if names::is_client_setting(name) {
+            if names::is_client_library_setting(name) {
                 self.client = Client::from_id(value).or(self.client);
             } else if let Some(rule) = canonical(name).filter(|name| name.starts_with("rule.")) {
                 rules.push((rule, value.to_owned()));
@@ -96,7 +96,7 @@ impl Setup {
         };
         let named = self
             .client
-            .map(|_| names::entries_with_client(&self.settings, self.client));
+            .map(|_| names::entries_with_client_library(&self.settings, self.client));
         let mut entries = named
             .filter(reproduces)
             .unwrap_or_else(|| names::entries(&self.settings));

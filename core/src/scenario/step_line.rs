@@ -22,7 +22,7 @@ pub(super) struct StepLine {
     pub when: When,
     /// The action and its arguments as written.
     pub text: Arc<str>,
-    /// One target, or one for each listed broker or zone.
+    /// One target for each broker or zone that the step lists, or a single target if the step has no list.
     pub targets: Vec<Target>,
     /// Whether the verb is `restart`. If so, `targets` holds only the `start` actions.
     pub restarts: bool,
@@ -35,8 +35,8 @@ pub(super) enum Target {
     Single(Action),
     Zone {
         name: String,
-        /// The action with a placeholder for the broker. It is needed for dedicated controllers, which have no entry in
-        /// `each`.
+        /// The action with a placeholder broker id. It is applied to the zone's dedicated controllers, which have no
+        /// broker id.
         action: Action,
         /// The action for each of the zone's brokers.
         each: Vec<Action>,
@@ -68,7 +68,7 @@ impl StepLine {
         let name = if restarts { "start" } else { verb.word };
         let mut tokens = shorthand::expand_zones_in_lists(verb, rest, placement)?;
         let mut marks = Vec::new();
-        // Reads the action, with `broker` in place of the list.
+        // Parses the action. A given `broker` replaces the broker list in the first argument.
         let mut action = |broker: Option<BrokerId>| {
             if let Some(broker) = broker {
                 tokens[0].value = broker.to_string().into();

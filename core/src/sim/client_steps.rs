@@ -113,7 +113,7 @@ impl Simulation {
     }
 
     /// Chooses a batch's producer: the open transaction's, a named one, or the default idempotent one. Returns its
-    /// index in `Producer::identities`, and its id and epoch for the batch.
+    /// index in `Producer::identities` and its stamp for the batch, or `None` if the batch has no producer id.
     fn choose_producer_stamp(
         &mut self,
         produce: &Produce,

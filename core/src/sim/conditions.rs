@@ -68,10 +68,10 @@ pub(super) struct Conditions {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct ReadReplica {
     pub broker: BrokerId,
-    /// The offset up to which the consumer may read there.
+    /// The offset up to which the consumer may read from this follower: its HW, or its LSO under `read_committed`.
     pub readable: Offset,
-    /// The offset of the consumer's waiting fetch, in releases where a follower's new HW does not complete it
-    /// (KAFKA-14334).
+    /// The offset of the consumer's waiting fetch. Set only in releases where a follower's new HW does not complete
+    /// that fetch (KAFKA-14334).
     pub waiting_at: Option<Offset>,
 }
 
@@ -215,7 +215,7 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
 
 /// The reason that a leader's HW cannot advance further.
 pub(super) enum HwLimit {
-    /// The HW stays where it is while the ISR is below this minimum.
+    /// The HW cannot advance, because the ISR is smaller than this effective `min.insync.replicas`.
     MinIsr(u32),
     /// The HW can rise to `candidate`, the LEO of the replicas in `holders`. `candidate` is `None` until they have
     /// fetched from this leader.

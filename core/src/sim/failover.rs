@@ -23,7 +23,7 @@ pub(crate) struct Failover {
     pub ends: Millis,
     /// Whether the previous controller can cancel the election by returning. False once a second failover has begun.
     pub is_reversible: bool,
-    /// The event in which the previous controller stopped.
+    /// The `ControllerStopped` event that began the election.
     trigger: EventId,
 }
 

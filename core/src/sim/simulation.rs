@@ -45,7 +45,7 @@ pub struct Simulation {
     pub controller_found_at: Millis,
     pub(crate) failover: Option<Failover>,
     /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller must handle them.
-    pub(super) has_missed_failures: bool,
+    pub(super) has_unhandled_session_ends: bool,
     pub(super) stalls: Stalls,
     /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.
     pub(super) new_disks: BrokerSet,
@@ -151,7 +151,7 @@ impl Simulation {
             now: Millis(0),
             controller_found_at: Millis(0),
             failover: None,
-            has_missed_failures: false,
+            has_unhandled_session_ends: false,
         };
         if let Some(identity) = simulation.progress.transaction {
             simulation.track_transaction(identity, None);
@@ -231,13 +231,13 @@ impl Simulation {
                 self.now = at.max(self.now);
                 self.begin_step(recorder);
                 self.update_reachability();
-                self.handle_missed_failures(recorder);
+                self.handle_ended_sessions(recorder);
                 self.resume_clients(recorder);
                 true
             }
             (_, Some(at)) if at <= until => {
                 self.take_due(recorder);
-                self.handle_missed_failures(recorder);
+                self.handle_ended_sessions(recorder);
                 self.resume_clients(recorder);
                 true
             }

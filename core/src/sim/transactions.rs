@@ -222,7 +222,8 @@ impl Simulation {
         }
     }
 
-    /// Gives a transaction the producer id of its predecessor, once that has completed.
+    /// Gives the transaction at `index` the producer id of the same producer's previous transaction. Does nothing
+    /// unless that one is complete.
     fn reuse_previous_producer_id(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {

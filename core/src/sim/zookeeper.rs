@@ -29,11 +29,12 @@ impl Simulation {
             && !self.cluster.brokers.iter().any(can_control)
     }
 
-    /// Fires one of the controller's timers while no broker is the controller.
+    /// Fires a controller timer while no broker is the controller. Only the session check has an effect; any other
+    /// timer is just rescheduled.
     pub(super) fn fire_timer_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
         if timer == Timer::SessionCheck {
             self.with_outputs(recorder, None, |simulation, outputs| {
-                simulation.has_missed_failures |=
+                simulation.has_unhandled_session_ends |=
                     simulation
                         .cluster
                         .with_controller(simulation.now, |zookeeper, context| {
@@ -59,7 +60,7 @@ impl Simulation {
                 return Some(StepOutcome::Error(KafkaError::RequestTimedOut));
             }
             Action::Fence(broker) => {
-                self.has_missed_failures = true;
+                self.has_unhandled_session_ends = true;
                 self.on_controller(event, recorder, |zookeeper, context, out| {
                     zookeeper.fence_without_controller(context, broker, out)
                 });
@@ -74,13 +75,14 @@ impl Simulation {
         Some(StepOutcome::Done)
     }
 
-    /// Once a broker can act as the controller again, handles the sessions that ended while there was none.
-    pub(super) fn handle_missed_failures(&mut self, recorder: &mut Recorder) {
-        if self.has_missed_failures
+    /// Once a broker can act as the controller again, removes from the ISR the brokers whose ZooKeeper sessions ended
+    /// while there was no controller.
+    pub(super) fn handle_ended_sessions(&mut self, recorder: &mut Recorder) {
+        if self.has_unhandled_session_ends
             && self.cluster.controller.running
             && !self.is_controller_vacant()
         {
-            self.has_missed_failures = false;
+            self.has_unhandled_session_ends = false;
             let trigger = recorder.trigger();
             self.with_outputs(recorder, trigger, |simulation, outputs| {
                 simulation

@@ -14,7 +14,8 @@ use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// The delay before the first probe send. It exceeds `metadata.max.age.ms`, the longest of the clients' timers.
+/// The delay from the end of a run to the first added test send. It exceeds `metadata.max.age.ms`, the longest of the
+/// clients' timers.
 const WAIT_PAST_ALL_TIMERS: Millis = Millis(310_000);
 
 /// The number of sends added after a run to test whether writes and reads work. They are a minute apart.
@@ -55,7 +56,8 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last action, ignoring checks and waits, is a send like the probes. Such a send follows every fault.
+    /// Whether the last action, ignoring checks and waits, is an ordinary send with the `acks` of the reported write
+    /// outage. Such a send follows every fault.
     fn ends_with_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
@@ -68,15 +70,15 @@ impl SummarizedRun {
     }
 }
 
-/// Checks the claim that an outage ended, or lasts "until repaired", by adding sends long after the end of the run. It
-/// covers writes and reads.
+/// Checks the claim that a write or read outage ended, or lasts "until repaired", by adding sends long after the end of
+/// the run.
 ///
 /// # Errors
 ///
 /// Fails if the later sends refute the claim.
-pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     let settings = &scenario.settings;
-    // With very short timeouts, the probes could fail even on a healthy cluster.
+    // With very short timeouts, the added sends could fail even on a healthy cluster.
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
         return Ok(0);
     }
@@ -114,7 +116,7 @@ pub fn check_outage_ends(scenario: &Scenario) -> Result<u64, String> {
 
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
-    // Ignore probes that wait for a follower's HW: the answer reports a stalled read replica only if one of the
+    // Ignore added records that wait for a follower's HW: the answer reports a stalled read replica only if one of the
     // original run's records waited there.
     let is_readable = |probe: &RecordVerdict| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
@@ -227,12 +229,13 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks that each setting in the answer's cause matters: a large change of its value must change an outage or a wait.
+/// Checks that each setting that the answer names as a cause matters: a large change of its value must change an outage
+/// or a wait.
 ///
 /// # Errors
 ///
 /// Fails if a setting has no such effect, or if the answer reports a different value from the script's.
-pub fn check_named_settings(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario) else {
         return Ok(0);
     };

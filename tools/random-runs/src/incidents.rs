@@ -11,7 +11,7 @@ use highwater_core::scenario::{Scenario, parse};
 /// The time between two sends of [`scenario_with_steady_sends`].
 pub const SEND_INTERVAL: Millis = Millis(250);
 
-/// `#` is replaced by a broker id. `kill` is listed twice to make it more likely.
+/// `(fault, repair)` pairs of script steps, with `#` for a broker id. `kill` is listed twice to make it more likely.
 const FAULTS_AND_REPAIRS: [(&str, &str); 9] = [
     ("kill #", "start # no-wait"),
     ("kill #", "start # no-wait"),

@@ -52,7 +52,7 @@ pub struct Experiment {
     pub name: &'static str,
     /// The experiment runs for the seeds that are multiples of this number.
     pub every: u64,
-    script: fn(u64) -> Scenario,
+    generator: fn(u64) -> Scenario,
     /// Returns the number of claims checked, or an error that describes a false claim.
     check: ClaimCheck,
 }
@@ -62,13 +62,13 @@ type ClaimCheck = fn(&Scenario) -> Result<u64, String>;
 const fn experiment(
     name: &'static str,
     every: u64,
-    script: fn(u64) -> Scenario,
+    generator: fn(u64) -> Scenario,
     check: ClaimCheck,
 ) -> Experiment {
     Experiment {
         name,
         every,
-        script,
+        generator,
         check,
     }
 }
@@ -79,13 +79,13 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "ends of stops",
         17,
         random::scenario,
-        claims::check_outage_ends,
+        claims::check_recovery_claims,
     ),
     experiment(
         "ends of incidents",
         13,
         incidents::scenario_with_occasional_sends,
-        claims::check_outage_ends,
+        claims::check_recovery_claims,
     ),
     experiment(
         "lengths of stops",
@@ -103,13 +103,13 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "named settings",
         11,
         random::scenario,
-        claims::check_named_settings,
+        claims::check_settings_named_as_cause,
     ),
     experiment(
         "settings of incidents",
         19,
         incidents::scenario_with_occasional_sends,
-        claims::check_named_settings,
+        claims::check_settings_named_as_cause,
     ),
     experiment(
         "prevented by",
@@ -149,7 +149,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
 pub struct FailedSeed {
     /// The seed of the scenario.
     pub seed: u64,
-    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` for a check of the model.
+    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if one of the simulator's own checks
+    /// failed.
     pub experiment: Option<usize>,
     /// The failure message.
     pub why: String,
@@ -169,7 +170,7 @@ pub struct Tally {
     pub events: u64,
     /// The number of runs that a limit stopped early.
     pub cut_off: u64,
-    /// The number of claims that each experiment checked, by its name.
+    /// The number of claims that each experiment checked, keyed by the experiment's name.
     pub claims: BTreeMap<&'static str, u64>,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
@@ -195,7 +196,8 @@ impl Tally {
     }
 }
 
-/// Runs a scenario against the model's own checks, and adds a passing run's counts to `tally`.
+/// Runs a scenario against the simulator's own checks, and adds a passing run's counts to `tally`. With `twice`, also
+/// checks that a second run is identical.
 fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
     let passed = trial(scenario, MOST_EVENTS)?;
     if twice {
@@ -239,7 +241,7 @@ fn find_failure(
 
 fn generate_scenario(experiment: Option<usize>, seed: u64) -> Scenario {
     experiment.map_or(random::scenario as fn(_) -> _, |index| {
-        EXPERIMENTS[index].script
+        EXPERIMENTS[index].generator
     })(seed)
 }
 

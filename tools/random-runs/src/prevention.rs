@@ -13,7 +13,7 @@ use serde_json::json;
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// Reruns a scenario with each change in its JSON answer's `prevented_by`. Returns the number of changes.
+/// Reruns a scenario with each change of settings in its JSON answer's `prevented_by`. Returns the number of changes.
 ///
 /// # Errors
 ///
@@ -48,7 +48,7 @@ pub fn check_prevented_by(scenario: &Scenario) -> Result<u64, String> {
         (changed.set_all(&pairs))
             .map_err(|errors| format!("--set rejects {pairs:?}: {errors:?}"))?;
         let after = SummarizedRun::new(sim::run(changed.scenario()));
-        if after.run.cut_off || harm.is_none_or(|harm| after.has_harm(harm)) {
+        if after.run.cut_off || harm.is_none_or(|harm| after.has_problem(harm)) {
             return Err(format!(
                 "a listed change leaves the harm: {pairs:?}, {harm:?}"
             ));
@@ -61,7 +61,7 @@ pub fn check_prevented_by(scenario: &Scenario) -> Result<u64, String> {
 }
 
 impl SummarizedRun {
-    fn has_harm(&self, harm: &Harm) -> bool {
+    fn has_problem(&self, harm: &Harm) -> bool {
         match *harm {
             Harm::Loss(_) => self.has_lost_record(),
             Harm::LostMarker => self.has_hanging_transaction(),
@@ -72,9 +72,9 @@ impl SummarizedRun {
                 reads,
                 hidden,
             } => {
-                (writes && self.refuses_writes())
+                (writes && self.is_refusing_writes())
                     || (reads && self.lacks_leader())
-                    || (hidden && self.has_hidden_record())
+                    || (hidden && self.has_unreadable_record())
             }
         }
     }
@@ -109,14 +109,14 @@ impl SummarizedRun {
         )
     }
 
-    fn refuses_writes(&self) -> bool {
+    fn is_refusing_writes(&self) -> bool {
         match self.verdict.unavailable {
             Some(Unavailable::BelowMinIsr { .. }) => self.run.scenario.settings.acks == Acks::All,
             ref other => other.is_some(),
         }
     }
 
-    fn has_hidden_record(&self) -> bool {
+    fn has_unreadable_record(&self) -> bool {
         self.verdict.records.iter().any(|record| {
             let is_aborted = (self.impact.record(record.record)).is_some_and(|write| write.aborted);
             record.in_final_log && record.visible.is_none() && !is_aborted

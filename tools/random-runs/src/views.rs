@@ -89,7 +89,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
     }
     for row in views.messages().rows {
         let event = &run.events[row.event.0 as usize];
-        // A row may show any state within its millisecond, even one in the middle of a bounce.
+        // A Messages row may show any state within its millisecond, even one in the middle of a `bounce` step.
         let first = states.partition_point(|(events, ..)| *events <= row.event.0 as usize);
         let last = states.partition_point(|(_, now, _)| *now <= event.at);
         let during = &states[first.saturating_sub(1)..last];
@@ -113,8 +113,8 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks that the story shows exactly the run's lost records, duplicates, and outages of 1 s or more.
-/// Returns their number.
+/// Checks that the Story view shows exactly the run's lost records, duplicates, and outages of 1 s or more. Returns how
+/// many it shows, or 0 if the run is cut off or the story omits scenes.
 ///
 /// # Errors
 ///
@@ -283,7 +283,7 @@ impl BrokerStates {
     }
 }
 
-/// A run with the inputs of its views.
+/// A run, with the derived data that its views are built from.
 struct ViewInputs {
     run: Run,
     verdict: Verdict,

@@ -1,7 +1,7 @@
 //! Regression tests: runs the experiments on fault sequences that the random generators seldom produce.
 
 use highwater_core::scenario::{Scenario, parse};
-use random_runs::claims::{check_hypothetical_waits, check_outage_ends};
+use random_runs::claims::{check_hypothetical_waits, check_recovery_claims};
 
 /// Parses a script with " / " between its lines.
 fn script(text: &str) -> Scenario {
@@ -18,7 +18,7 @@ fn stops_without_an_end_are_reported() {
          / then begin-transaction / then produce transactional / then stop 2 / then cut consumer 1 \
          / then commit-transaction / then stop 1 / then start 2",
     ] {
-        let checked = check_outage_ends(&script(text));
+        let checked = check_recovery_claims(&script(text));
         assert!(
             checked.as_ref().is_ok_and(|n| *n > 0),
             "{text}: {checked:?}"

@@ -69,7 +69,8 @@ impl Runtime {
         self.run_main_class("Failover", None, None)
     }
 
-    /// Runs a main class and reads its output. The cluster's logs stay in the cache directory until the next run.
+    /// Runs a Java main class and parses its JSON output. The cluster's logs stay in the cache directory until the next
+    /// run.
     fn run_main_class<T: DeserializeOwned>(
         &self,
         class: &str,

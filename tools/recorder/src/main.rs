@@ -66,7 +66,7 @@ fn record(file: &Path, args: Args) -> Result<bool> {
     let scenario = plan::prepare(scenario);
     let plan = plan::Plan::new(&scenario)?;
 
-    let out = output_file(args.out, &stem(file), &release)?;
+    let out = checked_output_path(args.out, &stem(file), &release)?;
     ensure!(
         out.canonicalize().ok() != file.canonicalize().ok(),
         "the recording would overwrite the script"
@@ -86,7 +86,7 @@ fn record(file: &Path, args: Args) -> Result<bool> {
 
 fn time_failovers(args: Args) -> Result<()> {
     let release = choose_release(args.kafka, &Settings::default())?;
-    let out = output_file(args.out, "failover", &release)?;
+    let out = checked_output_path(args.out, "failover", &release)?;
     let output = java::Runtime::install(&release)?.time_failovers()?;
     write_output(&out, &recording::failovers_to_json(&release, &output))
 }
@@ -97,7 +97,7 @@ fn choose_release(chosen: Option<String>, settings: &Settings) -> Result<String>
 }
 
 /// Returns the output path. Fails early if it is not a file in an existing directory, because recording takes minutes.
-fn output_file(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
+fn checked_output_path(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
     let out = chosen.unwrap_or_else(|| format!("{name}.kafka-{release}.json").into());
     let writable = !out.is_dir()
         && std::path::absolute(&out)?

@@ -20,7 +20,7 @@ impl Controller {
         now: Millis,
         sink: &mut S,
     ) {
-        while let Some(broker) = self.stale_broker(settings, now) {
+        while let Some(broker) = self.oldest_expired_broker(settings, now) {
             let fenced = self.act(rules, settings, now, sink, |controller, step| {
                 controller.expire_session(step, broker)
             });
@@ -39,7 +39,7 @@ impl Controller {
         self.fence_now(step, broker, true, cause);
     }
 
-    pub(super) fn stale_broker(&self, settings: &Settings, now: Millis) -> Option<BrokerId> {
+    pub(super) fn oldest_expired_broker(&self, settings: &Settings, now: Millis) -> Option<BrokerId> {
         self.brokers
             .iter()
             .filter(|(_, r)| !r.fenced && now.since(r.last_contact) > settings.session_timeout)

@@ -15,7 +15,7 @@ impl Controller {
     ) -> bool {
         let before = self.offset;
         while let Some(broker) = self
-            .stale_broker(context.settings, context.now)
+            .oldest_expired_broker(context.settings, context.now)
             .filter(|_| self.running)
         {
             self.act_without_controller(context, sink, |zookeeper, step| {
@@ -65,15 +65,15 @@ impl Controller {
         );
     }
 
-    /// Removes the brokers that have no session from the ISR, as a new controller does (`ReplicaStateMachine.startup`).
-    /// Before Kafka 2.3 it removes them only if some replica can be elected.
+    /// Removes the brokers that have no ZooKeeper session from the ISR, as a new controller does
+    /// (`ReplicaStateMachine.startup`). Before Kafka 2.3 it removes them only if some replica can be elected.
     pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
         sink: &mut S,
     ) {
         let (rules, isr) = (context.rules(), self.partition.isr.clone());
-        let (_, winner, _) = self.offline_election(rules, isr.clone());
+        let (_, winner, _) = self.elect_for_offline_partition(rules, isr.clone());
         if winner.is_none() && !context.settings.release().clears_absent_leader_at_startup() {
             return;
         }

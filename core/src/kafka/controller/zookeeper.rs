@@ -85,7 +85,7 @@ impl Controller {
         let built = match leader {
             Some(leader) if leader != broker => self.zookeeper_change(step.rules, isr, None),
             _ => {
-                let (isr, winner, how) = self.offline_election(step.rules, isr);
+                let (isr, winner, how) = self.elect_for_offline_partition(step.rules, isr);
                 self.zookeeper_change(step.rules, isr, Some((winner, how)))
             }
         };
@@ -110,7 +110,7 @@ impl Controller {
         if self.partition.leader.is_some_and(leader_lives) {
             return;
         }
-        let (isr, winner, how) = self.offline_election(step.rules, self.partition.isr.clone());
+        let (isr, winner, how) = self.elect_for_offline_partition(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
             // No replica can be elected. In this release ZooKeeper keeps listing the dead leader, although clients see
             // no leader.
@@ -122,7 +122,8 @@ impl Controller {
         }
     }
 
-    /// Holds an election for an offline partition whose topic has just enabled unclean election.
+    /// Holds an election after the topic enables unclean election. Does nothing if the partition has a live leader, or
+    /// before Kafka 2.1.
     pub(super) fn zookeeper_elect_after_enabling_unclean<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -204,7 +205,7 @@ impl Controller {
     /// Elects the first live ISR member in assignment order
     /// (`OfflinePartitionLeaderElectionStrategy`). An unclean election falls back to the first live
     /// replica, which becomes the whole ISR.
-    pub(super) fn offline_election(
+    pub(super) fn elect_for_offline_partition(
         &self,
         rules: &Rules,
         isr: BrokerSet,
@@ -246,7 +247,7 @@ impl Controller {
         let change = PartitionChange {
             leader: Some(leader),
             isr,
-            // KIP-704 applies to both controllers (`Election.leaderForOffline`).
+            // Leader recovery (KIP-704) applies with ZooKeeper as well as with KRaft (`Election.leaderForOffline`).
             recovery: (how == Election::Unclean && rules.leader_recovery)
                 .then_some(Recovery::Recovering),
             ..PartitionChange::default()

@@ -7,10 +7,11 @@ use crate::kafka::event::EventKind;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::sim::{Run, Simulation};
 
-/// The maximum number of orders that a replay tries: all permutations of four brokers.
+/// The maximum number of session expiry orders that a replay tries: all permutations of four brokers.
 const MAX_ORDERS: usize = 24;
 
-/// Returns the other orders in which the sessions that expire together in `run` could have expired.
+/// Returns the orders, other than lowest id first, in which to fence the brokers whose sessions expire together in
+/// `run`.
 pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
         EventKind::BrokerFenced {
