@@ -88,7 +88,8 @@ impl Args {
         })
     }
 
-    /// Returns the counterexamples to print. Without `--property`, only the one that loses an acknowledged record.
+    /// Returns the counterexamples to print: one per violated `--property` or, without that option, only the one that
+    /// loses an acknowledged record.
     fn reported_violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
         let question = checker.question();
         checker

@@ -26,7 +26,7 @@ pub struct Args {
     json: bool,
 }
 
-/// The What if table after its last search, with everything needed to print it.
+/// The What if table once all its searches have finished, with everything needed to print it.
 struct FinishedTable {
     text: Text,
     query: Query,

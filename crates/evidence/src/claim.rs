@@ -16,7 +16,7 @@ use crate::history::Replay;
 
 pub use checks::CLAIMS;
 
-/// A claim about Kafka's behaviour, with the recordings and the check that confirm it.
+/// A claim about Kafka's behaviour, with the ids of its recordings and the function that confirms it from them.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim {
     /// The claim's HTML anchor on the evidence page.
@@ -24,7 +24,7 @@ pub struct Claim {
     /// The translation key of the claim's heading.
     pub title: Key,
     body: Key,
-    /// The ids of the supporting recordings. `name` also matches variants with a dotted suffix, such as `name.elr`.
+    /// The ids of the supporting recordings. An id `x` also matches variants with a dotted suffix, such as `x.elr`.
     pub recordings: &'static [&'static str],
     confirm: fn(&[SupportingRecording<'_>]) -> Result<PlaceholderValues>,
 }
@@ -36,7 +36,7 @@ pub type PlaceholderValues = Vec<(&'static str, String)>;
 pub struct SupportingRecording<'a> {
     /// The recording and the simulator's replay of it.
     pub replay: &'a Replay,
-    /// The derived facts, such as lost records. The recording and the replay agree on them.
+    /// The facts derived from the recording, such as lost records. The simulator's replay yields the same facts.
     pub facts: RecordingFacts,
 }
 

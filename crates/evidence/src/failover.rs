@@ -15,9 +15,10 @@ use crate::files;
 /// The output of `cargo xtask record --failover`, relative to the repository root.
 pub const FILE: &str = "crates/evidence/failover.json";
 
-/// The model's time may differ from Kafka's median by this percentage, or by [`TOLERANCE`] if that is more.
+/// The model's outage length may differ from Kafka's median by this percentage, or by [`TOLERANCE`] if that is more.
 pub const TOLERANCE_PERCENT: u64 = 20;
-/// The absolute tolerance, which applies when [`TOLERANCE_PERCENT`] of Kafka's median is less.
+/// The difference between the model's outage length and Kafka's median that is always allowed. [`TOLERANCE_PERCENT`] of
+/// the median applies instead if that is more.
 pub const TOLERANCE: Millis = Millis(1_500);
 
 /// The failover measurements taken on one real Kafka cluster. Times are in milliseconds.
@@ -32,7 +33,7 @@ pub struct FailoverRecording {
     pub load: u32,
     /// The topic's `min.insync.replicas`.
     pub min_isr: u32,
-    /// The time between two sends.
+    /// The time between two of the producer's sends, in ms.
     pub send_interval: u64,
     /// The measurements, in the order in which they were taken.
     pub takes: Vec<Measurement>,
@@ -48,9 +49,9 @@ pub struct Measurement {
     pub leader: bool,
     /// Whether the failed node was the active controller.
     pub active: bool,
-    /// The longest time without an acknowledgement.
+    /// The longest time in which the producer received no acknowledgement, in ms.
     pub writes: u64,
-    /// The longest time in which the consumer received no record.
+    /// The longest time in which the consumer received no record, in ms.
     pub reads: u64,
     /// The number of sends that failed.
     pub failed: u32,
@@ -58,7 +59,7 @@ pub struct Measurement {
     pub election: bool,
 }
 
-/// A failure of one node, named after its step in a script.
+/// A failure of one node. Each variant is named after the script step that causes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NodeFault {
@@ -86,7 +87,7 @@ impl NodeFault {
     }
 }
 
-/// All measurements of one failure, with the model's times for it.
+/// The outage lengths for one kind of node failure: every measurement on Kafka, and the model's result.
 #[derive(Debug)]
 pub struct FailoverCase {
     /// The way in which the node failed.
@@ -99,11 +100,11 @@ pub struct FailoverCase {
     pub writes: OutageTimes,
     /// How long reads stopped.
     pub reads: OutageTimes,
-    /// The reason that the times may differ by more than the tolerance, if one is known. The evidence page shows it.
+    /// A known reason for the model's outage lengths to differ from Kafka's by more than the tolerance, if any.
     pub difference: Option<KnownDifference>,
 }
 
-/// A known reason for the model's time to differ from Kafka's median.
+/// A known reason for the model's outage length to differ from Kafka's median.
 #[derive(Clone, Copy, Debug)]
 pub enum KnownDifference {
     /// Kafka's clients pause briefly when a controlled shutdown moves the leadership. The model's clients do not.
@@ -121,9 +122,9 @@ pub enum KnownDifference {
 /// The length of a write or read outage, on Kafka and in the model.
 #[derive(Debug)]
 pub struct OutageTimes {
-    /// Kafka's times, shortest first. There is at least one.
+    /// The outage lengths measured on Kafka, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The time in the simulation that the What if page runs for this failure.
+    /// The outage length in the simulation that the What if page runs for this failure.
     pub model: Millis,
 }
 
@@ -134,12 +135,12 @@ impl OutageTimes {
         OutageTimes { kafka, model }
     }
 
-    /// The median of Kafka's times. For an even count, it is the larger of the two middle values.
+    /// The median of the outage lengths on Kafka. For an even count, it is the larger of the two middle values.
     pub fn median(&self) -> Millis {
         self.kafka[self.kafka.len() / 2]
     }
 
-    /// Whether the model's time is within the tolerance of Kafka's median.
+    /// Whether the model's outage length is within [`TOLERANCE`] or [`TOLERANCE_PERCENT`] of Kafka's median.
     pub fn is_within_tolerance(&self) -> bool {
         let median = self.median().0;
         self.model.0.abs_diff(median) <= TOLERANCE.0.max(median * TOLERANCE_PERCENT / 100)
@@ -147,7 +148,7 @@ impl OutageTimes {
 }
 
 impl FailoverRecording {
-    /// Reads the committed measurements.
+    /// Reads the measurements from [`FILE`], in the repository at `root`.
     pub fn load(root: &Path) -> Result<FailoverRecording> {
         files::json(&root.join(FILE))
     }

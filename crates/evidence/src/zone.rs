@@ -18,14 +18,15 @@ pub struct ZoneFailure {
     pub replicas: Vec<usize>,
     /// Whether the zone's traffic was dropped (`blackhole`) instead of its processes being killed.
     pub is_silent: bool,
-    /// The time on the real cluster.
+    /// The time from the zone's failure to the next ack on the real cluster. `None` if the send failed.
     pub recorded: Option<Millis>,
-    /// The time in the model.
+    /// The time from the zone's failure to the next ack in the model. `None` if the send was not acknowledged.
     pub model: Option<Millis>,
 }
 
 impl ZoneFailure {
-    /// Reads the recorded time and simulates the model's. Returns `None` unless `trace` records a zone failure.
+    /// Reads the time to the next ack from `trace`, and simulates the same steps. Returns `None` unless `trace` records
+    /// a zone failure.
     pub fn of(trace: &Trace) -> Option<ZoneFailure> {
         if !trace.id.starts_with(RECORDING_ID_PREFIX) {
             return None;

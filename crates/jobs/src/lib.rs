@@ -12,13 +12,13 @@ use serde::{Deserialize, Serialize};
 
 /// The state limit of each What if search with four or five replicas. It keeps a search to several seconds.
 const MAX_LADDER_STATES: u64 = 1_500_000;
-/// The state limit of a custom search. It keeps the search within the memory that browsers give to WebAssembly.
+/// The state limit of a [`Request::Search`]. It keeps the search within the memory that browsers give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;
 
 /// A job to start.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// The What if table for these settings.
+    /// Computes the What if table for the cluster settings in the query.
     WhatIf(Query),
     /// A custom search.
     Search(Query),

@@ -10,12 +10,12 @@ use crate::content::{RecapScope, Step};
 pub enum ReturnPage {
     /// The end of the same lesson.
     Lesson,
-    /// A recap.
+    /// The recap page of the core lessons or of the whole course.
     Recap(RecapScope),
 }
 
 impl ReturnPage {
-    /// The value of the `retry` parameter.
+    /// Returns this page's value for the URL parameter `retry`.
     pub fn name(self) -> &'static str {
         match self {
             ReturnPage::Lesson => "lesson",

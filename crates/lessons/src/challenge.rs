@@ -120,7 +120,8 @@ impl Rules {
         self.script_of(attempt).map(Scenario::from)
     }
 
-    /// Builds a script from the setup and an attempt's moves and settings. Fails if the rules forbid the attempt.
+    /// Builds a script from the challenge's initial script and an attempt's moves and settings. Fails if the rules
+    /// forbid the attempt, or if a move or setting is invalid.
     pub fn script_of(&self, attempt: &Attempt) -> Result<Script, Mismatch> {
         self.allow(attempt)?;
         let mut script = self.script.clone();
@@ -183,7 +184,8 @@ pub fn present(result: &RunResult) -> Instant {
     result.settle(result.times.last().copied().unwrap_or_default())
 }
 
-/// Whether an action would change nothing, such as starting a broker that is already running.
+/// Whether a start, stop, kill, pause-fetch or resume-fetch would find the broker already in that state. False for
+/// every other action.
 pub fn has_no_effect(action: &Action, cluster: &ClusterSnapshot) -> bool {
     let replica = |id| cluster.replica(Node::Broker(id));
     match *action {

@@ -46,14 +46,14 @@ impl From<Cue> for Instant {
     }
 }
 
-/// The part of a run that a step plays, and its views.
+/// The time range of a run that a lesson step plays, and the views that show it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct LessonClip {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
-    /// The start of the timelines, if they are the main view.
+    /// The instant at which the timelines start. Used only if they are the main view.
     pub from: Option<Cue>,
-    /// The instant at which playback waits for the reader. In a still picture it equals `outcome` and `end`.
+    /// The instant at which playback waits for the reader. In a step without playback it equals `outcome` and `end`.
     pub pause: Cue,
     /// The instant that the step is about, where playback stops.
     pub outcome: Cue,
@@ -63,7 +63,7 @@ pub struct LessonClip {
     pub record: Option<u64>,
     /// The main view, then the views that start collapsed.
     pub views: Vec<View>,
-    /// The visible parts of the cluster view, and the visible timelines if they are the main view.
+    /// The figure parts to show in the cluster view and, if they are the main view, in the timelines.
     pub parts: Parts,
     /// The parts that would give the answer away.
     pub spoilers: Vec<FigurePart>,
@@ -73,12 +73,12 @@ pub struct LessonClip {
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
-    /// Whether the producer represents a consumer group that commits its offsets.
+    /// Whether the producer is labelled as a consumer group, whose writes are offset commits.
     pub group: bool,
 }
 
 impl LessonClip {
-    /// Whether the main view is the animated cluster. The timelines show a whole step at once instead.
+    /// Whether the main view is the cluster view, which is animated. The timelines view is static.
     pub fn is_animated(&self) -> bool {
         self.views.first() == Some(&View::Cluster)
     }
@@ -118,8 +118,8 @@ impl LessonClip {
         session
     }
 
-    /// Whether a collapsed view would reveal the answer, and so must stay closed until the reader has answered. Only
-    /// the cluster view can hide single parts, and the inspector shows every value.
+    /// Whether opening `view` would reveal the answer, so that it must stay collapsed until the reader has answered.
+    /// The cluster view never does, because it hides the `spoilers`; the inspector always does.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,

@@ -19,7 +19,7 @@ pub enum Page {
     Lesson(Lesson),
     /// A challenge.
     Challenge(Challenge),
-    /// The summary page at the end of the core path or of the course.
+    /// The summary page after the core lessons or after the whole course.
     Recap(Recap),
 }
 
@@ -51,7 +51,7 @@ pub struct Entry {
     pub questions: Vec<QuestionSolution>,
 }
 
-/// The data needed to grade a saved answer, and to list its question for a retry.
+/// The data needed to grade a saved answer to a question, and to list the question among those to answer again.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct QuestionSolution {
     /// The number of the question's step, from 1.
@@ -108,15 +108,15 @@ pub struct Step {
     pub body_html: String,
     /// The text that appears after playback. Empty in a step with a question or without playback.
     pub after_html: String,
-    /// The label of the button that starts playback. `None` for a still picture, and for a question whose step has no
-    /// `press` key in `lesson.toml`.
+    /// The label of the button that starts playback. `None` for a step without playback, and for a question whose step
+    /// has no `press` key in `lesson.toml`.
     pub action: Option<String>,
-    /// The part of a run that it plays.
+    /// The time range of a run that the step plays, and the views that show it.
     pub clip: LessonClip,
-    /// A sentence that lists the run's non-default settings. `None` if there are none, if the step compares two runs,
-    /// or if its narration is off.
+    /// A sentence that lists the run's non-default Kafka settings. `None` if there are none, if the step compares two
+    /// runs, or if its narration is off.
     pub settings: Option<String>,
-    /// The names of runs A and B, if it compares two.
+    /// The labels of runs A and B, if the step compares two runs.
     pub comparison: Option<[String; 2]>,
     /// The events behind the text.
     pub trace: Vec<TraceLine>,
@@ -133,7 +133,7 @@ pub struct Prediction {
     pub question: Question,
     /// If it asks for the leader's HW, the offset of each choice, so that dragging the marker can choose.
     pub hw_choices: Vec<u64>,
-    /// Whether it is left out of the score.
+    /// Whether the question is left out of the lesson's score.
     pub optional: bool,
     /// The author's explanation.
     pub feedback_html: String,
@@ -146,7 +146,7 @@ pub struct Prediction {
 pub struct TraceLine {
     /// The run, choice or time that it is about. May be empty.
     pub label: String,
-    /// The event and its cause.
+    /// The sentence, which describes an event and its cause or says why a choice is wrong.
     pub text: String,
     /// The rule in Kafka's source or in a KIP.
     pub sources: Vec<Link>,
@@ -176,7 +176,7 @@ pub struct Challenge {
 /// The lessons that a recap covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RecapScope {
-    /// The core path.
+    /// The core lessons: those with `core = true` in the course outline.
     Core,
     /// The whole course.
     Course,
@@ -186,7 +186,7 @@ impl RecapScope {
     /// Both scopes, in the order of their recap pages.
     pub const ALL: [RecapScope; 2] = [RecapScope::Core, RecapScope::Course];
 
-    /// The name of its recap page's folder in `lessons/`.
+    /// The name of the recap page's folder in the site's `lessons/`.
     pub fn slug(self) -> &'static str {
         match self {
             RecapScope::Core => "core-recap",
@@ -194,7 +194,7 @@ impl RecapScope {
         }
     }
 
-    /// The title of its recap.
+    /// The translated title of the recap page.
     pub fn title(self, text: &Text) -> String {
         match self {
             RecapScope::Core => say!(text, RecapCore),
@@ -203,14 +203,14 @@ impl RecapScope {
     }
 }
 
-/// The summary page at the end of the core path or of the course.
+/// The summary page after the core lessons or after the whole course.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Recap {
-    /// The lessons that it covers.
+    /// Whether the recap covers the core lessons or the whole course.
     pub scope: RecapScope,
-    /// Each lesson with its takeaway.
+    /// Each covered lesson with its takeaway, which is the block quote in the lesson's last step.
     pub lessons: Vec<(Entry, String)>,
-    /// The recommended settings.
+    /// The printable card of recommended settings, if the course has one.
     pub card: Option<Card>,
     /// The page to read next.
     pub next: Link,
@@ -219,10 +219,10 @@ pub struct Recap {
 /// The printable card of recommended settings.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Card {
-    /// Its title.
+    /// The heading at the top of the card.
     pub title: String,
     /// A sentence that says how the recommendations were checked.
     pub description: String,
-    /// Each setting: heading and rendered Markdown.
+    /// One section per recommended setting: its heading, and its body as HTML.
     pub sections: Vec<(String, String)>,
 }

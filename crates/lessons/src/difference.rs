@@ -4,8 +4,8 @@ use highwater_summary::answer::Availability;
 use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
-/// Returns up to three parts, in this order: `Data` if both runs have the same data loss, the most serious part that
-/// differs, and the most serious part that clearly favours the other run, which makes the comparison a trade-off.
+/// Returns up to three parts of the answers, in this order: `Data` if both runs have the same data loss, the most
+/// serious part that differs, and the most serious part in which the run that is worse in that one is clearly better.
 pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
@@ -17,8 +17,8 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
         Part::Writes => are_outages_far_apart(a.writes, b.writes),
         Part::Reads => are_outages_far_apart(a.reads, b.reads),
     };
-    // Skip `Data` if neither run has a loss or a warning ("nothing lost", "nothing lost so far"), so that an outage is
-    // shown instead.
+    // Skip `Data` if neither run has a loss or a warning, so that an outage is shown instead of "nothing lost" beside
+    // "nothing lost so far".
     let mut differing = (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter())
         .filter(|part| diff.differs(*part) && (*part != Part::Data || is_harmful(*part)));
     let main = differing.next();

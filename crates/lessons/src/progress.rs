@@ -133,7 +133,8 @@ impl Progress {
         };
     }
 
-    /// Chooses the lesson and step to continue with: the current lesson, another started one, the core path, then the rest.
+    /// Chooses an unfinished lesson and its last opened step. Prefers the current lesson, then a started one, then a
+    /// core lesson. Returns `None` if all are finished.
     pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
         let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
         let entry = unfinished.min_by_key(|entry| {

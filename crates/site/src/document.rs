@@ -149,7 +149,7 @@ fn open_graph(name: &str, content: &str) -> AnyView {
         .into_any()
 }
 
-/// The page at a URL without a language. It redirects to the visitor's language, or without scripts to English.
+/// The page at a URL without a language. It redirects to the visitor's language or, without JavaScript, to English.
 #[component]
 pub fn LanguageRedirect(boot: String) -> impl IntoView {
     let links = Locale::ALL.map(|locale| {

@@ -85,7 +85,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
     })
 }
 
-/// Replaces each `<!-- figure ID -->` of an example post with the snippet that the gallery offers.
+/// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds that gallery figure.
 fn fill_example_post(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
     let path = format!("embed-examples/{}/index.html", locale.folder());
     let mut post =

@@ -1,4 +1,4 @@
-//! Writes `index.html`, with the front page in every language. `src/boot/first-screen.js` picks one.
+//! Writes `index.html`, with the front page in every language. `src/boot/first-screen.js` selects the language.
 
 use anyhow::Result;
 use highwater::components::header::Header;

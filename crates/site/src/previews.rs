@@ -10,7 +10,8 @@ use highwater_lessons::authoring::{Course, preview};
 
 use crate::site::{self, Site};
 
-/// Writes [`preview::FILE`] into each lesson's folder, unless the system lacks a font for it.
+/// Writes the link preview [`preview::FILE`] into each lesson's folder. Skips a preview whose text needs a missing
+/// font.
 pub fn write(site: &Site, course: &Course) -> Result<()> {
     let mut cards = Vec::new();
     for locale in Locale::ALL {

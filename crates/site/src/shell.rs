@@ -29,7 +29,7 @@ pub struct Shell {
     pub lab_url: Option<String>,
 }
 
-/// The files of one wasm binary.
+/// The paths of one wasm binary and of the JavaScript that loads it.
 #[derive(Clone)]
 pub struct Module {
     pub js: String,

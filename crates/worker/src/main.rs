@@ -10,7 +10,8 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 fn main() {}
 
-/// A job with bincode-encoded messages. `worker_loader.js` runs it; where web workers are forbidden, the page does.
+/// A job with bincode-encoded messages. `worker_loader.js` runs it in a web worker; where workers are forbidden, the
+/// page runs it on its main thread.
 #[wasm_bindgen]
 pub struct EncodedJob(Job);
 

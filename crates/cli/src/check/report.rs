@@ -106,7 +106,7 @@ impl CheckReport {
         self.checker.progress().peak_bytes as f64 / (self.checker.progress().states.max(1)) as f64
     }
 
-    /// Formats the report as JSON. `overrides` are the `--set` pairs, which the output repeats.
+    /// Formats the report as JSON. `overrides` are the `--set` pairs, which the output lists under `set`.
     pub fn json(&self, overrides: &[(String, String)]) -> Value {
         let question = self.checker.question();
         let budget = |fault: Fault| match question.faults.budget(fault) {

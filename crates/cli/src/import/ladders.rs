@@ -10,10 +10,10 @@ use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
 
-/// The state limit of a search, so that four or five replicas do not delay the report. `highwater check` has none.
+/// The state limit of each search in a [`Ladder`], so that topics with four or five replicas do not delay the report.
 const MAX_STATES: u64 = 80_000;
-/// The address space to allow for each thread under `ulimit -v`. glibc reserves up to 128 MB for a thread's heap, and
-/// the report needs room too.
+/// The address space to budget per thread when `ulimit -v` is set. It covers the up to 128 MB that glibc reserves for a
+/// thread's heap, and leaves room for the import report.
 const BYTES_PER_THREAD: usize = 400_000_000;
 
 /// Returns one report per profile, or `None` where it has no ladder.

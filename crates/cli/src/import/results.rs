@@ -1,4 +1,4 @@
-//! Combines an import's report with the results of `--stop` and of the failure ladders.
+//! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
 
 use highwater_checker::{Failure, LadderReport, Outcome};
 use highwater_import::{Assessment, ImportReport, PlannedStop, Profile, Reason};
@@ -8,7 +8,7 @@ use super::ladders;
 pub struct ImportResults {
     pub report: ImportReport,
     pub stop: Option<PlannedStop>,
-    /// The failure ladder's result for each of `report.profiles`, in the same order. Empty with `--no-ladders`.
+    /// The searches for lost records, for each of `report.profiles` in the same order. Empty with `--no-ladders`.
     ladders: Vec<Option<LadderReport>>,
 }
 
@@ -44,7 +44,7 @@ impl ImportResults {
         }
     }
 
-    /// The assessment of the brokers in `--stop` or, without that option, of the cluster under any single failure.
+    /// The risk assessment for stopping the brokers in `--stop` or, without that option, for any single failure.
     pub fn assessment(&self) -> &Assessment {
         self.stop
             .as_ref()
@@ -63,7 +63,8 @@ impl ImportResults {
         })
     }
 
-    /// Pairs each settings profile with its ladder. Profiles that lose a record to the mildest failure come first.
+    /// Pairs each profile of topic settings with its searches for lost records. Profiles that lose a record to the
+    /// mildest failure come first. Empty with `--no-ladders`.
     pub fn durability(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
         let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));

@@ -7,7 +7,7 @@ use highwater_import::{ImportReport, PlannedStop, text as words};
 
 use crate::error::{Error, Result, reject};
 
-/// A broker's id, or `zone:NAME`.
+/// One value of `--stop`: a broker's id, or `zone:NAME`.
 #[derive(Clone)]
 pub enum StopTarget {
     Broker(u32),

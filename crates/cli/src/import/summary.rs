@@ -1,4 +1,4 @@
-//! The default output of `highwater import`. Every part has a limit, so that the whole has at most 30 lines.
+//! The default output of `highwater import`. Each section is shortened, so that the output has at most 30 lines.
 
 use highwater_checker::{Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
@@ -71,7 +71,8 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     );
 }
 
-/// Prints the answer, its reasons, their causes and the next steps. Unless `is_full`, the lists are shortened.
+/// Prints the answer (safe, at risk or unknown), its reasons, their causes and the next steps. Unless `is_full`, the
+/// lists are shortened.
 pub fn print_answer(
     writer: &mut ReportWriter,
     results: &ImportResults,
@@ -160,7 +161,7 @@ pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     })
 }
 
-/// Prints the effect of losing each zone, for up to `limit` zones. Skips zones whose loss stops nothing, and a zone
+/// Prints the effect of losing each zone, for up to `limit` zones. Skips zones whose loss causes no outage, and a zone
 /// that is the only one named in `--stop`.
 pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
@@ -178,7 +179,7 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
     writer.print_line(0, more + &words::zone_coverage(text, report));
 }
 
-/// Returns the question about data loss that is printed before the failure ladders' results.
+/// Returns the question that introduces the results of the searches for lost records.
 pub fn loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),
@@ -186,7 +187,8 @@ pub fn loss_question(text: &Text, results: &ImportResults) -> String {
     }
 }
 
-/// Prints the mildest failure that loses a record, unless the answer has already reported a loss.
+/// Prints the mildest failure that loses a record, if any. Prints nothing if [`Reason::LosesRecord`] is already a
+/// reason for the answer.
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
     let durability = results.durability();

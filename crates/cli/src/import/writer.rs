@@ -1,4 +1,4 @@
-//! Prints the lines of a plain-text report.
+//! Prints the lines of the plain-text report of `highwater import`.
 
 use highwater_i18n::Text;
 use highwater_import::{ImportReport, Outage, PartitionHealth, text as words};
@@ -70,7 +70,7 @@ impl<'a> ReportWriter<'a> {
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// Prints a lab link that crashes the broker whose loss would affect the partition most.
+    /// With `--links`, prints a link to a scenario that crashes the broker whose loss would affect the partition most.
     pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.print_link(|| report.script(finding, Outage::Crash, broker.as_slice()));

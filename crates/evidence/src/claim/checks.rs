@@ -1,4 +1,4 @@
-//! The claims, and the check that confirms each.
+//! The evidence page's claims about Kafka, and the function that confirms each from its recordings.
 
 use std::collections::BTreeSet;
 
@@ -252,7 +252,8 @@ fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<Place
     ])
 }
 
-/// Confirms that ELR keeps the records if a replica was stopped cleanly or isolated before the power loss.
+/// Confirms that, with ELR, no acknowledged record is lost if a replica was stopped cleanly or isolated before the last
+/// replica lost power.
 fn confirm_last_standing_kept(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);

@@ -13,7 +13,7 @@ pub struct Diagnostic {
     pub file: String,
     /// The line, from 1; `None` for the whole file.
     pub line: Option<usize>,
-    /// The description of the mistake.
+    /// The error message, without the file and line.
     pub message: String,
 }
 

@@ -81,7 +81,7 @@ impl Lesson {
         })
     }
 
-    /// Returns the scripts of a step's runs, each with the lesson's title, which the lab shows when a reader opens it.
+    /// Returns the scripts of a step's runs, each titled with the lesson's title. The lab shows that title.
     pub(super) fn titled_scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
         let printed = print(&Scenario {
             title: self.prose[&locale].title.replace('`', ""),

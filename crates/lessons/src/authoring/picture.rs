@@ -14,8 +14,8 @@ use super::lesson::Lesson;
 
 const WIDTH: u32 = 880;
 
-/// Draws the step at `index` up to its question, or up to its outcome if it has none. The file embeds a link to the lab
-/// at the URL `lab`, which may be empty.
+/// Draws the step at `index` as SVG, up to its question or, if it has none, up to its outcome. The SVG embeds a link to
+/// the lab at the URL `lab`, which may be empty.
 ///
 /// # Panics
 /// If the lesson has no such step.

@@ -40,7 +40,7 @@ pub struct Section {
     pub prompt: Option<String>,
     /// The text under the question.
     pub feedback: String,
-    /// The text of its quotations.
+    /// The text of the section's block quotes. In a lesson's last section, this is the takeaway that the recap lists.
     pub quote: String,
 }
 

@@ -65,7 +65,7 @@ pub struct AnswerKey {
     pub run: String,
     /// The instant that the question is about.
     pub at: Instant,
-    /// The last instant that the reader can see after the answer.
+    /// The last instant of the run that the reader can see after answering.
     pub reveal: Instant,
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
@@ -162,8 +162,8 @@ pub fn resolve(
     Some(key)
 }
 
-/// Returns the parts of the cluster view that would reveal the answer: those that show the queried value, if it is the
-/// same when the question is asked as at its outcome.
+/// Returns the parts of the cluster view that show the queried value and so would reveal the answer. Returns none if
+/// the value differs between `asked` and `outcome`.
 fn printed_in(
     ask: &Ask,
     result: &RunResult,

@@ -1,4 +1,4 @@
-//! Builds the recap pages at the end of the core path and of the whole course.
+//! Builds the two recap pages: one after the core lessons, and one after the whole course.
 
 use highwater_i18n::{Text, say};
 

@@ -172,7 +172,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
     views
 }
 
-/// Parses part names such as `followers leo hw`, and reports a name that none of `views` has.
+/// Parses names of figure parts, such as `followers leo hw`. A name that none of `views` has is reported to `source`.
 fn parse_part_names(
     names: Option<&Expression>,
     views: &[PartView],

@@ -15,7 +15,7 @@ use super::value::Value;
 pub struct Condition<'a> {
     /// The query on the left.
     pub query: &'a str,
-    /// The required relation between the value and the target.
+    /// How the value of `query` must compare with `target`: `=`, `<` or `>`.
     pub ordering: Ordering,
     /// A literal or a second query.
     pub target: &'a str,

@@ -49,8 +49,8 @@ fn ClaimWithRecordings<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView +
     }
 }
 
-/// Describes one recording's outcome for the claim with the title key `claim`. The flag is true if that text reports
-/// lost records or diverged logs.
+/// Describes one recording's outcome for the claim whose title key is `claim`. Also returns whether the description
+/// reports lost records or diverged logs.
 fn describe_outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String, bool) {
     match (claim, &facts.divergence, facts.refused_after_append.first()) {
         (Key::FindingDivergenceTitle, Some((offset, records)), _) => {

@@ -1,4 +1,5 @@
-//! How long writes and reads stopped when one of three combined nodes failed, on Kafka and in the model.
+//! The evidence section on how long writes and reads stop when one of three combined broker-controller nodes fails, on
+//! Kafka and in the model.
 
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;

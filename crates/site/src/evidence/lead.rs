@@ -1,4 +1,4 @@
-//! The top of the evidence page: a summary sentence, and one recorded run beside the model's.
+//! The top of the evidence page: a summary sentence, and one recorded run beside its simulation.
 
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::BrokerId;

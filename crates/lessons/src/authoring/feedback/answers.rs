@@ -14,7 +14,7 @@ use highwater_lab::session::RunResult;
 use super::message::{Message, members, word};
 use crate::query::{Value, value};
 
-/// Explains why the response for a record is not `pick`.
+/// Explains why the produce response for a record is not `pick`, the response that the reader chose.
 pub fn answer(
     result: &RunResult,
     record: &RecordVerdict,
@@ -147,7 +147,7 @@ fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Opt
     ))
 }
 
-/// Explains why the response to a `consume` step is not `pick`.
+/// Explains why the response to a `consume` step is not `pick`, the response that the reader chose.
 pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Option<Message> {
     let EventKind::QueryAnswered { step, answer } = &answered.kind else {
         return None;

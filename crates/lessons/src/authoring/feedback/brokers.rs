@@ -30,7 +30,7 @@ fn change(
     })
 }
 
-/// Explains why `picked` is not the leader. `None` is the choice "no leader".
+/// Explains why the broker that the reader chose is not the leader. `picked` is `None` for the choice "no leader".
 pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Option<Message> {
     let state = result.run.at(at);
     let partition = &state.cluster().controller.partition;

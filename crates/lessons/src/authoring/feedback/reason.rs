@@ -33,7 +33,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether the reason addresses the reader's choice, rather than reporting a part of the run.
+    /// Whether the reason says why the reader's choice is wrong, instead of only citing an event or a record's facts.
     pub fn is_direct(&self) -> bool {
         !matches!(self, Reason::Event(_) | Reason::Record(_))
     }
@@ -174,7 +174,7 @@ fn leo(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset
             matches!(k, EventKind::FetchParked { by: Node::Broker(by), offset, until, .. }
                 if *by == of && *offset == key && *until > at.at)
         }),
-        // The follower's latest append, or a later change to its link.
+        // The follower's latest append or the latest change to its network link, whichever is later.
         last(result, at, |k| {
             appended(k)
                 || matches!(k, EventKind::LinkChanged { from: Node::Broker(from), .. } if *from == of)
@@ -296,7 +296,7 @@ pub fn event_of_fact(record: &RecordVerdict, fact: &str) -> Option<EventId> {
     since.map(|s| s.event)
 }
 
-/// Explains why the response for a record is not `pick`.
+/// Explains why the produce response for a record is not `pick`, the response that the reader chose.
 pub fn answer(
     result: &RunResult,
     record: &RecordVerdict,
@@ -339,7 +339,7 @@ pub fn answer(
     reasons
 }
 
-/// Explains why the response to a fetch is not `pick`.
+/// Explains why the response to a fetch is not `pick`, the response that the reader chose.
 pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Vec<Reason> {
     let own = answers::reply(result, answered, pick);
     let own = own.map(Reason::Message).into_iter();
@@ -354,7 +354,7 @@ pub fn led_since(result: &RunResult, record: &RecordVerdict) -> Option<Reason> {
     (led.id > appended).then_some(Reason::Event(led.id))
 }
 
-/// Explains why the picked broker is not the leader, and how the leader was elected.
+/// Explains why the reader's choice `picked` is not the leader, and how the actual leader `key` was elected.
 pub fn leader(
     result: &RunResult,
     at: Instant,
@@ -400,7 +400,7 @@ fn eligible(partition: &PartitionState, broker: BrokerId) -> bool {
     partition.isr.contains(broker) || partition.elr.contains(broker)
 }
 
-/// Explains why a duration is not `guess`.
+/// Explains that the reader's `guess` is shorter or longer than the `actual` duration.
 pub fn duration(guess: Millis, actual: Millis) -> Reason {
     let key = if guess < actual {
         Key::FeedbackTooShort
@@ -414,7 +414,7 @@ pub fn duration(guess: Millis, actual: Millis) -> Reason {
     Reason::Message(Message::new(key, slots))
 }
 
-/// Explains why an epoch or a metric is not `guess`.
+/// Explains why an epoch or a metric is not `guess`. `key` is the correct value.
 pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
     let own = brokers::number(result, at, what, guess, key).map(Reason::Message);
     let changed = last(result, at, |k| {

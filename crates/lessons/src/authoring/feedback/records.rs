@@ -11,7 +11,8 @@ fn name(record: &RecordVerdict) -> (u16, Value) {
     (slot::record, Value::Records(vec![record.record]))
 }
 
-/// Explains why the record is kept or lost: the leader has it or lacks it.
+/// Explains that the record is kept because the leader has it, or lost because the leader lacks it. Returns `None` if
+/// there is no leader.
 pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     let (key, at) = match record.lost {
         Some(since) => (Key::FeedbackNotKept, result.run.after(since.event)),
