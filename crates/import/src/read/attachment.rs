@@ -1,4 +1,4 @@
-//! Matches Amazon MSK's configurations with the clusters that use them, which may be in other files.
+//! Matches Amazon MSK configuration resources with the clusters that use them, which may be in other files.
 
 use std::collections::BTreeSet;
 use std::mem::{replace, take};
@@ -7,8 +7,8 @@ use crate::entry::Scope;
 use crate::problem::UncertainConfig;
 use crate::reading::Reading;
 
-/// Marks the settings of an unused configuration, or of a cluster whose configuration is missing, as unverified, and
-/// drops their defaults. If the input has no cluster at all, every configuration is assumed to be in use.
+/// Marks the settings of an unused MSK configuration, or of a cluster whose configuration is missing, as unverified,
+/// and drops their MSK defaults. If the input has no cluster at all, every configuration is assumed to be in use.
 pub fn check_msk_configurations(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
@@ -44,7 +44,7 @@ pub fn check_msk_configurations(reading: &mut Reading) {
             return true;
         }
         layer.is_unverified = true;
-        // A stated value is kept, but with the lowest precedence, so that the cluster's defaults override it.
+        // A stated value is kept with the lowest precedence, so that another cluster's defaults override it.
         replace(&mut layer.scope, Scope::Inferred) == Scope::Static
     });
 }

@@ -9,10 +9,10 @@ use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
 use crate::reading::{Format, Reading};
 
-/// A heading is searched for only in this many words at the start of a line, which leaves room for a logger's prefix.
+/// The number of words at the start of a line that are searched for a config heading. It allows for a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
 
-/// The format, scope and owner of the settings below a heading.
+/// The settings below a heading such as `ProducerConfig values:` in a log, or `All configs for` in `kafka-configs.sh`.
 struct ConfigBlock {
     format: Format,
     scope: Scope,
@@ -49,7 +49,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
                 _ => {}
             }
-            // A broker's setting is accepted in any block, because it must come from a file pasted right below. The
+            // A broker setting is accepted in any block, because it may come from a file pasted right below. The
             // exception is `replication.factor`, which is also a Kafka Streams setting.
             if let Some((name, owner)) = keys::find(&key)
                 && (block.owner == Some(owner)

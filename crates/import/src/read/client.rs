@@ -32,7 +32,7 @@ const LIBRARY_MARKERS: [(&str, Client); 13] = [
     ("new KafkaProducer", Client::Java),
 ];
 
-/// The prefixes of Spring properties, in the order in which they are merged into a producer's config.
+/// The prefixes of Spring properties that configure a producer, from lowest to highest precedence.
 const SPRING_KEY_PREFIXES: [&str; 6] = [
     "spring.cloud.stream.kafka.binder.",
     "spring.kafka.properties.",
@@ -52,7 +52,7 @@ const CHANNEL_KEY_SUFFIXES: [&str; 6] = [
     ".bootstrap.servers",
 ];
 
-/// Adds MirrorMaker's default replication factor if the text configures mirroring without setting one.
+/// Adds MirrorMaker's defaults if the text configures mirroring without setting `replication.factor`.
 pub fn read_mirror_maker(source: &str, lines: &[Line], reading: &mut Reading) {
     let copies_topics = |text: &str| {
         text.contains("MirrorSourceConnector")
@@ -113,7 +113,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a line contains a library's `mark` with no `_` after it, which excludes `confluent_kafka_topic`.
+/// Whether a line contains a client library's `mark` with no `_` after it, which excludes `confluent_kafka_topic`.
 fn mentions_library(text: &str, mark: &str) -> bool {
     // `contains` is several times faster than `split` on the many lines without the mark.
     text.contains(mark) && text.split(mark).skip(1).any(|rest| !rest.starts_with('_'))
@@ -142,8 +142,8 @@ fn blank_zero_acks_lines(lines: &mut [Line]) {
     }
 }
 
-/// Reads `acks` followed by a literal, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Returns false if any mention of
-/// `acks` lacks a literal.
+/// Records each `acks` that is followed by a valid literal, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Stops and
+/// returns false at the first mention of `acks` without one.
 pub fn read_literal_acks(
     code: &str,
     at: Location,
@@ -272,7 +272,7 @@ pub fn read_framework(
     }
 }
 
-/// Records a key that activates or declares profiles. Returns whether it activates them.
+/// Records a key that activates or declares Spring or Quarkus profiles. Returns whether the key activates profiles.
 fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) -> bool {
     /// A longer list of profiles is not evaluated.
     const MAX_BYTES: usize = 200;
@@ -280,7 +280,7 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
     let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
     match path {
         "spring.profiles.active" | "quarkus.profile" => {
-            // If profiles are activated twice, the input does not show which activation wins.
+            // The active profiles are unknown if the value is too long or computed, or if they are activated twice.
             profiles.is_undecided |= !is_plain || !profiles.activated.is_empty();
             if !profiles.is_undecided {
                 profiles

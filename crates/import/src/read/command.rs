@@ -24,8 +24,8 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
-/// Reads a command's image and options, and sets the scope for its `key=value` pairs in `context`. Returns whether it
-/// read a replication factor.
+/// Reads a shell command's container image and options, and sets the scope for its `key=value` pairs in `context`.
+/// Returns whether it read a replication factor.
 pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| words(command).skip_while(|word| *word != name).nth(1);

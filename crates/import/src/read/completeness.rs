@@ -33,7 +33,7 @@ const ERROR_PHRASES: [&str; 9] = [
     "Broken pipe",
     "closed by remote host",
 ];
-/// Parts of a command line that make `kafka-topics.sh --describe` list only some topics.
+/// Substrings of a `kafka-topics.sh --describe` command line that show that it lists only some topics.
 const TOPIC_FILTER_MARKERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
 /// The programs that drop no line of their input. Any other program in a pipeline may be a filter.
 const PASS_THROUGH_PROGRAMS: [&str; 7] =
@@ -135,7 +135,7 @@ fn has_isr_column(text: &str) -> bool {
     text.contains("Isr:") || text.contains("isrs:")
 }
 
-/// Warns if `--describe` output is cut off in its last line, at a point where the remaining fields still parse.
+/// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields before the cut parse.
 pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
     let [earlier @ .., previous, last] = lines else {
         return;

@@ -19,7 +19,7 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
-/// The tmpfs mount that holds a broker's log directory, if there is one.
+/// The tmpfs mount that may hold a log directory of a Compose service's broker. A path with a variable matches any.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
     let directories = match kafka_variable(service, "LOG_DIRS") {
         Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
@@ -52,14 +52,14 @@ pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option
         .map(|(mount, _)| mount)
 }
 
-/// The name of the volume, or the path on the host, that a mount takes its files from.
+/// The volume name or host path that a Compose mount refers to.
 pub fn mount_source(mount: &Node) -> Option<&str> {
     let short = mount.scalar().and_then(|text| text.split(':').next());
     short.or(mount.text("source"))
 }
 
-/// The names of the volumes that start empty and so cannot hold a config file: those declared without options, and
-/// mounted only by brokers that run their image's default command.
+/// The names of the Compose volumes that start empty and so cannot hold a config file: those declared without options,
+/// and mounted only by brokers that run their image's default command.
 pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
     let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());
@@ -78,7 +78,7 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     names
 }
 
-/// The value of the environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
+/// The value of a Compose service's environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
 fn kafka_variable<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
     let entries = service.get("environment")?.entries().iter();
     let entries = entries.filter_map(|(key, value)| Some((&**key, value.scalar()?)));

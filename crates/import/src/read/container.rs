@@ -1,4 +1,4 @@
-//! Recognizes the program that a Compose service, a Kubernetes container or a chart runs.
+//! Recognizes the program that a Compose service, a Kubernetes container or a Helm chart runs.
 
 use super::image::Image;
 use super::tree::Node;
@@ -12,7 +12,7 @@ const TOOL_COMMAND_MARKERS: [&str; 6] = [
     "tail ",
 ];
 
-/// The scripts with which the known images, and Bitnami's chart, turn variables into settings.
+/// The startup scripts with which known broker images and Bitnami's Helm chart turn environment variables into settings.
 const START_SCRIPTS: [&str; 6] = [
     "/docker/run",
     "/docker/configure",
@@ -31,7 +31,7 @@ const CONNECT_IMAGES: [&str; 6] = [
     "debezium/connect-base",
 ];
 
-/// The folders from which the known images take a `server.properties`.
+/// Path suffixes of the directories from which known broker images load a `server.properties`.
 const CONFIG_FOLDERS: [&str; 3] = ["/kafka/config", "/mnt/shared/config", "/etc/kafka"];
 
 fn image_name_node(node: &Node) -> Option<&Node> {
@@ -47,7 +47,7 @@ pub fn image_name(node: &Node) -> Option<&str> {
         .filter(|name| !name.is_empty())
 }
 
-/// The known image that a container or chart runs as a broker, its tag, and the node that has the tag.
+/// The known image that a container or Helm chart runs as a broker, its tag, and the YAML node that contains the tag.
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     let name = image_name_node(node)?;
     let (image, inline_tag) = Image::parse(name.scalar()?)?;
@@ -68,7 +68,7 @@ pub fn runs_broker(node: &Node) -> bool {
     (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_tool(node)
 }
 
-/// Whether a container only uses the image's tools, for example to create topics.
+/// Whether a container only runs a command-line tool, for example to create topics, or idles with `sleep` or `tail`.
 pub fn runs_tool(node: &Node) -> bool {
     let is_broker = starts_kafka_itself(node)
         || strings_under(node, &["environment", "env"]).any(|variable| {
@@ -137,7 +137,7 @@ fn commands(node: &Node) -> impl Iterator<Item = &str> {
     strings_under(node, &["command", "entrypoint", "args"])
 }
 
-/// The strings, list items and map keys below these keys.
+/// The strings directly under any of `keys`: a scalar value, a list's items (or their `name`), or a map's keys.
 fn strings_under<'a>(node: &'a Node, keys: &'static [&str]) -> impl Iterator<Item = &'a str> {
     keys.iter().flat_map(move |key| {
         let items = node.items(key).iter();

@@ -1,4 +1,4 @@
-//! The surroundings of a key: its format, its scope and the software that reads it.
+//! The context of a config key in the input: its format, its scope and the software that reads it.
 
 use std::rc::Rc;
 
@@ -14,16 +14,16 @@ use crate::software::{
 pub struct Context {
     pub format: Format,
     pub layer: Layer,
-    /// The software that this text configures, if it is known. A file is assumed to be Kafka's until it shows
-    /// otherwise.
+    /// The software that the current text configures, or `None` if it is unknown. Each file starts as Kafka's own config.
     pub software: Option<&'static Software>,
     /// The length in bytes of the dotted path to the map at which the config of `software` starts.
     pub root: usize,
-    /// If this text is a string inside a document, the string's path from `root`.
+    /// If the current text is a string inside a document, the string's dotted path from the top of the config of
+    /// `software`.
     pub prefix: Option<Rc<str>>,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
-    /// The applications that the source may belong to.
+    /// The applications and frameworks, such as Quarkus, whose marker strings appear in the source file.
     pub applications: Rc<[&'static Software]>,
 }
 
@@ -56,13 +56,13 @@ impl Context {
         )
     }
 
-    /// The relative path of the map or string that holds a key.
+    /// The dotted path of the map or string that holds `key`, from the top of the config of `software`.
     pub fn parent_path(&self, path: &str, key: &str) -> String {
         self.relative_path(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// A key's parent path within an application's config. `None` unless the key is in a plain file or is an
-    /// environment variable of a container.
+    /// A key's parent path as an application such as Spring sees it: `parent` in a plain file, empty for a container's
+    /// environment variable, and `None` anywhere else.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is(&PLATFORM) {
@@ -72,7 +72,7 @@ impl Context {
         }
     }
 
-    /// Decides whether a key is read or ignored, and by which software.
+    /// Whether a key is read or ignored, and by which software. Tries `software` first, then each of `applications`.
     pub fn usage(&self, key: &InputKey) -> (Usage, Option<&'static Software>) {
         let own = self
             .software
@@ -91,7 +91,7 @@ impl Context {
             })
     }
 
-    /// Whether this text is in a place whose settings `software` passes to Kafka unchanged.
+    /// Whether `software` passes the settings in the current text to Kafka unchanged.
     pub fn is_passed_to_kafka(&self) -> bool {
         self.software
             .is_some_and(|software| software.holds_config(&self.relative_path("")))

@@ -33,7 +33,7 @@ pub struct Deployment<'a> {
     /// The software whose config starts at this map. `None` if the map is nested in such a config, or is not
     /// recognized.
     pub identified: Option<&'static Software>,
-    /// The name under which Terraform or CloudFormation declares this map.
+    /// The name under which Terraform or CloudFormation declares the map that is being read.
     pub resource_name: &'a str,
 }
 
@@ -50,7 +50,8 @@ impl Deployment<'_> {
         if let Some((image, tag, source)) = image {
             image.read_tag(tag, (self.locate)(source), self.reading);
         }
-        // A known resource or chart manages its own images and sidecars, so they are not read as separate deployments.
+        // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
+        // separate deployments.
         let is_inside = !self.context.is(&KAFKA) && !self.context.is(&PLATFORM);
         if self.identified.is_none() && self.context.software.is_some() && is_inside {
             return;
@@ -71,7 +72,7 @@ impl Deployment<'_> {
         self.read_msk(node);
     }
 
-    /// Records that a map configures brokers, and returns its software if that is known.
+    /// Records the input format and the software of a map that configures Kafka nodes. Returns the software if it is known.
     fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
         self.reading.formats.insert(self.context.format);
         let software = self.identified.filter(|_| !self.context.is(&PLATFORM));
@@ -82,7 +83,7 @@ impl Deployment<'_> {
         software
     }
 
-    /// Applies the software's defaults to the settings that the map omits.
+    /// Adds the software's defaults to the current section. Stated values take precedence over them.
     fn add_defaults(&mut self, node: &Node, software: &Software) {
         let section = self.context.layer.section;
         if software.has_kafka_defaults {
@@ -130,7 +131,7 @@ impl Deployment<'_> {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
 
-    /// Reads a `Kafka` resource of Strimzi or Confluent.
+    /// Reads a `Kafka` custom resource of Strimzi or Confluent for Kubernetes.
     fn read_kafka_resource(&mut self, node: &Node) {
         if let Some(software) = self.record_software(node) {
             self.add_defaults(node, software);
@@ -288,7 +289,7 @@ impl Deployment<'_> {
         DeploymentId::Single((self.locate)(node))
     }
 
-    /// A resource's name. An unnamed resource gets its section's number, so that it differs from all others.
+    /// A Kubernetes resource's name. An unnamed resource gets its section's number, so that it differs from all others.
     fn name(&self, node: &Node) -> String {
         node.text("metadata/name")
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)

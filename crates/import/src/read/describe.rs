@@ -152,8 +152,8 @@ fn continues_record(record: &str, rest: &[Line]) -> bool {
     adds_column || is_value || (!is_complete && is_word(&rest[0]) && !next.contains(['=', ':']))
 }
 
-/// Splits text into records, each a topic's header or a partition. A new one starts when a `Topic`, `Partition` or
-/// `Leader` label repeats.
+/// Splits `kafka-topics.sh --describe` output into the fields of each topic header or partition. A new entry starts
+/// when a `Topic`, `Partition` or `Leader` label repeats.
 fn records(text: &str) -> impl Iterator<Item = Fields<'_>> {
     let mut labels = labels(text).peekable();
     std::iter::from_fn(move || {
@@ -190,7 +190,8 @@ fn read_partition(
     uses_bootstrap_server: bool,
     reading: &mut Reading,
 ) {
-    // A record without a number counts as partition 0, so it must not replace one that was already read.
+    // An entry without a partition number counts as partition 0, so it must not replace a partition 0 that was already
+    // read.
     if record.get(Field::Partition).is_none()
         && !topic.is_empty()
         && reading.index.contains_key(&(topic.to_owned(), 0))
@@ -200,8 +201,8 @@ fn read_partition(
     record.add_to(reading, Format::Describe, at, topic);
     reading.expect_header(at, topic);
     infer_release(record, at, reading);
-    // The configs include inherited values unless the tool ran with `--zookeeper`. A tool that is new enough to print
-    // the ELR lacks that option.
+    // The listed configs include inherited values unless `kafka-topics.sh` ran with `--zookeeper`. A version that is
+    // new enough to print the ELR lacks that option.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ShownConfigs::Overrides
         && (uses_bootstrap_server || record.get(Field::Elr).is_some())
@@ -242,7 +243,7 @@ fn is_complete_list(configs: &str) -> bool {
 fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
     reading.reports_elr |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
     match record.get(Field::Elr) {
-        // Output without an ELR implies at most 3.9, the newest release that lacks it.
+        // A missing or `N/A` ELR column implies at most Kafka 3.9, the newest release without ELR.
         None | Some("N/A") => {
             reading.add_implied_setting(at, Scope::Inferred, keys::VERSION, "3.9")
         }

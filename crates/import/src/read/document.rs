@@ -15,7 +15,7 @@ use crate::problem::Problem;
 use crate::reading::{Format, Reading, ShownConfigs};
 use crate::software::{KAFKA, PLATFORM, join};
 
-/// The limit on nesting. The parser has its own, but aliases can nest deeper than the syntax does.
+/// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
 const MAX_DEPTH: usize = 60;
 /// Keys are truncated to this length, which no setting's key exceeds.
 const MAX_KEY_BYTES: usize = 250;
@@ -75,7 +75,7 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     .visit(root, &context);
 }
 
-/// Whether a document may be the values of a Helm chart: it looks like a Kafka chart, or it has nested maps and no
+/// Whether a document may be a Helm `values.yaml`: it has the keys of a Kafka chart, or it has nested maps and no
 /// top-level key of another known format.
 fn may_be_helm_values(root: &Node) -> bool {
     let others = [
@@ -101,7 +101,7 @@ struct Visitor<'a> {
     reading: &'a mut Reading,
     /// The keys from the root to the current node. A list's items repeat its key.
     keys: Vec<&'a str>,
-    /// `keys` joined by dots, without the repeats for list items.
+    /// The dotted path from the document's root to the current node. Unlike `keys`, it does not repeat a list's key.
     path: String,
 }
 
@@ -239,7 +239,7 @@ impl<'a> Visitor<'a> {
         let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
         for (key, child) in node.entries() {
             match &**key {
-                // A resource's metadata and status can hold copies of its earlier versions.
+                // A Kubernetes resource's metadata and status can hold copies of its earlier versions.
                 "metadata" | "status" if is_resource => {}
                 // Compose ignores extensions, except through their aliases.
                 key if is_compose && key.starts_with("x-") => {}
@@ -294,7 +294,8 @@ impl<'a> Visitor<'a> {
             .add_topic(name.or(own_key.and_then(topic_name)), ShownConfigs::Hidden);
     }
 
-    /// Reads the topics that Bitnami's chart creates. They default to the chart's replication factor, not the brokers'.
+    /// Reads the topics that Bitnami's Helm chart creates. They default to `provisioning.replicationFactor`, or to 1,
+    /// not to the brokers' default.
     fn visit_provisioning(&mut self, node: &'a Node, context: &Context) {
         if node.text("enabled") == Some("false") {
             return;

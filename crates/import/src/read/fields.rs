@@ -24,7 +24,8 @@ pub enum Field {
     Other,
 }
 
-/// The labels that tools print. A label must precede any shorter label that it ends with, because the first match wins.
+/// The field labels in topic and partition listings. A label must precede any shorter label that it ends with, because
+/// the first match wins.
 pub const LABELS: [(&str, Field); 25] = [
     ("Topic", Field::Topic),
     ("Partition", Field::Partition),

@@ -1,7 +1,7 @@
-//! Decides which of the known software a part of a document belongs to.
+//! Decides which known software a map in a YAML, JSON or Terraform document configures.
 //!
-//! Software is recognized only at the top of a file, or where Compose, Kubernetes and Terraform define it. The same
-//! keys anywhere else belong to an unknown wrapper.
+//! Software is recognized only at the top of a file, or where Compose, Kubernetes, Terraform or CloudFormation define
+//! it. The same keys anywhere else are treated as the config of unknown software.
 
 use highwater_core::kafka::release::Version;
 
@@ -11,7 +11,7 @@ use super::release::leading_version;
 use super::tree::Node;
 use crate::software::{self as known, Software};
 
-/// Keys that only the values of a Kafka chart have.
+/// Top-level keys that identify a Helm `values.yaml` as that of a Kafka chart.
 const CHART_KEYS: [&str; 5] = [
     "configurationOverrides",
     "overrideConfiguration",
@@ -21,11 +21,11 @@ const CHART_KEYS: [&str; 5] = [
 ];
 
 pub enum MapOwner {
-    /// The map is a part of whatever encloses it.
+    /// The map belongs to the same software as the map that encloses it.
     Inherited,
     /// The map is the top of this software's config.
     Known(&'static Software),
-    /// The map configures a chart, an operator or an image that is not known.
+    /// The map configures an unrecognized Helm chart, Kubernetes operator or container image.
     Unknown,
 }
 
@@ -38,13 +38,13 @@ impl From<Option<&'static Software>> for MapOwner {
 /// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in which a list's items
 /// repeat the list's key.
 pub fn identify_owner(keys: &[&str], node: &Node) -> MapOwner {
-    // kubectl wraps several resources in the `items` of a `kind: List`, which is skipped.
+    // kubectl wraps several resources in the `items` of a `kind: List`, so that prefix of the path is ignored.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
         [] if node.has_any(&["kind"]) => identify_resource(node),
         [] if is_chart(node) => identify_chart(node).into(),
         [] if container::image_name(node).is_some() => MapOwner::Unknown,
         ["cp-kafka"] => identify_cp_helm(node).into(),
-        // The other components of Confluent's umbrella chart run no broker.
+        // The components of Confluent's umbrella Helm chart other than `cp-kafka` run no broker.
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
             MapOwner::Known(&known::TOOLS)
         }
@@ -99,7 +99,7 @@ fn identify_resource(node: &Node) -> MapOwner {
                     .is_none_or(|spec| has_no_image_other_than(spec, Image::Confluent));
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
-        // Any other API group with a dot is assumed to belong to an unknown operator.
+        // An unrecognized API group with a dot is assumed to belong to an unknown Kubernetes operator.
         Some(group) if group.contains('.') => MapOwner::Unknown,
         _ => MapOwner::Inherited,
     }
@@ -152,7 +152,7 @@ fn identify_container(node: &Node) -> MapOwner {
         .into()
 }
 
-/// Whether a map looks like the values of a Kafka chart.
+/// Whether a map looks like the `values.yaml` of a Kafka Helm chart.
 pub fn is_chart(node: &Node) -> bool {
     let has_groups = node.get("controller/replicaCount").is_some()
         && (node.has_any(&["extraConfig", "extraConfigYaml", "broker", "provisioning"])
@@ -183,7 +183,7 @@ fn identify_chart(node: &Node) -> Option<&'static Software> {
     }
 }
 
-/// Whether a chart or a resource names either no image or the `wanted` one.
+/// Whether a Helm chart's values or a Kubernetes resource name either no image or the `wanted` one.
 fn has_no_image_other_than(node: &Node, wanted: Image) -> bool {
     container::image_name(node)
         .is_none_or(|name| Image::parse(name).is_some_and(|(image, _)| image == wanted))
@@ -193,8 +193,8 @@ fn identify_cp_helm(node: &Node) -> Option<&'static Software> {
     has_no_image_other_than(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
-/// Identifies the generation of Bitnami's chart. If keys of several generations are mixed, the newest is chosen,
-/// because it ignores older keys.
+/// Identifies the generation of Bitnami's Helm chart, or returns `None` if the values may be for another chart. If keys
+/// of several generations are mixed, the newest is chosen, because it ignores older keys.
 fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
@@ -222,7 +222,7 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     (has_no_image_other_than(node, Image::Bitnami) && !may_be_other_chart).then_some(software)
 }
 
-/// A Bitnami chart's values for all nodes, and for each group of nodes.
+/// The maps in Bitnami's Helm values that configure nodes: the top level, then `controller` and `broker` if present.
 pub fn chart_groups(node: &Node) -> impl Iterator<Item = &Node> {
     let groups = [Some(node), node.get("controller"), node.get("broker")];
     groups.into_iter().flatten()

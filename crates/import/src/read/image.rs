@@ -1,4 +1,4 @@
-//! Container images of brokers: their names, the release in their tags, and where they keep logs.
+//! Container images of brokers: their names, the Kafka release in their tags, and their log directories.
 
 use super::release::{leading_version, strip_scala_version};
 use crate::entry::Scope;
@@ -77,7 +77,7 @@ impl Image {
     /// Records the Kafka release that an image's tag implies. Marks the config as uncertain if a Debezium image may
     /// ignore the configured voters.
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
-        // A variable such as `${TAG:-7.6.1}` counts as its default.
+        // A variable such as `${TAG:-7.6.1}` is read as its default value.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
         if self == Image::Debezium && !uses_configured_voters(tag) {
             reading.add_uncertain_config(at, UncertainConfig::OwnQuorum);

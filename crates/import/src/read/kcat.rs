@@ -51,8 +51,8 @@ impl<'a> Listing<'a> {
     fn add_partition(&self, at: Location, fields: &Fields, reading: &mut Reading) {
         match fields.partition(self.topic) {
             Ok(mut partition) => {
-                // kcat lists only live brokers, so an unlisted replica is offline. That holds only if the pasted list
-                // is complete.
+                // kcat lists only live brokers, so a replica on an unlisted broker is offline. That holds only if the
+                // pasted broker list is complete.
                 if self.broker_count == Some(self.live.len()) {
                     partition.offline.extend(
                         partition

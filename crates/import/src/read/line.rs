@@ -103,7 +103,7 @@ fn starts_section(line: &str) -> bool {
         || names_file
 }
 
-/// Removes mail's quote markers (`> `) and the service name of `docker compose logs` (`kafka-1  | `).
+/// Removes email quote markers (`> `) and the service name of `docker compose logs` (`kafka-1  | `).
 fn without_prefix(mut line: &str) -> &str {
     while let Some(quoted) = line.strip_prefix('>') {
         line = quoted.strip_prefix(' ').unwrap_or(quoted);

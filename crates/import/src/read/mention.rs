@@ -32,8 +32,8 @@ const SETTING_PHRASES: [(&str, &str); 24] = [
     (".enable.idempot", IDEMPOTENCE),
 ];
 
-/// Substrings of code that builds a topic. The replication factor in such code is an argument or a default, which the
-/// import cannot read.
+/// Substrings of source code that defines or creates a topic. The replication factor in such code is an argument or a
+/// default, which the import cannot read.
 const TOPIC_BUILDER_MARKERS: [&str; 12] = [
     "TopicBuilder",
     "NewTopic(",
@@ -49,7 +49,8 @@ const TOPIC_BUILDER_MARKERS: [&str; 12] = [
     ".CreateTopicsAsync(",
 ];
 
-/// Words that mark a key as another component's setting, such as `storage` in `config.storage.replication.factor`.
+/// Words that mark a key as a setting of something other than a broker or producer, such as `storage` in Kafka
+/// Connect's `config.storage.replication.factor`.
 const OTHER_COMPONENT_WORDS: [&str; 18] = [
     "reporter",
     "confluent",

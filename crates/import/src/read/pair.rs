@@ -36,7 +36,7 @@ const BROKER_KEY_PREFIXES: [(&str, &str); 7] = [
 
 /// A key and its value, with their place in the input.
 struct Pair<'a> {
-    /// The dotted key with its parents.
+    /// The key's full path, including its parent keys, as words joined by dots.
     path: &'a str,
     /// The key as the input spells it.
     key: &'a str,
@@ -64,7 +64,8 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// Decides whether the surrounding software reads or ignores this key, which resembles `setting`.
+    /// Returns whether the surrounding software reads or ignores this key, which resembles `setting`, and records that
+    /// software in `reading`.
     fn usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
         let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent_path(),
@@ -128,7 +129,7 @@ pub fn read(
     if let Some(topic) = mention::component_topic(path) {
         reading.formats.insert(context.format);
         match value.parse::<i32>() {
-            // A factor of -1 selects the brokers' default.
+            // A replication factor of -1 selects the brokers' default, and 3 or more needs no warning.
             Ok(-1 | 3..) => {}
             Ok(1) => reading.warn(at, Problem::SingleReplica(topic.to_owned())),
             // Whether two replicas are enough depends on a min ISR that this file does not show.
@@ -276,7 +277,7 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     }
 }
 
-/// Reads `name:partitions:replicas,…`, which wurstmeister's and Debezium's images create at startup.
+/// Reads `name:partitions:replicas,…`, the list of topics that wurstmeister's and Debezium's images create at startup.
 fn read_created_topics(pair: &Pair, reading: &mut Reading) {
     let Pair {
         value: list,

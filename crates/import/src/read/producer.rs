@@ -8,7 +8,7 @@ use crate::keys::ACKS;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// The constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
+/// The producer constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
 /// Substrings of code that creates a producer or a config whose default may not be `acks=all`.
 const CONSTRUCTOR_MARKERS: [&str; 4] = [
@@ -43,8 +43,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             }
         }
         // If the section sets `acks`, record the first producer without it, unless that is the only producer: its
-        // `acks` may precede its constructor. Otherwise record the first Python producer, whose default depends on the
-        // version.
+        // `acks` may precede its constructor. If the section never sets `acks`, record the first Python producer, whose
+        // default depends on the library version.
         let without_acks = producers.iter().find(|(line, is_set)| {
             if has_acks {
                 !is_set && producers.len() > 1

@@ -23,8 +23,8 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             text.pop();
             text += next.text.trim();
         }
-        // The end of a code block or a TOML or INI heading splits the section, so a repeated key does not replace the
-        // earlier value.
+        // After the end of a code block or a TOML or INI heading, a repeated key may belong to another config, so it
+        // must not replace the earlier value.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             reading.concatenated_sections.insert(line.section);
         }
@@ -99,7 +99,7 @@ impl NestingTracker {
 fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
-    // A tool's "Replication factor" row adds nothing to the partitions that were read, so it needs no warning.
+    // A tool's "Replication factor" row needs no warning once partitions were read: their replica lists show it.
     let repeats_factor = !unread.is_empty()
         && !reading.partitions.is_empty()
         && keys::dotted(text).starts_with(keys::REPLICATION_FACTOR);
@@ -174,8 +174,8 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
                 return None;
             }
             let key = &left[before.len()..];
-            // Two values need their own rules: a logged list contains spaces, and `kafka-configs.sh` prints nothing for
-            // an empty value.
+            // Two cases need their own rules: a logged `[a, b]` list contains spaces, and `kafka-configs.sh` prints an
+            // empty value as `key= sensitive=…`.
             if let Some((list, _)) = right
                 .trim_start()
                 .strip_prefix('[')

@@ -34,13 +34,14 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a follower's `delay` in milliseconds exceeds the fetch timeout. If the delay is unknown, any `lag` other
-/// than 0 records counts as behind.
+/// Whether a KRaft follower's `delay` in milliseconds exceeds the default fetch timeout. If the delay is unknown, any
+/// `lag` other than 0 records counts as behind.
 fn is_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > FETCH_TIMEOUT_MS)
 }
 
-/// Records the quorum's leader if `--status` shows that a follower is behind. The output does not name that follower.
+/// Records the quorum's leader if `kafka-metadata-quorum.sh describe --status` shows that a follower is behind. The
+/// output does not name that follower.
 fn read_status_lag(lines: &[Line], reading: &mut Reading) {
     let value = |index: usize, label: &str| {
         let text = lines.get(index)?.text.trim_start();
@@ -96,7 +97,7 @@ fn node_id(line: &Line) -> Option<u32> {
     line.text.split_whitespace().next().and_then(id)
 }
 
-/// Reads the table of `--replication`.
+/// Reads the voters, and which of them lag, from the table of `kafka-metadata-quorum.sh describe --replication`.
 fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");

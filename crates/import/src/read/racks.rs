@@ -1,4 +1,4 @@
-//! The racks in the output of `kafka-cluster.sh list-endpoints` and `kafka-broker-api-versions.sh`.
+//! Reads each node's rack and fenced state from `kafka-cluster.sh list-endpoints` and `kafka-broker-api-versions.sh`.
 
 use super::fields::id;
 use super::line::Line;
@@ -7,7 +7,7 @@ use crate::reading::{Format, Reading};
 const MAX_WORDS_PER_LINE: usize = 20;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    // The number of columns after the rack, while inside the table of endpoints.
+    // The number of columns after `RACK` in the `list-endpoints` table, or `None` outside that table.
     let mut trailing_columns = None;
     let mut in_api_list = false;
     for line in lines {

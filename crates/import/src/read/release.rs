@@ -77,7 +77,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Infers the release, the controller type or ELR from a broker's setting. The key is dotted.
+/// Records what a broker setting implies about the Kafka release, the protocol version, the controller type, combined
+/// nodes or ELR. `key` is normalized by `keys::dotted`.
 pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
         record_zookeeper(at, reading);
@@ -114,7 +115,7 @@ fn read_elr(level: &str, at: Location, reading: &mut Reading) {
     }
 }
 
-/// Removes the Scala version from the start of an archive's version, such as `2.13-3.9.1`.
+/// Removes the Scala version from the start of an archive's version, such as `2.13-3.9.1`. `None` if there is none.
 pub fn strip_scala_version(name: &str) -> Option<&str> {
     ["2.10-", "2.11-", "2.12-", "2.13-"]
         .iter()

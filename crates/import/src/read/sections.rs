@@ -1,4 +1,4 @@
-//! Applies the facts that are known only after whole sections have been read: their profiles, roles and software.
+//! Adjusts the recorded settings once all sources are read and each section's profile, node roles and software are known.
 
 use std::collections::BTreeSet;
 use std::mem::take;

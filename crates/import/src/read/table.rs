@@ -29,7 +29,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 continue;
             }
             if is_single_spaced && cells.len() != columns.len() {
-                // Single spaces do not show which cell is empty, or where a list ends.
+                // In a row separated by single spaces, an empty cell or the end of a list cannot be located.
                 reading.warn(line.at, Problem::UnreadPartition);
             } else {
                 row.add_to(reading, Format::Describe, line.at, topic);

@@ -59,7 +59,7 @@ impl Node {
         }
     }
 
-    /// Whether a key equals the setting, or a line of a string starts with it, at most five levels below this node.
+    /// Whether `setting` appears as a map key or at the start of a string's line, at most five levels below this node.
     pub fn has_setting(&self, setting: &str) -> bool {
         self.has_setting_within(setting, 5)
     }

@@ -16,7 +16,7 @@ use crate::software::{
     ValueType, join,
 };
 
-/// Keys of Bitnami's chart, and the first release of Kafka whose charts all have them.
+/// Keys of Bitnami's Helm chart, each with the first Kafka release whose charts support it.
 const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
     ("extraConfig", Version::V3_5),
     ("extraConfigYaml", Version::V3_7),
@@ -124,7 +124,7 @@ fn find_in_bitnami_chart<'a>(
     }
     let stated = |path: &str| values.get(path).filter(|node| value_type(node).is_some());
     let in_group = |key| stated(&format!("controller/{key}")).or(stated(&format!("broker/{key}")));
-    // A group's `config` replaces the shared one instead of adding to it.
+    // The `config` of the `controller` or `broker` group replaces the top-level one instead of adding to it.
     if let Some(own) = stated("config").and(in_group("config")) {
         return Some((own, UncertainConfig::CompetingKeys));
     }

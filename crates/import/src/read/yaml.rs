@@ -50,8 +50,8 @@ fn parse_document(
     visit: impl Fn(&Node, &[Line], &mut Reading),
 ) {
     let is_json = opens_json(lines);
-    // A first line with one of these endings is a field of an object in source code, which the `properties` reader
-    // handles.
+    // A first line that ends in `,`, `;`, `{` or `(` is a field of an object in source code, which the `properties`
+    // reader handles.
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }

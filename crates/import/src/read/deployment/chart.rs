@@ -1,4 +1,4 @@
-//! Reads the values of Bitnami's and Confluent's Helm charts.
+//! Reads the `values.yaml` of Bitnami's and Confluent's Kafka Helm charts.
 
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::keys::DECIDED_BY_CONTROLLER;
@@ -79,8 +79,8 @@ impl Deployment<'_> {
         }
     }
 
-    /// Reads the `controller` and `broker` groups of Bitnami's chart 24 and later. The default is three controllers
-    /// that are also brokers, and no other brokers.
+    /// Reads the `controller` and `broker` node groups of Bitnami's Helm chart, version 24 and later. The default is
+    /// three controllers that are also brokers, and no other brokers.
     fn read_node_groups(&mut self, node: &Node) {
         let roles = NodeRoles {
             is_broker: node.text("controller/controllerOnly") != Some("true"),

@@ -1,4 +1,4 @@
-//! Amazon MSK, in Terraform and CloudFormation.
+//! Reads Amazon MSK clusters and configurations from Terraform and CloudFormation.
 
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::entry::Scope;
@@ -7,7 +7,7 @@ use crate::read::tree::Node;
 use crate::reading::MskResource;
 use crate::software::{MSK, msk_defaults};
 
-/// The start of a reference to a configuration in Terraform.
+/// The start of a reference to an MSK configuration resource in Terraform.
 pub const MSK_CONFIGURATION_PREFIX: &str = "aws_msk_configuration.";
 
 impl Deployment<'_> {
@@ -72,7 +72,7 @@ impl Deployment<'_> {
     }
 }
 
-/// The name of the configuration resource that a cluster uses, or `None` if it uses none. The name is empty if the
+/// The name of the configuration resource that an MSK cluster uses, or `None` if it uses none. The name is empty if the
 /// reference cannot be resolved, as with a variable, a data source or a pinned revision.
 fn configuration_name(cluster: &Node) -> Option<&str> {
     if let Some(info) = cluster.get("ConfigurationInfo") {
