@@ -14,7 +14,7 @@ use highwater_import::{Edit, ImportAnswer, ImportError, MAX_BYTES, Source, Targe
 
 use crate::error::{Error, Result};
 use crate::input::Input;
-use crate::link::SiteOption;
+use crate::link::BaseUrlOption;
 use crate::overrides::{Overrides, parse_pair};
 use crate::terminal;
 use results::ImportResults;
@@ -55,7 +55,7 @@ pub struct Args {
     #[arg(long)]
     links: bool,
     #[command(flatten)]
-    site: SiteOption,
+    site: BaseUrlOption,
     /// Print JSON
     #[arg(long)]
     json: bool,

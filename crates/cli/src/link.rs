@@ -19,7 +19,7 @@ pub struct Args {
     #[command(flatten)]
     overrides: Overrides,
     #[command(flatten)]
-    site: SiteOption,
+    site: BaseUrlOption,
     /// The language of the page [default: the visitor's]
     #[arg(long, value_parser = ["en", "ko", "zh"])]
     lang: Option<String>,
@@ -44,13 +44,13 @@ impl Args {
 }
 
 #[derive(clap::Args)]
-pub struct SiteOption {
+pub struct BaseUrlOption {
     /// The address of the site that links point to [default: $HIGHWATER_ADDRESS, or http://127.0.0.1:8080/]
     #[arg(long, value_name = "URL")]
     base: Option<String>,
 }
 
-impl SiteOption {
+impl BaseUrlOption {
     /// The lab's URL without a query.
     pub fn address(&self) -> String {
         let base = self

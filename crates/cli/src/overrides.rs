@@ -17,13 +17,13 @@ pub struct Overrides {
 
 impl Overrides {
     pub fn apply(&self, settings: &mut Settings) -> Result {
-        self.apply_with(|pairs| names::set_all(settings, pairs))
+        self.apply_pairs_with(|pairs| names::set_all(settings, pairs))
     }
 
     /// Applies the `--set` pairs to a script and expands its zones and voters again. Fails if a pair or the resulting
     /// scenario is invalid.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
-        self.apply_with(|pairs| script.set_all(pairs))?;
+        self.apply_pairs_with(|pairs| script.set_all(pairs))?;
         let scenario = script.scenario();
         reject(check(scenario).iter().map(|fault| {
             format!(
@@ -33,7 +33,7 @@ impl Overrides {
         }))
     }
 
-    fn apply_with(
+    fn apply_pairs_with(
         &self,
         set_all: impl FnOnce(&[(&str, &str)]) -> std::result::Result<(), Vec<(usize, SettingError)>>,
     ) -> Result {

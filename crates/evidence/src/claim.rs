@@ -83,7 +83,7 @@ impl ConfirmedClaim<'_> {
 
 fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     let mut recordings = Vec::new();
-    for replay in all.iter().filter(|replay| claim.is_about(&replay.trace.id)) {
+    for replay in all.iter().filter(|replay| claim.is_supported_by(&replay.trace.id)) {
         recordings.push(SupportingRecording {
             facts: verified_facts(replay)?,
             replay,
@@ -124,7 +124,7 @@ pub fn verified_facts(replay: &Replay) -> Result<RecordingFacts> {
 
 impl Claim {
     /// Whether the recording with this `id` is one of the claim's recordings.
-    pub fn is_about(&self, id: &str) -> bool {
+    pub fn is_supported_by(&self, id: &str) -> bool {
         self.recordings.iter().any(|name| {
             id.strip_prefix(name)
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))

@@ -154,7 +154,7 @@ impl FailoverRecording {
     }
 
     /// Builds the recorded cluster as a script without steps. `voters` is the value of the script's `voters` setting.
-    pub fn cluster(&self, voters: &str) -> Result<Script> {
+    pub fn cluster_script(&self, voters: &str) -> Result<Script> {
         let query = Query::from_iter([
             ("kafka.version", self.kafka.as_str()),
             ("defaults", "kafka"),
@@ -191,7 +191,7 @@ impl FailoverRecording {
             (false, false) => (2, "1,2,3:active"),
         };
         let step = format!("{} {victim}", fault.script_keyword());
-        let cluster = self.cluster(voters)?;
+        let cluster = self.cluster_script(voters)?;
         let lag = cluster.settings().replica_lag_time_max;
         let model = Simulated::of_fault(&cluster, &step)
             .with_context(|| format!("the model cannot run `{step}`"))?

@@ -39,7 +39,7 @@ fn each_time_of_the_model_is_near_kafkas_median_or_explained() {
 fn each_row_of_the_table_is_the_worst_of_its_recorded_cases() {
     let recording = recording();
     let (cluster, cases) = (
-        recording.cluster("1,2,3").unwrap(),
+        recording.cluster_script("1,2,3").unwrap(),
         recording.cases().unwrap(),
     );
     for (incident, faults) in [

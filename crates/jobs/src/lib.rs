@@ -11,7 +11,7 @@ use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
 /// The state limit of each What if search with four or five replicas. It keeps a search to several seconds.
-const MAX_LADDER_STATES: u64 = 1_500_000;
+const MAX_WHAT_IF_STATES: u64 = 1_500_000;
 /// The state limit of a [`Request::Search`]. It keeps the search within the memory that browsers give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;
 
@@ -45,7 +45,7 @@ impl Request {
     pub fn start(self) -> Job {
         match self {
             Request::WhatIf(query) => {
-                let reports = WhatIf::new(query, MAX_LADDER_STATES).into_iter().flatten();
+                let reports = WhatIf::new(query, MAX_WHAT_IF_STATES).into_iter().flatten();
                 Box::new(reports.map(Box::new).map(Update::WhatIf))
             }
             Request::Search(query) => {

@@ -16,19 +16,19 @@ pub enum ReturnPage {
 
 impl ReturnPage {
     /// Returns this page's value for the URL parameter `retry`.
-    pub fn name(self) -> &'static str {
+    pub fn parameter_value(self) -> &'static str {
         match self {
             ReturnPage::Lesson => "lesson",
             ReturnPage::Recap(scope) => scope.slug(),
         }
     }
 
-    fn from_name(name: &str) -> Option<ReturnPage> {
+    fn from_parameter_value(name: &str) -> Option<ReturnPage> {
         let mut all = RecapScope::ALL
             .map(ReturnPage::Recap)
             .into_iter()
             .chain([ReturnPage::Lesson]);
-        all.find(|retry| retry.name() == name)
+        all.find(|retry| retry.parameter_value() == name)
     }
 }
 
@@ -89,7 +89,7 @@ impl Address {
         Address {
             step: step.unwrap_or(1),
             only: false,
-            retry: get("retry").and_then(|name| ReturnPage::from_name(&name)),
+            retry: get("retry").and_then(|name| ReturnPage::from_parameter_value(&name)),
             error,
         }
     }
@@ -98,7 +98,7 @@ impl Address {
 /// Builds the query string that opens `step`. Of the current query `search`, it keeps only `embed` and `theme`.
 pub fn query_for_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
     let mut query = format!("?step={step}");
-    query.extend(retry.map(|retry| format!("&retry={}", retry.name())));
+    query.extend(retry.map(|retry| format!("&retry={}", retry.parameter_value())));
     for parameter in parameters(search) {
         if ["embed", "theme"].contains(&parameter.name.as_str()) {
             query += &format!("&{}=", parameter.name);

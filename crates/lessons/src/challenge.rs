@@ -117,12 +117,12 @@ impl Rules {
 
     /// The scenario of an attempt.
     pub fn scenario(&self, attempt: &Attempt) -> Result<Scenario, Mismatch> {
-        self.script_of(attempt).map(Scenario::from)
+        self.script_for_attempt(attempt).map(Scenario::from)
     }
 
     /// Builds a script from the challenge's initial script and an attempt's moves and settings. Fails if the rules
     /// forbid the attempt, or if a move or setting is invalid.
-    pub fn script_of(&self, attempt: &Attempt) -> Result<Script, Mismatch> {
+    pub fn script_for_attempt(&self, attempt: &Attempt) -> Result<Script, Mismatch> {
         self.allow(attempt)?;
         let mut script = self.script.clone();
         for action in &attempt.moves {
@@ -165,7 +165,7 @@ impl Rules {
     }
 
     /// Whether the goal at `index` holds at the instant `at`, which may be before the end of the run.
-    pub fn holds_at(&self, index: usize, result: &RunResult, at: Instant) -> bool {
+    pub fn is_goal_met_at(&self, index: usize, result: &RunResult, at: Instant) -> bool {
         let goal = self.goals.get(index);
         goal.is_some_and(|goal| query::holds(result, at, goal) == Ok(true))
     }

@@ -4,8 +4,8 @@ use highwater_summary::answer::Availability;
 use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
-/// Returns up to three parts of the answers, in this order: `Data` if both runs have the same data loss, the most
-/// serious part that differs, and the most serious part in which the run that is worse in that one is clearly better.
+/// Returns up to three parts of the answers, in this order: `Data` if both runs have the same data loss; the most
+/// serious part that differs; and, for a trade-off, the next part in which the opposite run is clearly better.
 pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {

@@ -8,7 +8,7 @@ use highwater_lab::recording::{self, IndexEntry};
 
 use crate::site::Site;
 
-/// Writes each cluster recording, their index and [`highwater_lab::link::CORRECTIONS`]. Returns the index.
+/// Writes each cluster recording, their index and the changelog of model fixes. Returns the index.
 pub fn write(site: &Site) -> Result<Vec<IndexEntry>> {
     let recordings = files::recordings(Path::new("."))?;
     for trace in &recordings {

@@ -41,7 +41,7 @@ pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
     };
     ImportJson {
         report: ReportJson::new(report),
-        durability: results.durability().into_iter().map(durability).collect(),
+        durability: results.profiles_by_mildest_loss().into_iter().map(durability).collect(),
         stop: results.stop.as_ref().map(|stop| StopJson {
             brokers: &stop.brokers,
             zones: &stop.zones,

@@ -12,7 +12,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
     summary::print_answer(writer, results, true);
     if let Some(stop) = &results.stop {
-        writer.print_heading(summary::stop_heading(text, stop));
+        writer.print_heading(summary::stopped_brokers_heading(text, stop));
         writer.print_impacts(Outage::Stop, &stop.brokers, &stop.impacts);
         writer.print_line(
             1,
@@ -33,9 +33,9 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     if results.stop.is_none() {
         writer.print_broker_outages();
     }
-    let durability = results.durability();
+    let durability = results.profiles_by_mildest_loss();
     if !durability.is_empty() {
-        writer.print_heading(summary::loss_question(text, results));
+        writer.print_heading(summary::record_loss_question(text, results));
     }
     for (profile, ladder) in durability {
         writer.print_durability(profile, ladder);

@@ -65,7 +65,7 @@ impl ImportResults {
 
     /// Pairs each profile of topic settings with its searches for lost records. Profiles that lose a record to the
     /// mildest failure come first. Empty with `--no-ladders`.
-    pub fn durability(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
+    pub fn profiles_by_mildest_loss(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
         let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));
         all.sort_by_key(|(_, ladder)| {

@@ -50,11 +50,11 @@ pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<
     let unknown = brokers.iter().filter(|id| !known.contains(id));
     let unknown = unknown
         .map(|id| format!("--stop: found `{id}`, expected a broker in the input: {known:?}"));
-    reject(unknown.chain(zones.iter().filter_map(|name| zone_error(name, report))))?;
+    reject(unknown.chain(zones.iter().filter_map(|name| unknown_zone_message(name, report))))?;
     Ok(Some(highwater_import::stop_zones(report, &zones, &brokers)))
 }
 
-fn zone_error(name: &str, report: &ImportReport) -> Option<String> {
+fn unknown_zone_message(name: &str, report: &ImportReport) -> Option<String> {
     let mut known = Vec::from_iter(report.zones.iter().map(|zone| zone.name.as_str()));
     known.sort_unstable();
     if known.is_empty() {

@@ -46,7 +46,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
             format!("{effect}.")
         });
         let effects = text.sentences(effects.chain(describe_stopped_voters(results)));
-        writer.print_heading(format!("{}: {effects}", stop_heading(text, stop)));
+        writer.print_heading(format!("{}: {effects}", stopped_brokers_heading(text, stop)));
     } else if !summary.examples.is_empty() {
         writer.print_heading("For example:".to_owned());
     }
@@ -142,7 +142,7 @@ fn print_examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Opti
     }
 }
 
-pub fn stop_heading(text: &Text, stop: &PlannedStop) -> String {
+pub fn stopped_brokers_heading(text: &Text, stop: &PlannedStop) -> String {
     let ids = words::format_first_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),
@@ -180,7 +180,7 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
 }
 
 /// Returns the question that introduces the results of the searches for lost records.
-pub fn loss_question(text: &Text, results: &ImportResults) -> String {
+pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),
         _ => say!(text, ImportFailures),
@@ -191,7 +191,7 @@ pub fn loss_question(text: &Text, results: &ImportResults) -> String {
 /// reason for the answer.
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
-    let durability = results.durability();
+    let durability = results.profiles_by_mildest_loss();
     let Some((_, Some(ladder))) = durability.first() else {
         return;
     };
@@ -202,7 +202,7 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
         return;
     }
     let sentences = [
-        Some(loss_question(text, results)),
+        Some(record_loss_question(text, results)),
         Some(ladder_words::headline(text, ladder)),
         ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
     ];

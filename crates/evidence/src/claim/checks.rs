@@ -64,7 +64,7 @@ pub const CLAIMS: &[Claim] = &[
 
 /// Splits the recordings into those whose facts satisfy `shows` and the rest. Fails unless both groups are non-empty
 /// and every Kafka version in the first is older than every version in the second.
-fn split_by_release<'r, 'a>(
+fn split_into_old_and_new_releases<'r, 'a>(
     recordings: &'r [SupportingRecording<'a>],
     shows: impl Fn(&RecordingFacts) -> bool,
 ) -> Result<(
@@ -109,7 +109,7 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
 /// Confirms that only old releases lose `acks=all` records when a follower truncates to its HW and later becomes
 /// leader.
 fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
-    let (old, new) = split_by_release(recordings, |facts| !facts.lost.is_empty())?;
+    let (old, new) = split_into_old_and_new_releases(recordings, |facts| !facts.lost.is_empty())?;
     let mut slots = Vec::new();
     for SupportingRecording { replay, facts } in &old {
         let id = &replay.trace.id;
@@ -154,7 +154,7 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
 
 /// Confirms that only old releases leave ISR members with different records after a power loss and an unclean election.
 fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
-    let (old, new) = split_by_release(recordings, |facts| facts.divergence.is_some())?;
+    let (old, new) = split_into_old_and_new_releases(recordings, |facts| facts.divergence.is_some())?;
     for SupportingRecording { replay, .. } in old.iter().chain(&new) {
         let settings = &replay.trace.settings;
         ensure!(
@@ -190,7 +190,7 @@ fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<Placehol
 }
 
 /// Fails unless the recording has `min.insync.replicas=2` and unclean election disabled.
-fn ensure_safe_settings(replay: &Replay) -> Result<()> {
+fn ensure_min_isr_2_and_clean_elections(replay: &Replay) -> Result<()> {
     let settings = &replay.trace.settings;
     ensure!(
         settings.min_insync_replicas == 2 && !settings.unclean_leader_election,
@@ -211,7 +211,7 @@ fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<Place
     ensure!(!with_elr.is_empty(), "no recording with ELR");
     for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
-        ensure_safe_settings(replay)?;
+        ensure_min_isr_2_and_clean_elections(replay)?;
         ensure!(
             !facts.lost.is_empty() && facts.lost_only_acks_all(),
             "{id}: lost {:?}, acks=all confirmed {:?}",
@@ -224,7 +224,7 @@ fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<Place
             "{id}: killed {killed:?}, lost power {power:?}"
         );
         ensure!(
-            !settings.elr_enabled() || has_left_elr_on_restart(replay),
+            !settings.elr_enabled() || have_killed_brokers_left_elr(replay),
             "{id}: a killed member was in the ELR after it had come back"
         );
         let led = final_leader(replay);
@@ -257,7 +257,7 @@ fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<Place
 fn confirm_last_standing_kept(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
-        ensure_safe_settings(replay)?;
+        ensure_min_isr_2_and_clean_elections(replay)?;
         if settings.elr_enabled() {
             ensure!(
                 facts.lost.is_empty() && !facts.acks_all.is_empty(),
@@ -309,7 +309,7 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
         ensure!(known, "{}: {refused:?}", replay.trace.id);
         first = refused.first;
     }
-    let (old, new) = split_by_release(recordings, |facts| {
+    let (old, new) = split_into_old_and_new_releases(recordings, |facts| {
         facts
             .refused_after_append
             .iter()
@@ -359,7 +359,7 @@ fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
 }
 
 /// Whether every killed broker that was in the ELR left it on restart. False if there was no such broker.
-fn has_left_elr_on_restart(replay: &Replay) -> bool {
+fn have_killed_brokers_left_elr(replay: &Replay) -> bool {
     let killed = killed_brokers(replay);
     let mut left = Vec::new();
     for [before, after] in replay.recorded.moments.array_windows() {

@@ -168,7 +168,7 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
     }
     let run = |example| -> Result<_, Mismatch> {
         let attempt = attempt(example);
-        let result = RunResult::of_script(rules.script_of(&attempt)?);
+        let result = RunResult::of_script(rules.script_for_attempt(&attempt)?);
         if result.run.cut_off {
             return Err(Mismatch::new(
                 attempt.moves.join(", "),

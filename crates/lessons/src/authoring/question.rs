@@ -219,17 +219,17 @@ impl Builder<'_> {
                     .map(|field| source.take(field, build(self, field.get_ref())))
             };
         let kinds = [
-            kind(&ask.offset, Self::offset),
-            kind(&ask.record, Self::record),
-            kind(&ask.fate, Self::fate),
-            kind(&ask.answer, Self::answer),
-            kind(&ask.broker, Self::broker),
-            kind(&ask.brokers, Self::brokers),
-            kind(&ask.duration, Self::duration),
-            kind(&ask.value, Self::number),
+            kind(&ask.offset, Self::offset_question),
+            kind(&ask.record, Self::record_question),
+            kind(&ask.fate, Self::fate_question),
+            kind(&ask.answer, Self::response_question),
+            kind(&ask.broker, Self::broker_question),
+            kind(&ask.brokers, Self::brokers_question),
+            kind(&ask.duration, Self::duration_question),
+            kind(&ask.value, Self::number_question),
             ask.order
                 .as_ref()
-                .map(|events| source.take(table, self.order(events))),
+                .map(|events| source.take(table, self.order_question(events))),
         ];
         let mut given: Vec<_> = kinds.into_iter().flatten().collect();
         if given.len() != 1 {
@@ -239,7 +239,7 @@ impl Builder<'_> {
         given.pop()?
     }
 
-    fn offset(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn offset_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for an offset"));
         };
@@ -260,7 +260,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn record(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn record_question(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
         let records: Vec<&RecordVerdict> = match self.among {
             [] => self.result.verdict.records.iter().collect(),
             names => names
@@ -294,7 +294,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn fate(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn fate_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         let record = anchor::record(self.result, name)?;
         let (reasons, decided) = match record.lost {
             Some(since) => (
@@ -325,9 +325,9 @@ impl Builder<'_> {
         Ok((QuestionKind::Fate, choices, decided))
     }
 
-    fn answer(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn response_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         if name.starts_with("step ") {
-            return self.reply(name);
+            return self.fetch_response_question(name);
         }
         let record = anchor::record(self.result, name)?;
         let (outcome, since) = record
@@ -344,7 +344,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn reply(&self, step: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn fetch_response_question(&self, step: &str) -> Result<BuiltQuestion, Mismatch> {
         let reply = fetch::answered(self.result, step)
             .and_then(|event| Some((event, fetch::reply(event)?)));
         let (event, actual) = reply.ok_or_else(|| Mismatch::new(step, "a `consume` step"))?;
@@ -359,7 +359,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn number(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn number_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for a number"));
         };
@@ -371,7 +371,7 @@ impl Builder<'_> {
     }
 
     /// The choice that is nearest to the duration is correct.
-    fn duration(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn duration_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Millis(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for a duration"));
         };
@@ -424,7 +424,7 @@ impl Builder<'_> {
             .collect()
     }
 
-    fn order(&self, events: &[Expression]) -> Result<BuiltQuestion, Mismatch> {
+    fn order_question(&self, events: &[Expression]) -> Result<BuiltQuestion, Mismatch> {
         let names: Vec<&str> = events
             .iter()
             .map(|event| event.get_ref().as_str())
@@ -459,7 +459,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn broker(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn broker_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Broker(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`leader`"));
         };
@@ -489,7 +489,7 @@ impl Builder<'_> {
         Ok((QuestionKind::Broker, choices.collect(), self.at))
     }
 
-    fn brokers(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn brokers_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Brokers(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`isr` or `elr`"));
         };

@@ -80,7 +80,7 @@ impl Step {
             source.take(metric, eval::value(result, moment, &query));
         }
         let mut shown_parts = visible_parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
-        let panels = parse_part_names(spec.panel.as_ref(), &[PartView::Timelines], source);
+        let panels = parse_figure_parts(spec.panel.as_ref(), &[PartView::Timelines], source);
         if !panels.is_empty() {
             shown_parts = shown_parts.only(&[PartView::Timelines], &panels);
         }
@@ -88,7 +88,7 @@ impl Step {
             .ask
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
-        let mut spoilers = parse_part_names(hide, PartView::IN_CLUSTER_VIEW, source);
+        let mut spoilers = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
         let printed = question.iter().flat_map(|question| question.printed_in);
         spoilers.extend(printed.copied());
         let views = resolve_views(spec, show.len() == 2, source);
@@ -173,7 +173,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
 }
 
 /// Parses names of figure parts, such as `followers leo hw`. A name that none of `views` has is reported to `source`.
-fn parse_part_names(
+fn parse_figure_parts(
     names: Option<&Expression>,
     views: &[PartView],
     source: &mut Source,
@@ -195,7 +195,7 @@ fn parse_part_names(
 
 /// Returns the parts of the cluster view to show: the leader's log plus those in `names`, or all if `names` lists none.
 pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
-    let listed = parse_part_names(names, PartView::IN_CLUSTER_VIEW, source);
+    let listed = parse_figure_parts(names, PartView::IN_CLUSTER_VIEW, source);
     let mut parts = if listed.is_empty() {
         Parts::ALL
     } else {

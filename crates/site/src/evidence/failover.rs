@@ -84,8 +84,8 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
             <tr>
                 {heading}
                 <td>{active}</td>
-                <TimeCells times=&case.writes />
-                <TimeCells times=&case.reads />
+                <OutageTimeCells times=&case.writes />
+                <OutageTimeCells times=&case.reads />
             </tr>
         }
     };
@@ -93,7 +93,7 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
 }
 
 #[component]
-fn TimeCells<'a>(times: &'a OutageTimes) -> impl IntoView + use<> {
+fn OutageTimeCells<'a>(times: &'a OutageTimes) -> impl IntoView + use<> {
     let ends = [times.kafka.first(), times.kafka.last()];
     let range = Vec::from_iter(ends.into_iter().flatten().copied().map(duration)).join(" – ");
     view! {

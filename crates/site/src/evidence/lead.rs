@@ -17,7 +17,7 @@ use super::layout::recording_href;
 pub const EXAMPLE_RECORDING_ID: &str = "acks-1-lost-on-crash.elr";
 
 #[component]
-pub fn LeadSentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
+pub fn SummarySentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let text = use_text();
     let reports = || replays.iter().map(|replay| &replay.report);
     let values: usize = reports().map(|report| report.compared()).sum();
