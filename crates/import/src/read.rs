@@ -68,11 +68,11 @@ pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     reading.index.clear();
     reading.partitions.sort_by_key(|(at, _)| *at);
     reading.entries.sort_by_key(|entry| entry.at);
-    attachment::check_msk_configurations(&mut reading);
+    attachment::mark_unmatched_msk_resources(&mut reading);
     sections::finalize_entries(&mut reading);
     quorum::infer_dynamic_voters(&mut reading);
     producer::warn_missing_acks(&mut reading);
-    completeness::check_counts(&mut reading);
+    completeness::warn_incomplete_topics(&mut reading);
     Ok(reading)
 }
 
@@ -83,7 +83,7 @@ fn read_source(index: usize, source: &Source, reading: &mut Reading) {
         line: line + 1,
     };
     let mut lines = line::split(&text, reading.new_section(), locate, reading);
-    completeness::check_end(&lines, source.text.ends_with(['\n', '\r']), reading);
+    completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), reading);
     for reader in [
         completeness::read_filters,
         completeness::read,

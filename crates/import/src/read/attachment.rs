@@ -9,7 +9,7 @@ use crate::reading::Reading;
 
 /// Marks the settings of an unused MSK configuration, or of a cluster whose configuration is missing, as unverified,
 /// and drops their MSK defaults. If the input has no cluster at all, every configuration is assumed to be in use.
-pub fn check_msk_configurations(reading: &mut Reading) {
+pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
     let names = configurations.iter();

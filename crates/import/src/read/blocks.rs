@@ -23,7 +23,7 @@ struct ConfigBlock {
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut current: Option<ConfigBlock> = None;
     for line in lines.iter_mut().filter(|line| !line.is_comment()) {
-        current = read_heading(line.text, line.at, reading)
+        current = read_config_heading(line.text, line.at, reading)
             .or_else(|| current.filter(|block| block.contains(line)));
         let Some(block) = &current else { continue };
         if block.format == Format::Configs {
@@ -83,7 +83,7 @@ impl ConfigBlock {
     }
 }
 
-fn read_heading(line: &str, at: Location, reading: &mut Reading) -> Option<ConfigBlock> {
+fn read_config_heading(line: &str, at: Location, reading: &mut Reading) -> Option<ConfigBlock> {
     if !line.contains("onfig") {
         return None;
     }

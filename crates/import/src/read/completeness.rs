@@ -136,7 +136,7 @@ fn has_isr_column(text: &str) -> bool {
 }
 
 /// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields before the cut parse.
-pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
+pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
     let [earlier @ .., previous, last] = lines else {
         return;
     };
@@ -154,7 +154,7 @@ pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
 
 /// Warns about topics with fewer partitions than their header states, partitions without a header, and topics that
 /// appear only in `kafka-configs.sh` output while others are described.
-pub fn check_counts(reading: &mut Reading) {
+pub fn warn_incomplete_topics(reading: &mut Reading) {
     let mut numbers: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for (_, partition) in reading
         .partitions

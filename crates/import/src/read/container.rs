@@ -32,7 +32,7 @@ const CONNECT_IMAGES: [&str; 6] = [
 ];
 
 /// Path suffixes of the directories from which known broker images load a `server.properties`.
-const CONFIG_FOLDERS: [&str; 3] = ["/kafka/config", "/mnt/shared/config", "/etc/kafka"];
+const CONFIG_DIRECTORY_SUFFIXES: [&str; 3] = ["/kafka/config", "/mnt/shared/config", "/etc/kafka"];
 
 fn image_name_node(node: &Node) -> Option<&Node> {
     let image = node.get("image")?;
@@ -53,7 +53,7 @@ pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     let (image, inline_tag) = Image::parse(name.scalar()?)?;
     let tag = node.get("image/tag").or(node.get("imageTag"));
     let text = tag.and_then(Node::scalar).unwrap_or(inline_tag);
-    (!runs_tool(node)).then_some((image, text, tag.unwrap_or(name)))
+    (!runs_only_tool(node)).then_some((image, text, tag.unwrap_or(name)))
 }
 
 /// Whether a container seems to run a broker: its image is named `kafka` or it mounts a `server.properties`, and it
@@ -65,19 +65,19 @@ pub fn runs_broker(node: &Node) -> bool {
     };
     let mounts_file =
         mounts_with_targets(node).any(|(_, target)| target.ends_with("/server.properties"));
-    (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_tool(node)
+    (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_only_tool(node)
 }
 
 /// Whether a container only runs a command-line tool, for example to create topics, or idles with `sleep` or `tail`.
-pub fn runs_tool(node: &Node) -> bool {
-    let is_broker = starts_kafka_itself(node)
+pub fn runs_only_tool(node: &Node) -> bool {
+    let is_broker = calls_kafka_server_start(node)
         || strings_under(node, &["environment", "env"]).any(|variable| {
             ["LISTENERS", "NODE_ID", "PROCESS_ROLES"]
                 .iter()
                 .any(|word| variable.contains(word))
         });
     !is_broker
-        && commands(node).any(|command| {
+        && command_strings(node).any(|command| {
             TOOL_COMMAND_MARKERS
                 .iter()
                 .any(|tool| command.contains(tool))
@@ -85,16 +85,16 @@ pub fn runs_tool(node: &Node) -> bool {
 }
 
 /// Whether a container calls `kafka-server-start`, bypassing the image's script that turns variables into settings.
-pub fn starts_kafka_itself(node: &Node) -> bool {
-    commands(node).any(|command| command.contains("kafka-server-start"))
+pub fn calls_kafka_server_start(node: &Node) -> bool {
+    command_strings(node).any(|command| command.contains("kafka-server-start"))
 }
 
 /// Whether a container has environment variables, but starts with a custom command that may not read them.
-pub fn has_custom_command(node: &Node) -> bool {
+pub fn may_ignore_environment(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     node.has_any(&["environment", "env"])
-        && commands(node).next().is_some()
-        && !commands(node).any(is_known)
+        && command_strings(node).next().is_some()
+        && !command_strings(node).any(is_known)
 }
 
 /// Whether a container runs a known image of Kafka Connect.
@@ -111,7 +111,7 @@ pub fn runs_connect(node: &Node) -> bool {
 pub fn config_mount(node: &Node) -> Option<&Node> {
     let is_config = |target: &str| {
         target.ends_with("/server.properties")
-            || CONFIG_FOLDERS
+            || CONFIG_DIRECTORY_SUFFIXES
                 .iter()
                 .any(|folder| target.trim_end_matches('/').ends_with(folder))
     };
@@ -133,7 +133,7 @@ fn mounts_with_targets(node: &Node) -> impl Iterator<Item = (&Node, &str)> {
     })
 }
 
-fn commands(node: &Node) -> impl Iterator<Item = &str> {
+fn command_strings(node: &Node) -> impl Iterator<Item = &str> {
     strings_under(node, &["command", "entrypoint", "args"])
 }
 

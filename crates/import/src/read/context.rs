@@ -43,7 +43,7 @@ impl Context {
         }
     }
 
-    pub fn is(&self, software: &Software) -> bool {
+    pub fn is_software(&self, software: &Software) -> bool {
         self.software.is_some_and(|own| own.name == software.name)
     }
 
@@ -65,10 +65,10 @@ impl Context {
     /// environment variable, and `None` anywhere else.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
-        if self.is(&PLATFORM) {
+        if self.is_software(&PLATFORM) {
             is_passed.then_some("")
         } else {
-            self.is(&KAFKA).then_some(parent)
+            self.is_software(&KAFKA).then_some(parent)
         }
     }
 
@@ -99,7 +99,7 @@ impl Context {
 
     /// The known software for which the map at this path defines a topic.
     pub fn topic_software(&self, path: &str) -> Option<&'static Software> {
-        let applications = self.applications.iter().filter(|_| self.is(&KAFKA));
+        let applications = self.applications.iter().filter(|_| self.is_software(&KAFKA));
         let path = self.relative_path(path);
         self.software
             .iter()

@@ -6,7 +6,7 @@ mod chart;
 mod msk;
 
 use super::context::Context;
-use super::identify::is_chart;
+use super::identify::is_kafka_helm_values;
 use super::release::{self, leading_version};
 use super::tree::Node;
 use super::{compose, container, uncertain_config};
@@ -43,7 +43,7 @@ impl Deployment<'_> {
         if node.has_any(&["image", "environment", "env", "kind"]) {
             self.context.layer.section = self.reading.new_section();
         }
-        if self.context.is(&TOOLS) {
+        if self.context.is_software(&TOOLS) {
             return;
         }
         let image = container::broker_image(node);
@@ -52,7 +52,7 @@ impl Deployment<'_> {
         }
         // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
         // separate deployments.
-        let is_inside = !self.context.is(&KAFKA) && !self.context.is(&PLATFORM);
+        let is_inside = !self.context.is_software(&KAFKA) && !self.context.is_software(&PLATFORM);
         if self.identified.is_none() && self.context.software.is_some() && is_inside {
             return;
         }
@@ -60,12 +60,12 @@ impl Deployment<'_> {
             Some("Kafka") => self.read_kafka_resource(node),
             Some("KafkaNodePool") => self.read_node_pool(node),
             Some("KRaftController") => self.read_kraft_controller(node),
-            Some("StatefulSet" | "Deployment") => self.read_workload(node),
+            Some("StatefulSet" | "Deployment") => self.read_kubernetes_workload(node),
             _ => {}
         }
         self.read_compose_file(node);
-        if is_chart(node) || self.context.is(&CP_HELM) {
-            self.read_chart(node);
+        if is_kafka_helm_values(node) || self.context.is_software(&CP_HELM) {
+            self.read_helm_values(node);
         } else if image.is_some() || container::runs_broker(node) {
             self.read_container(node);
         }
@@ -75,7 +75,7 @@ impl Deployment<'_> {
     /// Records the input format and the software of a map that configures Kafka nodes. Returns the software if it is known.
     fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
         self.reading.formats.insert(self.context.format);
-        let software = self.identified.filter(|_| !self.context.is(&PLATFORM));
+        let software = self.identified.filter(|_| !self.context.is_software(&PLATFORM));
         match software {
             Some(software) => self.reading.add_software(software),
             None => self.reading.add_unknown_software((self.locate)(node)),
@@ -111,8 +111,8 @@ impl Deployment<'_> {
                 .is_none_or(|name| !self.reading.empty_volumes.contains(name))
         });
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
-            self.warn_external_file(file);
-        } else if mount.is_some() || self.context.is(&CUSTOM_CONFIG_CONTAINER) {
+            self.warn_external_config_file(file);
+        } else if mount.is_some() || self.context.is_software(&CUSTOM_CONFIG_CONTAINER) {
             let at = (self.locate)(mount.unwrap_or(image));
             self.reading.mounted_config.get_or_insert(at);
         } else if node.has_any(&["environment", "env"]) {
@@ -127,7 +127,7 @@ impl Deployment<'_> {
     }
 
     /// Warns that min ISR is unresolved, because settings come from a file that is not in the input.
-    fn warn_external_file(&mut self, node: &Node) {
+    fn warn_external_config_file(&mut self, node: &Node) {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
 
@@ -137,7 +137,7 @@ impl Deployment<'_> {
             self.add_defaults(node, software);
         }
         let brokers = node.text("spec/replicas").and_then(|n| n.parse().ok());
-        if let Some(brokers) = brokers.filter(|_| self.context.is(&CONFLUENT_OPERATOR)) {
+        if let Some(brokers) = brokers.filter(|_| self.context.is_software(&CONFLUENT_OPERATOR)) {
             for (name, value) in confluent_operator_defaults(brokers) {
                 self.add_default(node, Scope::ServiceDefault, name, value);
             }
@@ -150,9 +150,9 @@ impl Deployment<'_> {
             .get("spec/kafka")
             .or(node.get("spec/dependencies/kRaftController"));
         if let Some(zookeeper) = zookeeper {
-            release::record_zookeeper((self.locate)(zookeeper), self.reading);
+            release::record_zookeeper_mode((self.locate)(zookeeper), self.reading);
         } else if let Some(kraft) = kraft {
-            release::record_kraft((self.locate)(kraft), self.reading);
+            release::record_kraft_mode((self.locate)(kraft), self.reading);
         }
         let annotations = node.get("metadata/annotations");
         if !annotations.is_some_and(|annotations| annotations.has_any(&["strimzi.io/node-pools"])) {
@@ -219,7 +219,7 @@ impl Deployment<'_> {
         self.warn_ephemeral_at(types.find(|kind| kind.scalar() == Some("ephemeral")));
     }
 
-    fn read_workload(&mut self, node: &Node) {
+    fn read_kubernetes_workload(&mut self, node: &Node) {
         let Some(pod) = node.get("spec/template/spec") else {
             return;
         };

@@ -26,7 +26,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut has_header = false;
     let mut placeholders = BTreeMap::new();
     while let Some(&Line { at, text, .. }) = lines.get(index) {
-        if !starts_record(text) {
+        if !starts_describe_entry(text) {
             if text.contains("kafka-topics") {
                 uses_bootstrap_server = text.contains("--bootstrap-server");
             }
@@ -101,7 +101,7 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
     })
 }
 
-fn starts_record(line: &str) -> bool {
+fn starts_describe_entry(line: &str) -> bool {
     let has = |wanted| labels(line).any(|(field, _)| field == wanted);
     line.trim_start().starts_with("Topic:")
         || (has(Field::PartitionCount) && has(Field::Topic))
@@ -112,14 +112,14 @@ fn starts_record(line: &str) -> bool {
 fn unwrap_lines(lines: &[Line]) -> (String, usize) {
     let mut joined = lines[0].text.to_owned();
     let mut count = 1;
-    while count < lines.len() && continues_record(&joined, &lines[count..]) {
+    while count < lines.len() && continues_describe_entry(&joined, &lines[count..]) {
         joined += lines[count].text;
         count += 1;
     }
     (joined, count)
 }
 
-fn continues_record(record: &str, rest: &[Line]) -> bool {
+fn continues_describe_entry(record: &str, rest: &[Line]) -> bool {
     let next = rest[0].text.trim();
     if next.is_empty() || next.starts_with("Topic:") || rest[0].is_comment() {
         return false;
@@ -127,14 +127,14 @@ fn continues_record(record: &str, rest: &[Line]) -> bool {
     let seen: Vec<Field> = labels(record).map(|(field, _)| field).collect();
     let in_configs = seen.last() == Some(&Field::Configs);
     let is_complete = seen.contains(&Field::Configs) || seen.contains(&Field::Isr);
-    if is_complete && starts_record(next) {
+    if is_complete && starts_describe_entry(next) {
         return false;
     }
     let is_word = |line: &Line| !line.text.trim().contains(char::is_whitespace);
     let leads_to_record = || {
         rest.iter()
             .find(|line| !is_word(line))
-            .is_some_and(|line| starts_record(line.text))
+            .is_some_and(|line| starts_describe_entry(line.text))
     };
     if in_configs {
         return record.trim_end().ends_with(',') || (is_word(&rest[0]) && leads_to_record());
@@ -213,7 +213,7 @@ fn read_partition(
 
 fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
     let shown = match record.get(Field::Configs) {
-        Some(configs) if is_complete_list(configs) => ShownConfigs::Overrides,
+        Some(configs) if is_complete_config_list(configs) => ShownConfigs::Overrides,
         _ => ShownConfigs::Hidden,
     };
     let scope = reading.add_topic(Some(topic), shown);
@@ -234,7 +234,7 @@ fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Readin
 }
 
 /// Whether a list of configs shows no sign of having been shortened.
-fn is_complete_list(configs: &str) -> bool {
+fn is_complete_config_list(configs: &str) -> bool {
     let last = configs.rsplit(',').next().unwrap_or_default();
     let ends_in_value = last.contains(['=', ':']) || matches!(last, "" | "compact" | "delete");
     ends_in_value && !configs.contains("...") && !configs.contains('…')

@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::deployment::Deployment;
 use super::fields::topic_name;
-use super::identify::{MapOwner, identify_owner, is_chart};
+use super::identify::{MapSoftware, identify_software, is_kafka_helm_values};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
@@ -89,7 +89,7 @@ fn may_be_helm_values(root: &Node) -> bool {
     ];
     let mut values = root.entries().iter();
     let is_nested = values.any(|(_, value)| !value.entries().is_empty());
-    is_chart(root) || (is_nested && !root.has_any(&others))
+    is_kafka_helm_values(root) || (is_nested && !root.has_any(&others))
 }
 
 fn locate(lines: &[Line], index: usize) -> Location {
@@ -195,14 +195,14 @@ impl<'a> Visitor<'a> {
             }
         }
         let mut identified = None;
-        if context.is(&KAFKA) && context.prefix.is_none() {
-            match identify_owner(&self.keys, node) {
-                MapOwner::Inherited => {}
-                MapOwner::Known(software) => {
+        if context.is_software(&KAFKA) && context.prefix.is_none() {
+            match identify_software(&self.keys, node) {
+                MapSoftware::Inherited => {}
+                MapSoftware::Known(software) => {
                     identified = Some(software);
                     (context.software, context.root) = (identified, self.path.len());
                 }
-                MapOwner::Unknown => context.software = None,
+                MapSoftware::Unknown => context.software = None,
             }
         }
         // A setting whose value is a map, such as CloudFormation's `{Ref: X}`, cannot be read.
@@ -350,10 +350,10 @@ impl<'a> Visitor<'a> {
             context.layer.section = self.reading.new_section();
             context.layer.profile = client::profile_of_file(self.key(0));
             let parent = outer.parent_path(&self.path, self.key(0));
-            let is_data = outer.is(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
+            let is_data = outer.is_software(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
             self.reading.has_config_map_properties |=
                 is_data && self.key(0).ends_with("server.properties");
-            if is_data || (outer.is(&KAFKA) && parent.is_empty()) {
+            if is_data || (outer.is_software(&KAFKA) && parent.is_empty()) {
                 (context.software, context.prefix) = (Some(&KAFKA), None);
             }
         }

@@ -17,7 +17,7 @@ use crate::limit::InputLimit;
 use crate::problem::Problem;
 use crate::reading::{BYTES_PER_VALUE, Format, Reading};
 
-const BLOCK_STARTS: [&str; 7] = [
+const TERRAFORM_BLOCK_STARTS: [&str; 7] = [
     "resource \"",
     "variable \"",
     "module \"",
@@ -29,7 +29,7 @@ const BLOCK_STARTS: [&str; 7] = [
 
 pub fn read(lines: &mut [Line], context: &Context, reading: &mut Reading) {
     let opens = |line: &Line| {
-        BLOCK_STARTS
+        TERRAFORM_BLOCK_STARTS
             .iter()
             .any(|block| line.text.trim_start().starts_with(block))
     };

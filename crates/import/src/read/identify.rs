@@ -12,7 +12,7 @@ use super::tree::Node;
 use crate::software::{self as known, Software};
 
 /// Top-level keys that identify a Helm `values.yaml` as that of a Kafka chart.
-const CHART_KEYS: [&str; 5] = [
+const KAFKA_HELM_KEYS: [&str; 5] = [
     "configurationOverrides",
     "overrideConfiguration",
     "defaultReplicationFactor",
@@ -20,7 +20,7 @@ const CHART_KEYS: [&str; 5] = [
     "kraft",
 ];
 
-pub enum MapOwner {
+pub enum MapSoftware {
     /// The map belongs to the same software as the map that encloses it.
     Inherited,
     /// The map is the top of this software's config.
@@ -29,24 +29,24 @@ pub enum MapOwner {
     Unknown,
 }
 
-impl From<Option<&'static Software>> for MapOwner {
-    fn from(software: Option<&'static Software>) -> MapOwner {
-        software.map_or(MapOwner::Unknown, MapOwner::Known)
+impl From<Option<&'static Software>> for MapSoftware {
+    fn from(software: Option<&'static Software>) -> MapSoftware {
+        software.map_or(MapSoftware::Unknown, MapSoftware::Known)
     }
 }
 
 /// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in which a list's items
 /// repeat the list's key.
-pub fn identify_owner(keys: &[&str], node: &Node) -> MapOwner {
+pub fn identify_software(keys: &[&str], node: &Node) -> MapSoftware {
     // kubectl wraps several resources in the `items` of a `kind: List`, so that prefix of the path is ignored.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
-        [] if node.has_any(&["kind"]) => identify_resource(node),
-        [] if is_chart(node) => identify_chart(node).into(),
-        [] if container::image_name(node).is_some() => MapOwner::Unknown,
+        [] if node.has_any(&["kind"]) => identify_kubernetes_resource(node),
+        [] if is_kafka_helm_values(node) => identify_helm_chart(node).into(),
+        [] if container::image_name(node).is_some() => MapSoftware::Unknown,
         ["cp-kafka"] => identify_cp_helm(node).into(),
         // The components of Confluent's umbrella Helm chart other than `cp-kafka` run no broker.
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
-            MapOwner::Known(&known::TOOLS)
+            MapSoftware::Known(&known::TOOLS)
         }
         ["services", _] if node.has_any(&["image", "build", "environment"]) => {
             identify_container(node)
@@ -61,20 +61,20 @@ pub fn identify_owner(keys: &[&str], node: &Node) -> MapOwner {
             identify_container(node)
         }
         ["spec", pod @ .., list, _] if is_pod_spec_path(pod) && *list == "initContainers" => {
-            MapOwner::Known(&known::TOOLS)
+            MapSoftware::Known(&known::TOOLS)
         }
         ["resource", "aws_msk_cluster" | "aws_msk_configuration", _] => {
-            MapOwner::Known(&known::MSK)
+            MapSoftware::Known(&known::MSK)
         }
-        ["resource", "kafka_topic", _] => MapOwner::Known(&known::TERRAFORM_TOPIC),
-        ["resource", "aiven_kafka_topic", _] => MapOwner::Known(&known::AIVEN_TOPIC),
-        ["resource", "confluent_kafka_topic", _] => MapOwner::Known(&known::CONFLUENT_CLOUD_TOPIC),
+        ["resource", "kafka_topic", _] => MapSoftware::Known(&known::TERRAFORM_TOPIC),
+        ["resource", "aiven_kafka_topic", _] => MapSoftware::Known(&known::AIVEN_TOPIC),
+        ["resource", "confluent_kafka_topic", _] => MapSoftware::Known(&known::CONFLUENT_CLOUD_TOPIC),
         ["Resources", _, "Properties"]
             if node.has_any(&["NumberOfBrokerNodes", "ServerProperties"]) =>
         {
-            MapOwner::Known(&known::MSK)
+            MapSoftware::Known(&known::MSK)
         }
-        _ => MapOwner::Inherited,
+        _ => MapSoftware::Inherited,
     }
 }
 
@@ -85,11 +85,11 @@ fn is_pod_spec_path(keys: &[&str]) -> bool {
     )
 }
 
-fn identify_resource(node: &Node) -> MapOwner {
+fn identify_kubernetes_resource(node: &Node) -> MapSoftware {
     let kind = node.text("kind").unwrap_or_default();
     let api = node.text("apiVersion");
     match api.map(|api| api.split('/').next().unwrap_or_default()) {
-        _ if ["ConfigMap", "Secret"].contains(&kind) => MapOwner::Known(&known::PLATFORM),
+        _ if ["ConfigMap", "Secret"].contains(&kind) => MapSoftware::Known(&known::PLATFORM),
         Some("kafka.strimzi.io") => identify_strimzi(kind, node).into(),
         None if kind.starts_with("Kafka") => identify_strimzi(kind, node).into(),
         Some("platform.confluent.io") => {
@@ -100,8 +100,8 @@ fn identify_resource(node: &Node) -> MapOwner {
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
         // An unrecognized API group with a dot is assumed to belong to an unknown Kubernetes operator.
-        Some(group) if group.contains('.') => MapOwner::Unknown,
-        _ => MapOwner::Inherited,
+        Some(group) if group.contains('.') => MapSoftware::Unknown,
+        _ => MapSoftware::Inherited,
     }
 }
 
@@ -129,31 +129,31 @@ fn identify_strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
 }
 
 /// Identifies the software of a Compose service or a Kubernetes container.
-fn identify_container(node: &Node) -> MapOwner {
-    if container::runs_tool(node) {
-        return MapOwner::Known(&known::TOOLS);
+fn identify_container(node: &Node) -> MapSoftware {
+    if container::runs_only_tool(node) {
+        return MapSoftware::Known(&known::TOOLS);
     }
     let is_built = node.has_any(&["build"]);
     if container::runs_connect(node) && !is_built {
-        return MapOwner::Known(&known::CONNECT_IMAGE);
+        return MapSoftware::Known(&known::CONNECT_IMAGE);
     }
     let image = container::broker_image(node).filter(|_| !is_built);
     let Some((image, tag, _)) = image else {
-        return MapOwner::Known(&known::PLATFORM);
+        return MapSoftware::Known(&known::PLATFORM);
     };
-    if container::starts_kafka_itself(node)
+    if container::calls_kafka_server_start(node)
         || (image == Image::Bitnami && container::config_mount(node).is_some())
     {
-        return MapOwner::Known(&known::CUSTOM_CONFIG_CONTAINER);
+        return MapSoftware::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
     let software = image.software(tag);
     software
-        .filter(|_| !container::has_custom_command(node))
+        .filter(|_| !container::may_ignore_environment(node))
         .into()
 }
 
 /// Whether a map looks like the `values.yaml` of a Kafka Helm chart.
-pub fn is_chart(node: &Node) -> bool {
+pub fn is_kafka_helm_values(node: &Node) -> bool {
     let has_groups = node.get("controller/replicaCount").is_some()
         && (node.has_any(&["extraConfig", "extraConfigYaml", "broker", "provisioning"])
             || node.get("controller/extraConfig").is_some()
@@ -165,13 +165,13 @@ pub fn is_chart(node: &Node) -> bool {
         // Confluent's charts for other components have the same keys, so a chart with an `image` string must also have
         // `brokers`.
         _ => {
-            (has_groups || has_listeners || node.has_any(&CHART_KEYS))
+            (has_groups || has_listeners || node.has_any(&KAFKA_HELM_KEYS))
                 && (node.text("image").is_none() || node.has_any(&["brokers"]))
         }
     }
 }
 
-fn identify_chart(node: &Node) -> Option<&'static Software> {
+fn identify_helm_chart(node: &Node) -> Option<&'static Software> {
     // `replicas` indicates an unknown chart that uses the same keys as Bitnami's or Confluent's, but counts its brokers
     // differently.
     if node.has_any(&["replicas"]) {
@@ -199,9 +199,9 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
 
-    let has_own_file = chart_groups(node).any(|group| group.text("config").is_some_and(is_set));
+    let has_own_file = bitnami_node_groups(node).any(|group| group.text("config").is_some_and(is_set));
     let software = if release >= Some(Version::V4_0)
-        || chart_groups(node)
+        || bitnami_node_groups(node)
             .any(|group| group.has_any(&["overrideConfiguration", "defaultInitContainers"]))
     {
         &known::BITNAMI_CHART_32
@@ -223,7 +223,7 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
 }
 
 /// The maps in Bitnami's Helm values that configure nodes: the top level, then `controller` and `broker` if present.
-pub fn chart_groups(node: &Node) -> impl Iterator<Item = &Node> {
+pub fn bitnami_node_groups(node: &Node) -> impl Iterator<Item = &Node> {
     let groups = [Some(node), node.get("controller"), node.get("broker")];
     groups.into_iter().flatten()
 }

@@ -66,7 +66,7 @@ impl Pair<'_> {
 
     /// Returns whether the surrounding software reads or ignores this key, which resembles `setting`, and records that
     /// software in `reading`.
-    fn usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
+    fn record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
         let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent_path(),
             text: self.bare_key(),
@@ -117,13 +117,13 @@ pub fn read(
     client::read_framework(path, key, value, at, context, &mut layer, reading);
     if !reading.has_standard_client {
         reading.has_standard_client = (layer.spring_rank.is_some() && pair.is_spring_property())
-            || context.is(&STRIMZI_CONNECT)
-            || context.is(&CONNECT_IMAGE)
+            || context.is_software(&STRIMZI_CONNECT)
+            || context.is_software(&CONNECT_IMAGE)
             || (key.ends_with("bootstrap.servers")
-                && pair.usage("bootstrap.servers", Owner::Producer, reading) == Usage::Read);
+                && pair.record_usage("bootstrap.servers", Owner::Producer, reading) == Usage::Read);
     }
-    if key == "KAFKA_CREATE_TOPICS" || (key == "CREATE_TOPICS" && context.is(&DEBEZIUM_IMAGE)) {
-        read_created_topics(&pair, reading);
+    if key == "KAFKA_CREATE_TOPICS" || (key == "CREATE_TOPICS" && context.is_software(&DEBEZIUM_IMAGE)) {
+        read_create_topics_variable(&pair, reading);
     }
 
     if let Some(topic) = mention::component_topic(path) {
@@ -143,7 +143,7 @@ pub fn read(
         warn_lookalike_key(mention::in_key(key)?, &own_key, &pair, reading);
         return None;
     };
-    let usage = pair.usage(name, owner, reading);
+    let usage = pair.record_usage(name, owner, reading);
     let needs_exact_name = path.contains("spec.config") || path.contains("spec.kafka.config");
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
         || key.contains("in.sync")
@@ -182,7 +182,7 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
     let is_passed_on = context
         .software
         .is_some_and(|software| software.holds_config(&pair.parent_path()));
-    if pair.key.starts_with("KAFKA_") && pair.usage(name, Owner::Broker, reading) == Usage::Ignored
+    if pair.key.starts_with("KAFKA_") && pair.record_usage(name, Owner::Broker, reading) == Usage::Ignored
     {
         reading.warn(at, Problem::IgnoredKey(name.to_owned()));
     } else if let Some(intended) = intended
@@ -190,7 +190,7 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
         && context.layer.topic().is_none()
         && !is_variable(pair.key)
     {
-        if context.is(&KAFKA) {
+        if context.is_software(&KAFKA) {
             reading
                 .lookalike_keys
                 .push((context.layer.section, at, intended));
@@ -223,7 +223,7 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let section = context.layer.section;
     let bare = key.trim_start_matches("kafka.").trim_start_matches("cfg.");
     if bare == RACK {
-        let usage = pair.usage(RACK, Owner::Broker, reading);
+        let usage = pair.record_usage(RACK, Owner::Broker, reading);
         if usage != Usage::Ignored {
             reading.formats.insert(context.format);
             if usage == Usage::Unknown {
@@ -244,8 +244,8 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     reading.formats.insert(context.format);
     reading.has_client |= client.is_some();
     if broker.is_some() {
-        match pair.usage(signature, Owner::Broker, reading) {
-            Usage::Read if context.is(&KAFKA) => {
+        match pair.record_usage(signature, Owner::Broker, reading) {
+            Usage::Read if context.is_software(&KAFKA) => {
                 reading.has_broker_file = true;
                 reading.broker_sections.insert(section);
             }
@@ -278,15 +278,15 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
 }
 
 /// Reads `name:partitions:replicas,…`, the list of topics that wurstmeister's and Debezium's images create at startup.
-fn read_created_topics(pair: &Pair, reading: &mut Reading) {
+fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
     let Pair {
         value: list,
         context,
         at,
         ..
     } = *pair;
-    let is_read = context.is(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
-    if !is_read && pair.usage(REPLICATION_FACTOR, Owner::Broker, reading) == Usage::Ignored {
+    let is_read = context.is_software(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
+    if !is_read && pair.record_usage(REPLICATION_FACTOR, Owner::Broker, reading) == Usage::Ignored {
         return reading.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }
     for topic in list

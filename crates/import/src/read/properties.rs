@@ -192,7 +192,7 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             // A comma separates pairs, except in a list and in `30,000`, which must not be read as 30.
             let value = match value.split_once([',', ';']) {
                 Some((value, rest))
-                    if !is_list_key(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
+                    if !has_list_value(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
                 {
                     value
                 }
@@ -207,7 +207,7 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
         })
 }
 
-fn is_list_key(key: &str) -> bool {
+fn has_list_value(key: &str) -> bool {
     let ends = [
         "TOPICS",
         "ROLES",

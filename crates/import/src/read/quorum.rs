@@ -15,7 +15,7 @@ use crate::quorum::MIN_VOTERS;
 use crate::reading::{Format, Reading};
 
 /// The default of `controller.quorum.fetch.timeout.ms`.
-const FETCH_TIMEOUT_MS: i64 = 2_000;
+const QUORUM_FETCH_TIMEOUT_MS: i64 = 2_000;
 const MAX_COLUMNS: usize = 20;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
@@ -36,8 +36,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
 
 /// Whether a KRaft follower's `delay` in milliseconds exceeds the default fetch timeout. If the delay is unknown, any
 /// `lag` other than 0 records counts as behind.
-fn is_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
-    delay.map_or(lag != Some("0"), |delay| delay > FETCH_TIMEOUT_MS)
+fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
+    delay.map_or(lag != Some("0"), |delay| delay > QUORUM_FETCH_TIMEOUT_MS)
 }
 
 /// Records the quorum's leader if `kafka-metadata-quorum.sh describe --status` shows that a follower is behind. The
@@ -53,7 +53,7 @@ fn read_status_lag(lines: &[Line], reading: &mut Reading) {
             leader = id(node);
         } else if let Some(lag) = value(index, "MaxFollowerLag:") {
             let delay = value(index + 1, "MaxFollowerLagTimeMs:").and_then(|ms| ms.parse().ok());
-            if is_behind(Some(lag), delay.filter(|delay| *delay != -1)) {
+            if is_follower_behind(Some(lag), delay.filter(|delay| *delay != -1)) {
                 reading.quorum.leaders_with_lag.insert(leader);
             }
         }
@@ -111,7 +111,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
             (Some(id), Some("Follower")) => {
                 let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
                 let times = now.zip(last_caught_up_ms(row));
-                if is_behind(lag, times.map(|(now, then)| now.saturating_sub(then))) {
+                if is_follower_behind(lag, times.map(|(now, then)| now.saturating_sub(then))) {
                     reading.quorum.lagging.insert(id);
                 }
                 voters.push(id);
@@ -139,7 +139,7 @@ fn last_caught_up_ms(row: &Line) -> Option<i64> {
 
 fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
     reading.quorum.is_described = true;
-    release::record_kraft(at, reading);
+    release::record_kraft_mode(at, reading);
     reading.add_setting(
         Format::Properties,
         at,
@@ -168,7 +168,7 @@ pub fn read_bootstrap_controllers(
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };
-    release::record_kraft(at, reading);
+    release::record_kraft_mode(at, reading);
     let longest = reading.quorum.bootstrap.get_or_insert((at, count));
     if count > longest.1 {
         *longest = (at, count);

@@ -18,9 +18,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         } else if let Some((node, rack)) =
             trailing_columns.and_then(|n| parse_endpoint(&words(), n))
         {
-            add_node(node, &rack, words().contains(&"fenced"), reading);
+            add_listed_node(node, &rack, words().contains(&"fenced"), reading);
         } else if let Some((node, rack)) = parse_api_heading(text) {
-            add_node(node, rack, text.contains("isFenced: true"), reading);
+            add_listed_node(node, rack, text.contains("isFenced: true"), reading);
             in_api_list = text.contains("->");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
@@ -32,7 +32,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-fn add_node(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
+fn add_listed_node(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
     reading.quorum.fenced.extend(is_fenced.then_some(node));
     reading.formats.insert(Format::Nodes);
     reading.add_listed_rack(node, rack);

@@ -70,7 +70,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 read_elr(level, at, reading);
             } else if text.contains("metadata.version") {
                 reading.add_implied_setting(at, Scope::Static, VERSION, level);
-                record_kraft(at, reading);
+                record_kraft_mode(at, reading);
             }
             line.text = "";
         }
@@ -81,7 +81,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
 /// nodes or ELR. `key` is normalized by `keys::dotted`.
 pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
-        record_zookeeper(at, reading);
+        record_zookeeper_mode(at, reading);
     } else if key.ends_with("inter.broker.protocol.version") {
         let versions = Version::of_release(leading_version(value)).into_iter();
         reading.protocol_version = versions.chain(reading.protocol_version).min();
@@ -91,19 +91,19 @@ pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading)
         reading.quorum.has_combined_nodes |=
             value.contains("broker") && value.contains("controller");
         if value.contains("broker") || value.contains("controller") {
-            record_kraft(at, reading);
+            record_kraft_mode(at, reading);
         }
     } else if key.ends_with("controller.quorum.voters") && value.contains('@') {
-        record_kraft(at, reading);
+        record_kraft_mode(at, reading);
     }
 }
 
-pub fn record_zookeeper(at: Location, reading: &mut Reading) {
+pub fn record_zookeeper_mode(at: Location, reading: &mut Reading) {
     reading.add_implied_setting(at, Scope::Inferred, VERSION, "3.9");
     reading.add_implied_setting(at, Scope::Inferred, CONTROLLER, "zookeeper");
 }
 
-pub fn record_kraft(at: Location, reading: &mut Reading) {
+pub fn record_kraft_mode(at: Location, reading: &mut Reading) {
     reading.add_implied_setting(at, Scope::Inferred, CONTROLLER, "kraft");
 }
 

@@ -15,7 +15,7 @@ pub fn finalize_entries(reading: &mut Reading) {
     drop_ignored_keys(reading);
     record_unknown_software(reading);
     for name in DECIDED_BY_CONTROLLER {
-        add_omitted_default(name, reading);
+        add_default_for_omitting_node(name, reading);
     }
 }
 
@@ -77,7 +77,7 @@ fn record_unknown_software(reading: &mut Reading) {
 }
 
 /// Adds Kafka's default for a container or a controller that omits a setting which another node states.
-fn add_omitted_default(name: &'static str, reading: &mut Reading) {
+fn add_default_for_omitting_node(name: &'static str, reading: &mut Reading) {
     let entries = reading.entries.iter();
     let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);
     let stating: BTreeSet<_> = stated.map(|entry| entry.layer.section).collect();

@@ -32,7 +32,7 @@ pub fn find<'a>(
     context.software?;
     if [&KAFKA, &PLATFORM, &TOOLS]
         .iter()
-        .any(|any| context.is(any))
+        .any(|any| context.is_software(any))
     {
         return None;
     }
@@ -44,7 +44,7 @@ pub fn find<'a>(
         .or_else(|| {
             let root = Some(map).filter(|_| is_root)?;
             let status = unready_status(root).map(with_kind(UncertainConfig::NotReady));
-            status.or_else(|| find_in_bitnami_chart(root, context))
+            status.or_else(|| find_ineffective_bitnami_value(root, context))
         })
 }
 
@@ -59,12 +59,12 @@ fn value_type(node: &Node) -> Option<ValueType> {
 
 /// Whether a key contains "config" or "server", with either case of the first letter. This quick test avoids building a
 /// path for most keys.
-fn may_hold_config(key: &str) -> bool {
+fn key_may_hold_config(key: &str) -> bool {
     key.contains("onfig") || key.contains("erver")
 }
 
 fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a Node> {
-    let mut entries = map.entries().iter().filter(|(key, _)| may_hold_config(key));
+    let mut entries = map.entries().iter().filter(|(key, _)| key_may_hold_config(key));
     entries.find_map(|(key, value)| {
         let path = join(&context.relative_path(path), &keys::dotted(key));
         (context.software?.config_type(&path)? != value_type(value)?).then_some(value)
@@ -78,7 +78,7 @@ fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let entries = map.entries().iter();
     entries
         .filter(|_| context.format == Format::Yaml)
-        .filter(|(key, value)| value.scalar().is_none() || may_hold_config(key))
+        .filter(|(key, value)| value.scalar().is_none() || key_may_hold_config(key))
         .find(|(key, _)| !seen.insert(key))
         .map(|(_, value)| value)
 }
@@ -110,7 +110,7 @@ pub fn unready_status(resource: &Node) -> Option<&Node> {
     is_unready.then_some(status)
 }
 
-fn find_in_bitnami_chart<'a>(
+fn find_ineffective_bitnami_value<'a>(
     values: &'a Node,
     context: &Context,
 ) -> Option<(&'a Node, UncertainConfig)> {
@@ -119,7 +119,7 @@ fn find_in_bitnami_chart<'a>(
         &BITNAMI_CHART_32,
         &BITNAMI_CHART_WITH_CONFIG,
     ];
-    if !charts.iter().any(|chart| context.is(chart)) {
+    if !charts.iter().any(|chart| context.is_software(chart)) {
         return None;
     }
     let stated = |path: &str| values.get(path).filter(|node| value_type(node).is_some());

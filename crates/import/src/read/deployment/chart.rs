@@ -3,7 +3,7 @@
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::keys::DECIDED_BY_CONTROLLER;
 use crate::problem::Problem;
-use crate::read::identify::{chart_groups, is_set};
+use crate::read::identify::{bitnami_node_groups, is_set};
 use crate::read::image::Image;
 use crate::read::release;
 use crate::read::tree::Node;
@@ -15,15 +15,15 @@ const EXTERNAL_CONFIG_KEYS: [&str; 2] = ["existingConfigmap", "existingSecretCon
 const EXTERNAL_ENV_KEYS: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
 
 impl Deployment<'_> {
-    pub(super) fn read_chart(&mut self, node: &Node) {
+    pub(super) fn read_helm_values(&mut self, node: &Node) {
         let software = self.record_software(node);
         let count = node.get("brokers").or(node.get("replicaCount"));
-        let has_groups = self.context.is(&BITNAMI_CHART_24)
-            || self.context.is(&BITNAMI_CHART_32)
+        let has_groups = self.context.is_software(&BITNAMI_CHART_24)
+            || self.context.is_software(&BITNAMI_CHART_32)
             || node.get("controller/replicaCount").is_some();
         if has_groups {
             self.read_node_groups(node);
-        } else if count.is_none() && self.context.is(&BITNAMI_CHART_23) {
+        } else if count.is_none() && self.context.is_software(&BITNAMI_CHART_23) {
             self.add_nodes(
                 self.single_deployment_id(node),
                 node,
@@ -39,7 +39,7 @@ impl Deployment<'_> {
                 BROKER_ONLY_ROLES,
             );
         }
-        for group in chart_groups(node) {
+        for group in bitnami_node_groups(node) {
             let enabled = group.get("persistence/enabled");
             self.warn_ephemeral_at(enabled.filter(|enabled| enabled.scalar() == Some("false")));
         }
@@ -52,16 +52,16 @@ impl Deployment<'_> {
         self.read_controller_type(node);
         let variables = EXTERNAL_ENV_KEYS
             .iter()
-            .filter(|_| self.context.is(&BITNAMI_CHART_23));
+            .filter(|_| self.context.is_software(&BITNAMI_CHART_23));
         let file = EXTERNAL_CONFIG_KEYS
             .iter()
             .chain(variables)
             .find_map(|key| {
-                chart_groups(node)
+                bitnami_node_groups(node)
                     .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
             });
         match file {
-            Some(file) => self.warn_external_file(file),
+            Some(file) => self.warn_external_config_file(file),
             None => self.add_defaults(node, software),
         }
     }
@@ -69,13 +69,13 @@ impl Deployment<'_> {
     fn read_controller_type(&mut self, node: &Node) {
         let at = (self.locate)(node);
         let kraft = node.text("kraft/enabled");
-        if self.context.is(&CP_HELM)
+        if self.context.is_software(&CP_HELM)
             || kraft == Some("false")
             || node.text("zookeeper/enabled") == Some("true")
         {
-            release::record_zookeeper(at, self.reading);
-        } else if kraft.is_some() || self.context.is(&BITNAMI_CHART_24) {
-            release::record_kraft(at, self.reading);
+            release::record_zookeeper_mode(at, self.reading);
+        } else if kraft.is_some() || self.context.is_software(&BITNAMI_CHART_24) {
+            release::record_kraft_mode(at, self.reading);
         }
     }
 

@@ -14,7 +14,7 @@ impl Deployment<'_> {
     pub(super) fn read_msk(&mut self, node: &Node) {
         let either = |terraform, cloud| node.get(terraform).or(node.get(cloud));
         let count = either("number_of_broker_nodes", "NumberOfBrokerNodes");
-        if count.is_none() && !self.context.is(&MSK) {
+        if count.is_none() && !self.context.is_software(&MSK) {
             return;
         }
         let is_known = self.record_software(node).is_some();
@@ -46,9 +46,9 @@ impl Deployment<'_> {
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));
         if text.ends_with(".kraft") {
-            release::record_kraft(at, self.reading);
+            release::record_kraft_mode(at, self.reading);
         } else if leading_version(text).starts_with(['1', '2', '3']) {
-            release::record_zookeeper(at, self.reading);
+            release::record_zookeeper_mode(at, self.reading);
         }
         if !is_known {
             return;
