@@ -17,7 +17,7 @@ pub struct PartText {
     pub name: String,
     /// The result, such as "stopped for 10.1 s".
     pub value: String,
-    /// A qualification, such as "1 send rejected". May be empty.
+    /// A qualification of the result, such as "1 send rejected". May be empty.
     pub note: String,
     /// The severity, which decides the result's colour.
     pub severity: Severity,
@@ -70,8 +70,8 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Formats a part for a table of runs, which shows neither a timeline nor the cause. The Writes cell therefore has the
-/// producer's result and its reason. The notes on lost records and on an endless stop of reads are omitted.
+/// Formats one part of an answer for a table of runs, which has no column for the cause. The Writes cell therefore also says
+/// why writes were blocked. The notes on lost records and on a permanent outage of reads are omitted.
 pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -110,8 +110,8 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     words
 }
 
-/// Formats a part briefly, for a cell of the grid that compares combinations of settings. Returns an empty string for
-/// Writes if no send failed or was delayed.
+/// Formats one part of an answer briefly, for a cell of the grid that compares combinations of settings. Returns an empty
+/// string for Writes if no send failed and writes were neither stopped nor delayed.
 pub fn format_short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = format_part(text, answer, of);
     match of {
@@ -132,7 +132,7 @@ pub fn outage_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
     stop.causes.first().map(|cause| cause_clause(text, cause))
 }
 
-/// Formats the four parts, one per line, followed by a line with the cause if there is one.
+/// Formats the answer's Data, Copies, Writes and Reads, one per line, then a line with the cause if there is one.
 pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     let mut lines: Vec<_> = Part::ALL
         .map(|each| format_part(text, answer, each).line(text))
@@ -141,7 +141,7 @@ pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     lines
 }
 
-/// The text of a part, and the notes that follow it in brackets.
+/// The result of one part of an answer, and the notes that follow it in brackets.
 type ValueAndNotes = (String, Vec<String>);
 
 fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {

@@ -51,7 +51,7 @@ pub enum Arg<'a> {
     Unnamed(u64),
 }
 
-/// Converts each type, and a reference to it, so that a field bound by a pattern needs no `*`.
+/// Implements `From<&T>` and `From<&&T>` for `Arg`, so that `say!` accepts a field bound by a pattern without a `*`.
 macro_rules! arg_from {
     ($($from:ty => |$x:ident| $make:expr;)*) => {$(
         impl<'a> From<&'a $from> for Arg<'a> { fn from($x: &'a $from) -> Arg<'a> { $make } }

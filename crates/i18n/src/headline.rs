@@ -20,7 +20,7 @@ pub struct Headline {
     pub details: Vec<String>,
 }
 
-/// Translates the full verdict of an answer.
+/// Formats every finding of an answer as a translated title and detail sentences.
 pub fn headline(text: &Text, answer: &Answer) -> Headline {
     let sentence = |finding| finding::sentence(text, finding);
     Headline {

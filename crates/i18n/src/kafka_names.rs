@@ -5,7 +5,7 @@ use highwater_core::clients::Client;
 use crate::{Text, say};
 
 const ELR: &str = "eligible.leader.replicas";
-/// The prefixes of the settings that only control the simulation.
+/// The name prefixes of the script settings that only control the simulation, and have no Kafka config.
 const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",
     "isr",

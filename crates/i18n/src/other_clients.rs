@@ -13,7 +13,7 @@ pub fn java_logic_note(text: &Text, client: Client) -> Option<String> {
     (client != Client::Java).then(|| say!(text, ClientJavaLogic, name = client.name()))
 }
 
-/// Describes each known difference between `client` and the Java client that would change this run.
+/// Describes each known difference between the client library `client` and the Java client that would change this run.
 pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     if client == Client::Java {
         return Vec::new();
@@ -64,13 +64,13 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     found
 }
 
-/// Whether `client` would use up retries in this run where the Java client only waits for a leader.
+/// Whether the client library `client` would use up retries in this run where the Java client only waits for a leader.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
     retries_failed_connections(client, run) && writes().iter().any(waited_for_leader)
 }
 
-/// Whether the client counts a failed connection as a retry, and has a limited number of retries.
+/// Whether the client library counts a failed connection as a retry, and the run's `retries` setting is finite.
 fn retries_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES

@@ -41,8 +41,8 @@ pub fn costs_note(text: &Text, remedy: &Remedy) -> String {
     say!(text, AnswerWithNote, value = "", note)
 }
 
-/// Returns a note that no change helps, or that the search reached its limit. `None` if the search finished and found a
-/// remedy.
+/// Returns a note that no change of settings prevents the damage, or that the search for one reached its event limit.
+/// `None` if the search finished and found a remedy.
 pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
     match (prevention.remedies.is_empty(), prevention.is_complete) {
         (true, true) => Some(say!(text, PreventionNone)),
@@ -61,8 +61,8 @@ pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
     say!(text, PreventedBy, list = items.join(" · "))
 }
 
-/// Reports that a change of settings prevented `harm`, and lists its side effects. A lost record that is now rejected
-/// or never acknowledged is reported as such, not as saved.
+/// Reports that a change of settings prevented the damage `harm`, and lists its side effects. A lost record that is now
+/// rejected or never acknowledged is reported as such, not as saved.
 pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
     for each in costs {

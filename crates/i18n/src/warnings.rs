@@ -53,7 +53,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
     let missing = missing_features(scenario).into_iter().map(|missing| {
         let (name, since) = (missing.name, missing.feature.since().name());
         match name {
-            // The ZooKeeper controller had these settings before the KRaft one.
+            // The ZooKeeper controller supported these settings in earlier releases than the KRaft controller.
             "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
                 if scenario.settings.rules.controller == ControllerKind::KRaft =>
             {

@@ -46,7 +46,7 @@ pub fn is_rejection(outcome: Outcome) -> bool {
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// The worst thing that happened to a record.
+    /// The worst outcome for any record, such as a loss or a duplicate.
     pub data: Data,
     /// The broker that leads at the end, if leadership moved during the run.
     pub new_leader: Option<BrokerId>,
@@ -54,9 +54,9 @@ pub struct Answer {
     pub copies: Option<Copies>,
     /// The record number and `acks` of the record with the fewest copies, if its `acks` differs from the setting.
     pub acks_exception: Option<(u64, Acks)>,
-    /// How long the application could get no ack.
+    /// The periods in which the producer could get no ack, and the longest delay from a send to its ack.
     pub writes: Availability,
-    /// How long the consumer could not fetch.
+    /// The periods in which the consumer could receive no committed record, and the longest delay from append to receipt.
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
@@ -66,7 +66,7 @@ pub struct Answer {
     pub rejection: Option<KafkaError>,
     /// The condition that blocked writes for the longest uninterrupted time within their longest service stop.
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether the longest stop of writes blocked only `acks=all` sends: another send was acknowledged during it.
+    /// Whether a send was acknowledged during the longest outage of writes, which therefore blocked only `acks=all` sends.
     pub only_acks_all: bool,
     /// Whether a simulation limit ended the run early. A service stop without an end might then have ended later.
     pub cut_off: bool,
@@ -93,8 +93,8 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The broker's error for the last send that failed during the final outage. `None` unless `stop` is endless and caused
-/// by an ISR below `min.insync.replicas`.
+/// The broker's error for the last send that failed during the final outage. `None` unless `stop` lasts until an operator
+/// acts, and is caused by an ISR below `min.insync.replicas`.
 fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
     let is_below_min_isr = stop.causes.iter().any(|found| {
         matches!(
@@ -174,7 +174,7 @@ impl Answer {
         }
     }
 
-    /// The severity of a part, which decides its colour.
+    /// The severity of one part of this answer, which decides its colour.
     pub fn severity(&self, part: Part) -> Severity {
         match part {
             Part::Data => self.data.severity(),

@@ -28,7 +28,7 @@ pub enum Cause {
     LeaderAway { broker: BrokerId, dead: bool },
     /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
     NoController { quorum: bool },
-    /// The voters had lost the active controller, and were electing another.
+    /// The KRaft quorum had lost its active controller, and was electing another.
     ControllerElection,
     /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off.
     NoCandidate {
@@ -81,9 +81,9 @@ pub enum Cause {
     WrongLeader { broker: BrokerId, timed_out: bool },
     /// The producer could not reach this leader.
     Unreachable(BrokerId),
-    /// The producer was connecting to this former leader, whose network was silent.
+    /// The producer was connecting to this former leader, which did not answer connection attempts.
     Connecting(BrokerId),
-    /// The consumer was connecting to this former leader, whose network was silent.
+    /// The consumer was connecting to this former leader, which did not answer connection attempts.
     ConsumerConnecting(BrokerId),
     /// The producer waited before a retry.
     RetryBackoff,
@@ -109,11 +109,11 @@ pub enum Cause {
 /// The reason that a follower held the HW back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FollowerFault {
-    /// It fetched late, or its fetching was paused.
+    /// The follower was reachable, but fetched late or had its fetching paused.
     Slow,
-    /// It was not running.
+    /// The follower was not running.
     Down,
-    /// It was frozen, or cut off from the leader.
+    /// The follower was frozen, not yet registered, or cut off from the leader.
     Unreachable,
 }
 
@@ -122,9 +122,9 @@ pub enum FollowerFault {
 pub struct WaitCause {
     /// The condition that kept the client waiting.
     pub cause: Cause,
-    /// The timeout that ended the condition, or that will end it after the run.
+    /// The timeout that ended the blocking condition, or that will end it after the run.
     pub limit: Option<Limit>,
-    /// How long the condition applied, if that was only a part of the wait.
+    /// How long this cause blocked the client. `None` if it is reported as the cause of the whole wait.
     pub share: Option<Millis>,
 }
 
@@ -267,7 +267,7 @@ pub(crate) fn causes_of(
     causes
 }
 
-/// Whether `time` is at least a second or a quarter of `total`, so that its cause is reported.
+/// Whether `time` is at least a second or a quarter of `total`, the threshold for reporting a further cause of a wait.
 pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }

@@ -95,7 +95,7 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
-    /// Takes the one of `records` that was appended most often, and returns the most copies of it in any replica's
+    /// Among `records`, takes the record that was appended most often, and returns the most copies of it in any replica's
     /// final log, but at least 2.
     pub fn most_copies_in_a_log(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);

@@ -19,7 +19,7 @@ pub type Records = Vec<u64>;
 /// A record's wait or a service stop of at least this length has [`Severity::Warning`].
 pub const LONG_WAIT: Millis = Millis(1_000);
 
-/// How serious a part of an answer is, which decides its colour. Later variants override earlier ones.
+/// How serious a part of an answer is, which decides its colour. Later variants compare as greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// Nothing was sent, or nothing was confirmed.
@@ -36,7 +36,7 @@ pub enum Severity {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Finding {
-    /// An outcome for the records other than a loss. Losses have their own variants, such as `Lost` and `LostVisible`.
+    /// An outcome for the records, but never [`Data::Lost`]: lost records have their own variants, such as `Lost`.
     Data(Data),
     /// All acknowledged records are in the log; this is their count.
     Survived(usize),
@@ -56,7 +56,7 @@ pub enum Finding {
     LostVisible(Records),
     /// Records that were already committed in the script's `start` section were lost.
     LostInitial(Vec<Range<Offset>>),
-    /// The simulator reached its limit. The value has the time, and the number of steps that never began.
+    /// A simulation limit ended the run early. The value has the time, and the number of steps that never began.
     CutOff(CutOff),
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
@@ -101,7 +101,7 @@ pub enum Finding {
     /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
     StaleLatestOffset,
 
-    /// Writes or reads stopped. `is_longest` is true for the longest stop of that part.
+    /// Writes or reads (`part`) were unavailable during `period`. `is_longest` is true for their longest outage.
     Stopped {
         part: Part,
         period: Period,
@@ -114,12 +114,12 @@ pub enum Finding {
         record: u64,
         period: Period,
     },
-    /// A cause of the stop or wait that the preceding finding reports.
+    /// A cause of the outage or record wait that the preceding finding reports.
     Because(WaitCause),
-    /// The cause of a service stop that outlasts the run. It names the part, because no earlier finding reports the
-    /// stop.
+    /// The cause of an outage that outlasts the run. The `Part` says whether writes or reads are affected, because no
+    /// earlier finding reports the outage.
     StillStoppedBecause(Part, WaitCause),
-    /// The remaining time of a stop or wait, which the preceding causes do not account for.
+    /// The remaining time of an outage or record wait, which the preceding causes do not account for.
     OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.
     LeaderLostContact {
@@ -190,7 +190,7 @@ pub enum Finding {
 }
 
 impl Finding {
-    /// The cause of a stop or a wait that this finding states.
+    /// The cause of an outage or record wait that this finding states, if it states one.
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
             Finding::Because(cause) | Finding::StillStoppedBecause(_, cause) => Some(cause),

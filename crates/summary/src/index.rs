@@ -1,6 +1,6 @@
-//! The index of a run's state: the faults, the roles and the ISR after each event, and the stops of service.
+//! Indexes a run's state: the faults, the replica roles and the ISR after each event, and the outages of writes and reads.
 //!
-//! It is built in one pass. The answer and every view read it, so that they agree with each other.
+//! The index is built in one pass. The answer and every view read it, so that they agree with each other.
 
 mod status;
 #[cfg(test)]
@@ -22,18 +22,18 @@ use crate::stops::Stops;
 /// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunIndex {
-    /// The times in which writes or reads stopped.
+    /// The periods in which the producer could get no ack, or the consumer no committed record.
     pub stops: Stops,
-    /// The lost transaction markers and initial records, each with the event that lost them.
+    /// The lost transaction markers and the lost records that predate the script, each with the event that lost them.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     pub(crate) hanging_transaction: Option<HangingTransaction>,
     /// The periods in which no controller ran.
     pub(crate) controller_outages: Vec<Period>,
     /// The times at which the consumer received records.
     pub(crate) read_times: Vec<Millis>,
-    /// The initial status, then each change in order.
+    /// The initial cluster status, then the status after each event that changed it.
     changes: Vec<StatusChange>,
-    /// When each transaction was committed or aborted, by its number.
+    /// The time and the result (commit or abort) of each transaction's end, by transaction number.
     pub(crate) transaction_ends: Map<u32, (Millis, TransactionState)>,
 }
 
@@ -50,9 +50,9 @@ struct StatusChange {
 pub struct StatusSpan<T> {
     /// When the period begins.
     pub start: Millis,
-    /// When it ends, or `None` if it outlasts the run.
+    /// When the period ends, or `None` if it outlasts the run.
     pub end: Option<Millis>,
-    /// The property's value.
+    /// The value that the cluster status property has throughout the period.
     pub value: T,
 }
 
@@ -133,7 +133,7 @@ impl RunIndex {
         self.after(u32::MAX)
     }
 
-    /// The coordinator's state of a transaction at time `at`. The leader's log may not have its marker.
+    /// The coordinator's state of a transaction at time `at`. The leader's log may not have the transaction's marker.
     pub fn transaction_at(&self, transaction: u32, at: Millis) -> TransactionState {
         let end = self.transaction_ends.get(&transaction);
         end.filter(|(ended, _)| *ended <= at)

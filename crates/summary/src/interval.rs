@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold, Wait};
 
-/// The end of an interval that outlasts the run.
+/// The time that represents the end of a period that outlasts the run.
 pub const FOREVER: Millis = Millis(u64::MAX);
 
 /// A half-open period of a run.
@@ -98,7 +98,7 @@ impl Interval {
         }
     }
 
-    /// The part between `from` and `to`, unless it is empty.
+    /// The portion of this interval between `from` and `to`. `None` if that is empty.
     pub fn clipped(&self, from: Millis, to: Millis) -> Option<Interval> {
         let (start, end) = (self.start.max(from), self.end_or_forever().min(to));
         (start < end).then(|| Interval {
@@ -154,7 +154,7 @@ pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     remove_overlaps([first, rest].concat())
 }
 
-/// One or more adjacent intervals in which a client got no ack or record. A long gap becomes a service stop.
+/// One or more adjacent intervals in which a client got no ack or record. A long gap is reported as an outage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap(Vec<Interval>);
 

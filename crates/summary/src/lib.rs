@@ -33,9 +33,9 @@ pub use stops::{HypotheticalSend, Service, ServiceStop, Stops};
 /// A run's index, and the answer that is derived from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// The faults, roles, ISR and stops throughout the run.
+    /// The faults, replica roles, ISR and outages of writes and reads throughout the run.
     pub index: RunIndex,
-    /// The outcome for the application.
+    /// The run's effect on the application's data, copies, writes and reads.
     pub answer: Answer,
 }
 

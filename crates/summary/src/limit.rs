@@ -15,7 +15,7 @@ pub struct Limit {
     pub setting: &'static str,
     /// The setting's value in this run.
     pub value: Millis,
-    /// How often the timeout is checked. The wait can be longer by that much.
+    /// How often the timeout is checked, if only periodically. A wait can exceed the timeout by that much.
     pub checked_every: Option<Millis>,
     /// Whether the timeout counts from the last heartbeat, which can make the wait shorter.
     pub from_heartbeat: bool,

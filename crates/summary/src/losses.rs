@@ -16,7 +16,7 @@ pub enum UnnamedLoss {
     Offsets(Offset, Offset),
     /// The marker that ended a transaction.
     Marker {
-        /// Whether it committed the transaction.
+        /// True for a commit marker, false for an abort marker.
         commit: bool,
     },
 }
@@ -44,7 +44,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
     let write = impact.record(record.record);
     let write = write.filter(|write| write.delivery == Delivery::Unconfirmed)?;
     let Some(append) = record.appended.last() else {
-        // No broker stored it, so it is lost once the producer considers it sent.
+        // No broker appended this `acks=0` record, so it is lost once the producer considers it sent.
         let sent = record.last_outcome.map_or(record.sent, |(_, since)| since);
         return Some(sent.event);
     };
@@ -60,7 +60,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
     Some(election.map_or(append.since.event, |event| event.id))
 }
 
-/// Whether an event can change a log, or which logs can be elected.
+/// Whether an event can remove records from a log, or change which replica leads or can be elected.
 fn affects_logs(kind: &EventKind) -> bool {
     matches!(
         kind,
@@ -72,7 +72,7 @@ fn affects_logs(kind: &EventKind) -> bool {
     )
 }
 
-/// Finds the lost transaction markers and initial records, each with the event that lost them.
+/// Finds the lost transaction markers and the lost records that predate the script, each with the event that lost them.
 pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
     let run = facts.run;
     let loss = |offsets: &Range<Offset>| {

@@ -19,35 +19,36 @@ use crate::Answer;
 use crate::trial::SettingsChange;
 use candidates::{Candidate, candidates};
 
-/// The event limit for one run of a search. The browser page is blocked during a run.
+/// The event limit for one run in the search for remedies. It is low because a run blocks the browser page.
 const MAX_RUN_EVENTS: u32 = 60_000;
-/// The event limit for all runs of a search together.
+/// The event limit for all runs together in one search for remedies.
 const MAX_SEARCH_EVENTS: usize = 600_000;
 
-/// The changes of settings that prevent a run's worst harm.
+/// The changes of settings that prevent a run's worst lasting damage, such as lost records or a permanent outage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prevention {
-    /// The run's worst lasting harm.
+    /// The worst damage that remains when the original run ends.
     pub harm: Harm,
-    /// The smallest changes that prevent the harm, cheapest first.
+    /// The smallest changes of settings that prevent the damage, the one with the mildest side effects first.
     pub remedies: Vec<Remedy>,
-    /// False if a change was left untried or its run was cut off, so that more remedies may exist.
+    /// False if an event limit left a change of settings untried or ended its run early, so that more remedies may exist.
     pub is_complete: bool,
 }
 
 /// A change of settings that prevented the [`Harm`] when the script was rerun with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
-    /// The settings that were changed.
+    /// The settings that were changed, with their new values.
     pub change: SettingsChange,
-    /// The answer with the change.
+    /// The answer of the script when it is rerun with the changed settings.
     pub answer: Answer,
-    /// Everything that the change makes worse.
+    /// The side effects: everything that the changed settings make worse.
     pub costs: Vec<ChangeCost>,
 }
 
 impl Prevention {
-    /// Runs a whole search. `verdict` and `answer` are those of `script`. Returns `None` if the run has no [`Harm`].
+    /// Runs the whole search for remedies. `verdict` and `answer` are from the run of `script`. Returns `None` if that run
+    /// has no [`Harm`].
     pub fn of(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<Prevention> {
         let mut search = PreventionSearch::new(script, verdict, answer)?;
         while search.result().is_none() {
@@ -57,7 +58,7 @@ impl Prevention {
     }
 }
 
-/// A search that advances by one run at a time, so that a page can respond in between.
+/// A search for the settings that prevent a [`Harm`]. It advances by one run at a time, so that a page stays responsive.
 #[derive(Clone, Debug)]
 pub struct PreventionSearch {
     script: Script,
@@ -91,7 +92,7 @@ impl PreventionSearch {
         self.pending.is_empty().then_some(&self.found)
     }
 
-    /// Tries the next change.
+    /// Reruns the script with the next candidate change of settings. Does nothing once the search has finished.
     pub fn step(&mut self) {
         let Some(Candidate { size, change }) = self.pending.pop_front() else {
             return;

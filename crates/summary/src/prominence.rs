@@ -10,9 +10,9 @@ pub enum Prominence {
     Routine,
     /// Explains why nothing changes, such as a HW that is held back.
     Explanation,
-    /// A step towards a change, such as a request that the producer sends.
+    /// An action that may lead to a visible change, such as a request that the producer sends.
     Activity,
-    /// A change that the cluster view shows.
+    /// A change of state that the cluster view shows.
     Change,
 }
 

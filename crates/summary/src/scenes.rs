@@ -1,7 +1,7 @@
 //! Divides a run into scenes, which are groups of consecutive events.
 //!
 //! A scene begins at a script step other than a wait, where a timer changes the cluster, or where writes or reads
-//! resume after a long stop. The Story view has a row for each scene, and playback moves by scene.
+//! resume after a long outage. The Story view has a row for each scene, and playback moves by scene.
 
 mod builder;
 mod causes;
@@ -17,7 +17,7 @@ use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
 use crate::{Prominence, Service, Summary};
 
-/// A run with more sends than this has steady traffic.
+/// A run with more sends than this counts as steady traffic, and its sends are merged into the surrounding scenes.
 const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
 /// Whether a run has so many sends that they are treated as steady traffic, and get no scenes of their own.
@@ -39,13 +39,13 @@ pub struct Scenes(Vec<Scene>);
 pub struct Scene {
     /// The reason that the scene begins.
     pub opening: Opening,
-    /// The indexes of its script steps, without those that only wait.
+    /// The indexes of the scene's script steps, without the steps that only wait.
     pub steps: Vec<u32>,
-    /// The members of `steps` that the parser added because the voters lost or regained their majority.
+    /// The members of `steps` that the parser added because the controller quorum lost or regained its majority.
     pub quorum_steps: Vec<u32>,
-    /// The ids of its events.
+    /// The ids of the scene's events.
     pub events: Range<u32>,
-    /// The instant just after the event that opens it.
+    /// The instant just after the event that opens the scene.
     pub start: Instant,
     /// The instant from which nothing visible changes until the next scene.
     pub end: Instant,
@@ -53,7 +53,7 @@ pub struct Scene {
     pub pause: Millis,
     /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
-    /// The change and the zone's name, if the scene is a step on a whole zone.
+    /// The action and the zone's name, if the scene is a step on a whole zone.
     pub zone: Option<(ZoneChange, String)>,
 }
 
@@ -72,14 +72,14 @@ pub enum ZoneChange {
 /// The reason that a scene begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Opening {
-    /// The run begins from a prepared state, or has no steps.
+    /// The run begins from the script's `start` section, or has no steps.
     Start,
     /// The script step with this index.
     Step(u32),
     /// A timer caused this event.
     Timer(EventId),
-    /// Writes or reads resume after a long service stop, although no step or cluster change makes them resume. For
-    /// example, a client refreshes its metadata.
+    /// Writes or reads resume after a long outage, although no step or cluster change makes them resume. For example, a
+    /// client refreshes its metadata.
     Recovery(Service),
 }
 
@@ -91,9 +91,9 @@ pub enum Role {
     Context,
     /// The scene is one of the causes of the reported problem.
     Cause,
-    /// A record that is lost later is acknowledged here.
+    /// The scene has the ack of a record that is lost later.
     AckOfLost,
-    /// Records are lost here.
+    /// Records are lost in the scene.
     Loss,
 }
 
@@ -112,7 +112,7 @@ impl Scenes {
         scenes
     }
 
-    /// The scenes in order.
+    /// The scenes in order of time. The slice is never empty.
     pub fn all(&self) -> &[Scene] {
         &self.0
     }
@@ -123,7 +123,7 @@ impl Scenes {
         begun.saturating_sub(1)
     }
 
-    /// The scene at [`Scenes::index_at`].
+    /// The scene that is playing or has just ended at `instant`.
     pub fn at(&self, instant: Instant) -> &Scene {
         &self.0[self.index_at(instant)]
     }

@@ -19,7 +19,8 @@ use crate::interval::{Gap, Interval, Period};
 /// The periods in which writes or reads were interrupted, in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stops {
-    /// The periods without an ack. If any send of the run uses `acks=all`, only such sends count.
+    /// The periods in which the producer could get no ack. If the `acks` setting or any send uses `all`, only `acks=all`
+    /// sends count.
     pub writes: Vec<ServiceStop>,
     /// The times in which the consumer could receive no committed record.
     pub reads: Vec<ServiceStop>,
@@ -39,23 +40,23 @@ pub enum Service {
 pub struct ServiceStop {
     /// When service stopped and resumed. It has no end if service had not resumed when the run ended.
     pub period: Period,
-    /// Whether the stop outlasts the run, and no timer will end it.
+    /// Whether the outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had, if this is a stop of writes during which no send was in progress.
+    /// The result that a send would have had, if this is an outage of writes during which no send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The condition that blocked the client for the longest uninterrupted time within the stop.
+    /// The condition that blocked the client for the longest uninterrupted time within the outage.
     pub blocker: Option<Blocker>,
-    /// The stop's causes, the most important first. A stop without an end has only the cause that applies at the end of
-    /// the run.
+    /// The outage's causes, the most important first. An outage that outlasts the run has only the cause that applies at
+    /// the end of the run.
     pub causes: Vec<WaitCause>,
 }
 
-/// The result that a send would have had during a stop.
+/// The result that a send would have had during an outage of writes in which the script sent nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HypotheticalSend {
-    /// The send would have waited until the stop ended.
+    /// The send would have waited until the outage ended.
     Waits,
-    /// The send would have gone to a silent or deposed leader, and waited for its request's timeout.
+    /// The send would have gone to an unresponsive or replaced leader, and waited for its request's timeout.
     WaitsLonger,
     /// The leader would have rejected the send.
     Rejected,
@@ -69,7 +70,7 @@ impl Stops {
         }
     }
 
-    /// The stops of `service` that last at least [`LONG_WAIT`].
+    /// The outages of `service` that last at least [`LONG_WAIT`].
     pub fn long_stops(&self, service: Service) -> impl Iterator<Item = &ServiceStop> {
         let stops = match service {
             Service::Writes => &self.writes,
@@ -98,13 +99,13 @@ impl ServiceStop {
         }
     }
 
-    /// The stop's duration for comparisons. A stop without an end is the longest.
+    /// The outage's duration, or `u64::MAX` ms if it outlasts the run, so that it compares as the longest.
     pub fn length(&self) -> Millis {
         self.period.length()
     }
 }
 
-/// The stop that the answer reports: the longest, or the first one in a tie.
+/// The outage that the answer reports: the longest, or the first one in a tie.
 pub(crate) fn longest(stops: &[ServiceStop]) -> Option<&ServiceStop> {
     stops.iter().rev().max_by_key(|stop| stop.length())
 }
@@ -113,7 +114,7 @@ pub(crate) fn longest(stops: &[ServiceStop]) -> Option<&ServiceStop> {
 fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     let status = facts.index.last();
     let partition = &status.partition;
-    // The periodic preferred leader election may still replace the leader, and so end the stop.
+    // The periodic preferred leader election may still replace the leader, and so end the outage.
     let may_rebalance = facts.settings().auto_leader_rebalance
         && !status.controller_down
         && (partition.replicas.first())

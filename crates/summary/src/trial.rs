@@ -30,14 +30,14 @@ impl SettingsChange {
         self.0.iter().map(|(name, value)| (&**name, &**value))
     }
 
-    /// Applies the change as `--set` does. Returns `None` if a value is invalid, or makes a step invalid.
+    /// Applies the new values to a copy of `script`, as `--set` does. `None` if a value is invalid, or makes a step invalid.
     pub fn apply(&self, script: &Script) -> Option<Script> {
         let mut script = script.clone();
         script.set_all(&Vec::from_iter(self.pairs())).ok()?;
         check(script.scenario()).is_empty().then_some(script)
     }
 
-    /// The answer of a script with this change. Returns `None` if the change does not apply to it.
+    /// Runs `script` with the new values and returns its answer. `None` if a value is invalid, or makes a step invalid.
     pub fn answer(&self, script: &Script) -> Option<Answer> {
         Some(Answer::of(&sim::run(self.apply(script)?.scenario())))
     }
@@ -51,21 +51,21 @@ impl SettingsChange {
         other.pairs().all(|(name, _)| self.has_setting(name))
     }
 
-    /// Both changes together. Returns `None` if they have a setting in common.
+    /// Combines the settings of both changes. Returns `None` if they have a setting in common.
     pub(crate) fn merged(&self, other: &SettingsChange) -> Option<SettingsChange> {
         let overlaps = other.pairs().any(|(name, _)| self.has_setting(name));
         (!overlaps).then(|| self.pairs().chain(other.pairs()).collect())
     }
 }
 
-/// How a part of an answer compares with the same part of an earlier one.
+/// Whether a result of one run, such as its lost records or a delay, is better or worse than that of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PartChange {
-    /// The part has improved, for example by fewer lost records or a shorter wait.
+    /// The result has improved, for example by fewer lost records or a shorter wait.
     Better,
-    /// The part is the same as before. Durations within 10 % of each other count as equal.
+    /// The result is the same as before. Durations within 10 % of each other count as equal.
     Same,
-    /// The part has got worse, for example by more lost records or a longer wait.
+    /// The result has got worse, for example by more lost records or a longer wait.
     Worse,
 }
 
@@ -79,7 +79,7 @@ impl PartChange {
         }
     }
 
-    /// Compares two durations of which the longer is the worse.
+    /// Compares two durations of which the longer is the worse. Durations within 10 % of each other count as equal.
     pub fn of_durations(before: Millis, after: Millis) -> PartChange {
         match before.0.abs_diff(after.0) > before.max(after).0 / 10 {
             true => PartChange::of(before, after),
@@ -135,12 +135,12 @@ impl AnswerDiff {
         self.0[part as usize]
     }
 
-    /// Whether a part is better or worse.
+    /// Whether `part` is better or worse in the later answer.
     pub fn differs(self, part: Part) -> bool {
         self.of(part) != PartChange::Same
     }
 
-    /// The most serious part that differs.
+    /// The first of [`AnswerDiff::PARTS_BY_SERIOUSNESS`] that differs between the two answers.
     pub fn most_serious_change(self) -> Option<Part> {
         (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter()).find(|part| self.differs(*part))
     }
@@ -168,7 +168,7 @@ fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
 }
 
 impl Answer {
-    /// Whether a part differs between two runs. See [`AnswerDiff`].
+    /// Whether `part` differs between this answer and `other`. See [`AnswerDiff`].
     pub fn differs(&self, other: &Answer, part: Part) -> bool {
         AnswerDiff::new(self, other).differs(part)
     }

@@ -488,7 +488,7 @@ fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
     }
 }
 
-/// Whether the partition changed because a broker registered after an unclean shutdown.
+/// Whether the event is a partition change caused by a broker registering after an unclean shutdown.
 fn is_registration_after_crash(kind: &EventKind) -> bool {
     matches!(
         kind,

@@ -12,14 +12,14 @@ use crate::facts::Facts;
 /// The smallest number of replicas that held a record when the leader acknowledged it, over all records of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copies {
-    /// The number of replicas whose log held the record.
+    /// The number of replicas whose log held the least replicated record when the leader acknowledged it.
     pub fewest: usize,
-    /// The number of replicas that the partition had then.
+    /// The number of replicas assigned to the partition when the leader acknowledged the least replicated record.
     pub replicas: usize,
 }
 
 impl Copies {
-    /// Whether a record had only one copy, although the partition has several replicas.
+    /// Whether a record had at most one copy when it was acknowledged, although the partition had several replicas.
     pub fn is_at_risk(self) -> bool {
         self.fewest <= 1 && self.replicas > 1
     }

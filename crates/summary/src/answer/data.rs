@@ -18,7 +18,7 @@ pub enum Data {
         initial: u64,
         /// Whether all of `records` had been acknowledged.
         acknowledged: bool,
-        /// The brokers whose final log has the most of the lost records. Empty if no broker has any.
+        /// The brokers whose final log has the largest number of the lost records. Empty if no broker has any.
         kept_by: BrokerSet,
         /// The lost records that every broker in `kept_by` still has.
         kept: Records,
@@ -27,7 +27,7 @@ pub enum Data {
     MarkerLost {
         /// The number that identifies the transaction within the run.
         transaction: u32,
-        /// Whether the transaction was committed.
+        /// True for a commit marker, false for an abort marker.
         commit: bool,
     },
     /// A simulation limit ended the run early, and nothing had been lost by then.
@@ -40,7 +40,7 @@ pub enum Data {
     Skipped(Records),
     /// The producer cannot tell whether these records were written. The number counts those that are in the log.
     Unknown(Records, usize),
-    /// Nothing is lost, but there is no leader, and the next election may change that.
+    /// Nothing is lost so far, but the run ends without a leader, and the next election may lose records.
     NothingLostYet,
     /// Nothing is missing, but every record was sent with `acks=0`, so none was acknowledged.
     Unconfirmed,
@@ -95,7 +95,7 @@ impl Data {
         }
     }
 
-    /// The lost records that the script sent.
+    /// The numbers of the lost records that the script sent. Empty unless this is [`Data::Lost`].
     pub fn lost_records(&self) -> &[u64] {
         match self {
             Data::Lost { records, .. } => records,

@@ -13,7 +13,7 @@ use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT};
 use crate::stops::ServiceStop;
 
-/// The full verdict lists at most this many stops of writes, and as many of reads. It keeps the longest.
+/// The full verdict lists at most this many outages of writes, and as many of reads. It keeps the longest.
 const MAX_LISTED_STOPS: usize = 8;
 
 /// Every finding about a run, divided into a headline and the details below it.
@@ -140,7 +140,7 @@ fn wait_findings(
     findings.collect()
 }
 
-/// Reports a controller that is down at the end, unless that is already a cause of the last stop of writes.
+/// Reports a controller that is down at the end of the run, unless that is already a cause of the last outage of writes.
 fn controller_down_finding(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
     let mut causes = writes
         .stops

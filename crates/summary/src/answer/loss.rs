@@ -165,7 +165,8 @@ pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
 
-/// Reports a leader elected from outside the ISR, if no committed record was lost.
+/// Reports the first election of a new leader from outside the ISR. `None` if a committed record was lost, or if a
+/// simulation limit ended the run early.
 pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;

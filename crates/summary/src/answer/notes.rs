@@ -123,7 +123,7 @@ fn latency_finding(facts: Facts<'_>) -> Option<Finding> {
     })
 }
 
-/// Whether the script drives fetches, ISR changes and metadata itself, as the checker's scripts do.
+/// Whether the script controls fetches, ISR changes and metadata delivery itself, as the model checker's scripts do.
 fn forces_event_order(facts: Facts<'_>) -> bool {
     let (settings, steps) = (facts.settings(), &facts.run.scenario.steps);
     settings.fetch_mode == FetchMode::Manual

@@ -58,7 +58,7 @@ fn explain_lasting_stop(service: &ServiceDelays<'_>) -> Option<Finding> {
     Some(Finding::StillStoppedBecause(service.part, cause))
 }
 
-/// Explains the longest stop or wait with at most `max_causes` causes.
+/// Explains the longest outage or record wait of either writes or reads, with at most `max_causes` causes.
 fn explain_delay(
     facts: Facts<'_>,
     [writes, reads]: &[ServiceDelays<'_>; 2],

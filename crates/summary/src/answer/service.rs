@@ -17,25 +17,26 @@ use crate::trial::PartChange;
 pub struct Availability {
     /// The longest service stop: a continuous period in which the client could get no ack, or no committed record.
     pub stop: Option<Period>,
-    /// Whether that stop outlasts the run, and no timer will end it.
+    /// Whether the longest outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had during that stop. `None` for reads, or if a real send overlapped the stop.
+    /// The result that a send would have had during the longest outage. `None` for reads, or if a real send overlapped it.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The number of stops of a second or more.
+    /// The number of outages of a second or more.
     pub count: usize,
     /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
     pub longest_wait: Option<Period>,
-    /// The timeout that decided the length of the longest stop or, without a stop, of a longest wait of 200 ms or more.
+    /// The timeout that decided the length of the longest outage. Without an outage, the timeout that decided the longest
+    /// record wait, if that wait took at least 200 ms.
     pub limit: Option<Limit>,
 }
 
 impl Availability {
-    /// Whether the longest stop outlasts the run.
+    /// Whether the longest outage outlasts the run, even if a timer would end it later.
     pub fn is_still_stopped(self) -> bool {
         self.stop.is_some_and(|stop| stop.end.is_none())
     }
 
-    /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest stop.
+    /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest outage.
     pub fn wait_longer_than_stop(self) -> Option<Period> {
         let stop = self.stop.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
@@ -44,7 +45,8 @@ impl Availability {
         })
     }
 
-    /// The length of [`Availability::wait_longer_than_stop`] or else of the longest stop. Zero if there is neither.
+    /// The length of [`Availability::wait_longer_than_stop`] or else of the longest outage. Zero if there is neither, and
+    /// `u64::MAX` ms if it outlasts the run.
     pub fn delay(self) -> Millis {
         let worst = self.wait_longer_than_stop().or(self.stop);
         worst.map_or(Millis(0), Period::length)
@@ -57,7 +59,7 @@ pub(super) struct ServiceDelays<'a> {
     pub availability: Availability,
     pub stops: &'a [ServiceStop],
     pub waits: Vec<RecordWait<'a>>,
-    /// The stop or wait that [`Availability::delay`] measures, with its causes.
+    /// The outage or record wait that [`Availability::delay`] measures, with its causes.
     pub worst: Option<(Period, Vec<WaitCause>)>,
 }
 

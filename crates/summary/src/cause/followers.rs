@@ -117,7 +117,7 @@ fn fetch_delaying_limit(
     }
     let backoff = settings.replica_fetch_backoff;
     let since = interval.extended_back(backoff);
-    // A new leader ends the back-off early.
+    // Becoming the follower of a new leader ends the back-off early, so only later events count.
     let events = facts.events_during(&since).iter().rev();
     let mut events = events.take_while(|event| !matches!(event.kind, EventKind::BecameFollower { broker, .. } if broker == follower));
     let backed_off = events.any(|event| {

@@ -63,7 +63,8 @@ pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
             || was_refused_registration(facts, interval))
 }
 
-/// Whether a blocking broker restarted during this interval, and had to wait for its old session to expire.
+/// Whether the controller refused to register a blocking broker during the interval. It does so until a restarted broker's
+/// old session expires.
 pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let mut events = facts.events_during(interval).iter();

@@ -15,9 +15,9 @@ use crate::limit::Limit;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HangingTransaction {
     pub number: u32,
-    /// The offset of its first record.
+    /// The offset of the transaction's first record.
     pub offset: Offset,
-    /// The election that dropped its marker, if that is the reason.
+    /// The election that dropped the transaction's commit or abort marker, if one did.
     pub lost_marker: Option<LostMarker>,
 }
 
@@ -27,7 +27,7 @@ pub struct LostMarker {
     number: u32,
     offset: Offset,
     winner: BrokerId,
-    /// The event in which the winner became the leader.
+    /// The event in which the broker without the marker became the leader.
     pub election: EventId,
     pub at: Millis,
     /// Whether the marker committed the transaction, rather than aborted it.

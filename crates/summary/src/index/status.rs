@@ -17,7 +17,7 @@ pub struct ClusterStatus {
     pub leaders: BrokerSet,
     /// The ISR according to the leader that the controller elected. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
-    /// The brokers that the controller replaced as leader, and that have neither learned of it nor restarted.
+    /// The brokers that the controller replaced as leader, and that have neither learned of the replacement nor restarted.
     pub replaced: BrokerSet,
     /// The brokers that are not running.
     pub down: BrokerSet,
@@ -43,7 +43,7 @@ pub struct ClusterStatus {
     held: Set<(Node, Node)>,
 }
 
-/// A broker's part in the partition.
+/// A broker's role for the partition, such as leader or in-sync follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaRole {
     /// The broker is not running.
@@ -173,8 +173,8 @@ impl ClusterStatus {
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));
                 }
-                // A release with a count keeps holding the remaining messages, so only one without a count ends the
-                // hold.
+                // A `release` step with a count keeps holding the remaining messages, so only one without a count ends
+                // the hold.
                 Some(&Action::Release {
                     from,
                     to,

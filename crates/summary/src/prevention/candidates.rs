@@ -1,4 +1,4 @@
-//! The changes of settings that a search tries.
+//! Lists the changes of settings to try in the search for a way to prevent a run's damage.
 
 use highwater_core::kafka::rules::Version;
 use highwater_core::kafka::settings::{Acks, OffsetReset, Settings};
@@ -9,7 +9,7 @@ use crate::trial::SettingsChange;
 
 const IDEMPOTENCE_SETTING: &str = "enable.idempotence";
 
-/// A change to try.
+/// A change of settings to rerun the script with.
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
     /// The number of settings that the change combines. A setting's prerequisites are not counted.
@@ -17,9 +17,9 @@ pub(super) struct Candidate {
     pub change: SettingsChange,
 }
 
-/// The changes to try, smallest first. Among the values of one setting, the closest to the current value is first.
+/// The changes of settings to try, smallest first. Among the values of one setting, the closest to the current is first.
 ///
-/// Every change is tried alone. Only changes that can help are combined: those for availability against a stall,
+/// Every change is tried alone. Only changes that can help are combined: those for availability against a lasting outage,
 /// otherwise those for durability, and the newest Kafka release.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     let (mut helpful, mut opposite) =
@@ -63,7 +63,7 @@ fn single_change(name: &str, value: impl ToString) -> SettingsChange {
     SettingsChange::from_iter([(name, value.to_string())])
 }
 
-/// The changes that protect records.
+/// The changes of settings that make records less likely to be lost or duplicated.
 fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let mut changes = Vec::new();
     if settings.acks != Acks::All {
@@ -80,7 +80,7 @@ fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
     changes
 }
 
-/// The changes that keep a partition writable. `acks=0` is not among them, because it only hides failures.
+/// The changes of settings that keep a partition writable. `acks=0` is not among them, because it only hides failures.
 fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let min = (settings.min_insync_replicas as usize).min(settings.replicas.len() + 1);
     let mut changes = Vec::from_iter(

@@ -11,7 +11,7 @@ use crate::Records;
 use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
 use crate::trial::{AnswerDiff, PartChange};
 
-/// Something that a change makes worse.
+/// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeCost {
     /// These records are no longer lost, duplicated or skipped, but only because the brokers reject them.
@@ -24,11 +24,11 @@ pub enum ChangeCost {
     Slower(Traffic, Slowdown),
     /// A record in the log never becomes readable.
     Hidden,
-    /// This many other sends fail that did not before.
+    /// This many more records fail to send than in the original run, besides those in `Refused` and `Unacknowledged`.
     FailedSends(u64),
-    /// A record has fewer copies at its ack.
+    /// The least replicated record has fewer copies at its ack than in the original run.
     FewerCopies(Copies),
-    /// The change weakens durability, for example by a lower `acks`, although this run shows no effect of that.
+    /// The new settings weaken durability, for example by a lower `acks`, although this run shows no effect of that.
     Risk,
 }
 
@@ -43,18 +43,18 @@ pub enum Traffic {
     Both,
 }
 
-/// The way in which a change delays writes or reads.
+/// The way in which a change of settings delays writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slowdown {
-    /// Service stays stopped until an operator acts.
+    /// Writes or reads stay unavailable until an operator acts.
     Endless,
-    /// Service is stopped when the run ends, but a timer would end the stop later.
+    /// Writes or reads are unavailable when the run ends, but a timer would end the outage later.
     Unfinished,
-    /// Service stops for longer.
+    /// The longest outage of writes or reads grows.
     Stop {
-        /// The longest stop without the change. Zero if there was none.
+        /// The longest outage with the original settings. Zero if there was none.
         before: Millis,
-        /// The longest stop with it.
+        /// The longest outage with the changed settings.
         after: Millis,
     },
     /// The longest wait of a record, for its ack or for the consumer, grows to this duration.
@@ -100,7 +100,8 @@ impl Slowdown {
 }
 
 impl Harm {
-    /// Lists the costs of a change that prevents this harm, given the runs before and after it.
+    /// Lists the side effects of a change of settings that prevents this damage. Each array has the value before the
+    /// change, then the value after it.
     pub fn costs(
         &self,
         settings: [&Settings; 2],
@@ -168,8 +169,8 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
         || (before.elr_enabled() && !after.elr_enabled())
 }
 
-/// Returns two subsets of `harmed`: the records that are rejected after the change, and the others that get no ack. A
-/// record in the final log that had no ack before the change either is in neither.
+/// Returns two subsets of `harmed`: the records that are rejected with the changed settings, and the others that get no
+/// ack. Neither subset has a record that is in the final log and had no ack in the original run either.
 fn refused_and_unacknowledged(
     harmed: &[u64],
     [before, after]: [&Verdict; 2],
@@ -191,7 +192,7 @@ fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
     verdict.records.get(index.ok()?)
 }
 
-/// Returns a key that sorts remedies by their most serious cost, then by the next, with the mildest remedy first.
+/// Returns a key that sorts remedies by their most serious side effect, then by the next, the mildest remedy first.
 pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
         ChangeCost::Data(data) => (7, data.lost_records().len() as u64),

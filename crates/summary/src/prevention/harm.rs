@@ -6,7 +6,7 @@ use crate::answer::{Answer, Data};
 /// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Harm {
-    /// These records are lost. The list is empty if only records of the initial state are.
+    /// These records are lost. The list is empty if only records that predate the script's first step are lost.
     Loss(Records),
     /// The marker that ended a transaction is lost, so `read_committed` consumers never get past it.
     LostMarker,
@@ -14,7 +14,7 @@ pub enum Harm {
     Duplicate(Records),
     /// The consumer passed these records without reading them.
     Skip(Records),
-    /// Service does not resume. The three symptoms usually have one cause, so a remedy must end all that apply.
+    /// Writes or reads do not resume. The three symptoms usually have one cause, so a remedy must end all that apply.
     Stall {
         /// Whether writes stay stopped.
         writes: bool,
@@ -26,7 +26,7 @@ pub enum Harm {
 }
 
 impl Harm {
-    /// The worst lasting harm of a run, if it has one.
+    /// The worst damage that remains when a run ends, if there is any.
     pub fn of(answer: &Answer) -> Option<Harm> {
         match &answer.data {
             Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
@@ -54,8 +54,8 @@ impl Harm {
         }
     }
 
-    /// Whether another run certainly lacks this harm. [`Answer::data`] has only the worst outcome, so the result is
-    /// false if a worse outcome could conceal this harm.
+    /// Whether the run that `other` describes certainly lacks this damage. [`Answer::data`] has only the worst outcome, so
+    /// the result is false if a worse outcome could conceal this damage.
     pub fn is_absent_from(&self, other: &Answer) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,

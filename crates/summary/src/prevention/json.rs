@@ -1,5 +1,5 @@
-//! An answer with the changes that prevent its harm, as `highwater run` prints it. `docs/run-json.md` describes the
-//! format.
+//! An answer with the changes of settings that prevent the run's damage, as `highwater run` prints it. `docs/run-json.md`
+//! describes the format.
 
 use serde::Serialize;
 

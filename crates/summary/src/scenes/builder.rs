@@ -12,7 +12,7 @@ use highwater_core::sim::{Instant, Run};
 use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
 use crate::{NOTICEABLE, Service, Stops};
 
-/// The scenes of a run, without their ends and roles.
+/// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and `role`.
 pub fn build_scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
     let ends = |service| {
         let with_sends = stops
@@ -77,7 +77,7 @@ fn is_same_kind(a: &Action, b: &Action) -> bool {
     }
 }
 
-/// The change and the zone, if a statement acts on a whole zone.
+/// The action and the zone's name, if a statement acts on a whole zone in a way that gets one scene.
 fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
     let StepOrigin::Zone { name, action, .. } = statement.origin() else {
         return None;
@@ -139,7 +139,7 @@ impl<'a> SceneBuilder<'a> {
         &self.run.scenario.steps[step as usize].action
     }
 
-    /// The statement that a step was expanded from. `None` for the steps that set up the voters' initial state.
+    /// The script statement that a step was expanded from. `None` for the steps that set up the controller quorum.
     fn statement(&self, step: u32) -> Option<&'a Statement> {
         let statement = &self.script.statements()[self.script.statement_of(step as usize)?];
         statement
@@ -171,7 +171,7 @@ impl<'a> SceneBuilder<'a> {
     /// last event of the millisecond in which they resume.
     fn open_recovery_scene(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
-        // The requests that ended the stop belong to the new scene.
+        // The requests that ended the outage belong to the new scene.
         let requests = earlier.take_while(|event| {
             last.at.since(event.at) < NOTICEABLE && !matches!(event.kind, EventKind::Step { .. })
         });
@@ -229,7 +229,7 @@ impl<'a> SceneBuilder<'a> {
         }
     }
 
-    /// Whether a timer caused this event, and its effect deserves a scene of its own.
+    /// Whether a timer caused this event, and its effect is significant enough to open a new scene.
     fn opens_timer_scene(&self, event: &Event) -> bool {
         let since = event.at.since(self.last_action);
         let last = &self.scenes[self.scenes.len() - 1];

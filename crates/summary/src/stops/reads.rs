@@ -43,7 +43,7 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     stops
 }
 
-/// The stop of a `read_committed` consumer at a transaction that has ended, but that no marker will close.
+/// The permanent outage of a `read_committed` consumer at a transaction that has ended, but that no marker will close.
 fn hanging_transaction_stop(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
     let HangingTransaction {
         number,

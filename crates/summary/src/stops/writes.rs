@@ -112,7 +112,7 @@ fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
 }
 
 /// The periods in which followers kept an `acks=all` record uncommitted although its send had failed. The next send would
-/// have waited behind it, so the failure does not end the stop.
+/// have waited behind it, so the failure does not end the outage. Empty with manual fetching.
 fn uncommitted_after_failure_intervals(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
@@ -125,13 +125,13 @@ fn uncommitted_after_failure_intervals(facts: Facts<'_>, writes: &[&Write]) -> V
     held
 }
 
-/// Whether acks wait for followers that fetch automatically. With manual fetching, the script decides when a write
-/// completes.
+/// Whether the run uses `acks=all` and followers fetch automatically. With manual fetching, the script decides when a
+/// write completes.
 fn waits_for_followers(facts: Facts<'_>) -> bool {
     facts.uses_acks_all() && facts.settings().fetch_mode != FetchMode::Manual
 }
 
-/// The periods in which a member of the ISR cannot fetch from the leader.
+/// The periods in which a follower in the ISR cannot fetch from the leader. Empty unless the run uses `acks=all`.
 fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.uses_acks_all() {
         return Vec::new();
@@ -147,10 +147,10 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The periods in which a follower's fault would have held up a send, even if the script sent nothing.
+/// The periods in which a follower's fault would have held up an `acks=all` send, even if the script sent nothing.
 fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
     // Without writes, a stalled follower can stay in the ISR indefinitely. With a write, the leader would have removed
-    // it within `longest`, so a longer stall does not count as a stop.
+    // it within `longest`, so a longer stall does not count as an outage.
     let settings = facts.settings();
     let longest = (settings.replica_lag_time_max)
         .plus(settings.lag_check_period())
@@ -170,7 +170,7 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
     remove_overlaps(stalls.collect())
 }
 
-/// The result that a send would have had during a stop in which the script sent nothing.
+/// The result that a send would have had during an outage of writes in which the script sent nothing.
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().end_or_forever());

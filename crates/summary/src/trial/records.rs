@@ -11,7 +11,7 @@ use crate::NOTICEABLE;
 /// A difference in one record after a change of settings. Each variant has the record's number first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordChange {
-    /// The record has another outcome. For example, it is acknowledged in only one of the runs.
+    /// The record's outcome differs. For example, it is acknowledged in only one of the runs.
     Outcome(u64),
     /// The time from the record's send to its ack or error differs. The array has the times before and after the change.
     Ack(u64, [Millis; 2]),
@@ -20,8 +20,8 @@ pub enum RecordChange {
 }
 
 impl RecordChange {
-    /// The first record with another outcome, or else with a noticeably different wait. Each array has the run before
-    /// the change and the run after it.
+    /// The first record whose outcome differs or, without one, the first whose wait differs noticeably. Each array has the
+    /// run before the change of settings, then the run after it.
     pub fn find_first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
         let [before, after] = verdicts.map(|verdict| &verdict.records);
         let other_outcome = (0..before.len().max(after.len())).find(|&index| {
