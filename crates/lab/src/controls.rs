@@ -154,8 +154,8 @@ impl ControlSet {
 
     fn add_controller_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
-            // If the script has voters, offer a restart only while most of them are running. Without a majority, the
-            // user must restart a voter instead.
+            // If the script has KRaft voters, offer to restart the controller only while a majority of them run.
+            // Otherwise the user must restart a voter.
             let voters = &snapshot.zones.voters;
             if voters.is_empty()
                 || voters.iter().filter(|(_, is_running)| *is_running).count() > voters.len() / 2

@@ -14,8 +14,8 @@ use crate::session::comparison::{ComparedRun, reason};
 /// The text that describes how runs A and B differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DifferenceText {
-    /// A heading with the time of the first difference in outcome. If there is none, it says that the comparison is
-    /// incomplete, which part of the answer differs, or that the runs differ at most in timing.
+    /// A heading with the time of the first difference in outcome. Without such a difference, it says that a run was cut
+    /// off, which of data, copies, writes or reads differs, or that the runs differ at most in timing.
     pub title: String,
     /// A sentence that describes the first difference between the runs.
     pub sentence: String,

@@ -16,11 +16,11 @@ use crate::toggle::Toggle;
 /// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The change prevented a problem, such as a loss or an outage. The list holds the results that it made worse.
+    /// The setting change prevented a problem, such as a loss or an outage. The list holds the results that it made worse.
     Prevented(Harm, Vec<ChangeCost>),
-    /// The run's answer is the same, but the outcome of one record has changed.
+    /// The run's [answer](RunResult::answer) is the same, but the outcome of one record has changed.
     Record(RecordChange),
-    /// Neither the answer nor any record is affected.
+    /// The setting change affected neither the run's [answer](RunResult::answer) nor any record.
     NoEffect(NoEffect),
 }
 
@@ -48,8 +48,8 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
     Some(Remark::Prevented(harm, costs))
 }
 
-/// Explains a change of `toggle` that left the answer the same. Returns `None` if the toggle kept its value, a run was
-/// cut off, or the runs differ in their answer or only in why the partition ends unavailable.
+/// Explains a change of `toggle` that left the run's [answer](RunResult::answer) the same. Returns `None` if the toggle
+/// kept its value, a run was cut off, the answers differ, or the runs differ only in why the partition ends unavailable.
 pub fn unchanged_answer_remark(
     toggle: Toggle,
     before: &RunResult,

@@ -156,8 +156,8 @@ fn with_colon(name: &str) -> String {
     format!("{name}{}", if has_mark { "" } else { ":" })
 }
 
-/// Returns the picture's title and its description for screen readers. Both omit the run's outcome while a question is
-/// open, or if the picture shows no answer.
+/// Returns the picture's title and its description for screen readers. Both omit the run's outcome while a prediction
+/// question is unanswered, or if `has_answer` is false.
 fn title_and_description(
     session: &Session,
     text: &Text,
@@ -198,8 +198,8 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, returns only the Kafka
-/// release, and only if it is not the newest.
+/// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, returns only the shared
+/// Kafka release, and only if it is not the newest.
 pub fn shared_settings<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,

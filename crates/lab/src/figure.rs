@@ -26,7 +26,7 @@ pub struct FigureSpec {
     /// The `columns` attribute, in the syntax of [`TableEntry`]. If it is not empty, each row is run once for each
     /// column's settings.
     pub columns: String,
-    /// The settings that the reader can change.
+    /// The settings that the widget's reader can change.
     pub controls: Vec<Toggle>,
     /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
     pub question: Option<(PredictionKind, String)>,
@@ -73,8 +73,8 @@ impl FigureSpec {
         }
     }
 
-    /// Returns the widget attributes that differ from their defaults. The theme is not among them, because it also
-    /// depends on the publishing platform.
+    /// Returns the widget attributes that differ from their defaults. Omits `theme`, which also depends on the publishing
+    /// platform.
     pub fn attributes(&self) -> Vec<(&'static str, String)> {
         let defaults = FigureSpec::default().all_attributes();
         let mut attributes = Vec::from(self.all_attributes());

@@ -117,7 +117,7 @@ impl Default for Content {
 pub enum Playhead {
     /// A time in ms, and the number of events at that time that the playhead has already passed.
     At(u64, u32),
-    /// The end of the run, however long it is.
+    /// The playhead is at the end of the run, however long the run is.
     End,
 }
 
@@ -140,7 +140,7 @@ pub struct View {
     pub idle: bool,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
-    /// How the timelines are drawn. `None` chooses by the number of sends in the run.
+    /// The timeline view: Story, Steps or Charts. With `None`, the number of sends in the run decides.
     pub style: Option<Style>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,

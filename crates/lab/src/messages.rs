@@ -31,7 +31,7 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
     }
 }
 
-/// Describes a message in one line: its sender and receiver, its content, and when or whether it arrived.
+/// Describes a message in one line: its sender and receiver, its type, and when or whether it arrived.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
     let label = short_label(text, &record.message.body, Parts::ALL).text;
     let name = message_fields::name(&record.message.body);

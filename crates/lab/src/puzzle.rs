@@ -19,13 +19,13 @@ pub struct Puzzle {
 /// How close the reader's current settings come to solving the puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PuzzleState {
-    /// No setting has changed.
+    /// The reader's settings equal those of the initial run.
     Untouched,
-    /// The record is still lost.
+    /// A record that the initial run loses is still lost.
     StillLost,
-    /// The record is no longer lost, but the listed results have become worse.
+    /// The settings prevent the initial run's record loss, but make the listed results worse.
     Costly(Vec<ChangeCost>),
-    /// The record is no longer lost, and no other result is worse.
+    /// The settings prevent the initial run's record loss, and make no other result worse.
     Solved,
 }
 

@@ -7,7 +7,7 @@ use highwater_i18n::arg::millis;
 use highwater_i18n::difference::outcome_words;
 use highwater_i18n::{Key, Text, say};
 
-/// The translation keys of the column headings, in the order of [`cells`].
+/// The translation keys of the record table's column headings, in the order of [`cells`].
 pub const COLUMNS: [Key; 7] = [
     Key::ColumnAppended,
     Key::ColumnAcknowledged,

@@ -12,15 +12,15 @@ use serde::{Deserialize, Serialize};
 use terms::{Term, Vocabulary};
 use words::normalize;
 
-/// The most scenarios that a search returns. Lessons have the same limit.
+/// The maximum number of scenarios, and of lessons, that a search returns. Recordings have no limit.
 const MAX_RESULTS_PER_KIND: usize = 6;
 /// The minimum score of a result, as fractions of the best score of its kind and of the best score overall. The second
 /// fraction is lower because lessons have more text than scenarios, and so score higher.
 const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM_WEIGHT: f32 = 0.6;
-/// The weight of a query term that is in no title, keyword or list of synonyms. Such a term is rare, but seldom the
-/// topic of the query.
+/// The relative weight of a query term that is in no title, keyword or list of synonyms. Such a term is rare, but seldom
+/// the topic of the query.
 const BODY_ONLY_WEIGHT: f32 = 0.3;
 
 /// Returns the path of a language's index file, relative to the site root.
@@ -44,15 +44,15 @@ pub enum DocumentKind {
 pub struct Document {
     /// Whether the document is a scenario, a lesson or a recording.
     pub kind: DocumentKind,
-    /// The id that links use.
+    /// The id by which links name the scenario, lesson or recording.
     pub id: String,
-    /// The name in the picker.
+    /// The document's name in the scenario picker.
     pub title: String,
     /// A one-line description.
     pub about: String,
     /// Search words that are not displayed. A match weighs as much as one in the title.
     pub keywords: String,
-    /// The full text, which is not displayed. A match here has the lowest weight.
+    /// The document's full text, which is searched but not displayed. A single match weighs less than in the other fields.
     pub body: String,
 }
 
@@ -63,7 +63,7 @@ pub struct IndexFile {
     pub documents: Vec<Document>,
     /// Groups of synonyms. Each string is one group, separated by commas.
     pub synonyms: Vec<String>,
-    /// Words that are left out of a query, separated by commas.
+    /// The stop words that a search ignores, separated by commas.
     pub ignored: String,
 }
 

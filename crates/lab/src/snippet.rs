@@ -29,7 +29,7 @@ use crate::session::{Session, naming};
 pub const COLUMNS: [u32; 2] = [700, 358];
 /// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
 pub const NARROW_PICTURE_WIDTH: u32 = 390;
-/// The extra height in px that a widget needs once its question is answered, for each of [`COLUMNS`].
+/// The extra height in px that a widget needs once its question is answered, in a desktop and in a phone text column.
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 
 /// The scenario and its options are too long to encode in a URL.
@@ -117,7 +117,8 @@ impl Embed {
         own == other
     }
 
-    /// Records the figure's measured height in each of [`COLUMNS`]. A height that the author typed takes precedence.
+    /// Records the figure's measured height in px in a desktop and in a phone text column. A height that the author typed
+    /// takes precedence.
     pub fn with_measured_heights(self, measured: Option<[u32; 2]>) -> Embed {
         Embed { measured, ..self }
     }
@@ -153,7 +154,7 @@ impl Embed {
         !platform.needs_picture() || platform == Platform::Notion || self.is_netlify_embed()
     }
 
-    /// Whether the author has to publish the picture for the snippet.
+    /// Whether the snippet uses a picture that the author has to publish.
     pub fn has_picture(&self) -> bool {
         let platform = self.form.platform;
         let needs_placeholder = self.form.load_on_touch && self.gallery_id.is_none();
@@ -186,8 +187,8 @@ impl Embed {
         widget::error_messages(text, &options.mistakes)
     }
 
-    /// Applies the form's options to a copy of `session`, as the published widget will. Also runs its table, if it has
-    /// one.
+    /// Applies the Share dialog's options to a copy of `session`, as the published widget will. Also runs the figure's
+    /// table of outcomes, if it has one.
     fn run_widget(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
         attributes.extend(self.typed_height().map(|height| ("height", height)));
@@ -208,8 +209,8 @@ impl Embed {
             page: if hosting::is_loopback(site) { "" } else { site },
             outcomes: outcomes.as_ref(),
         };
-        // Use the light theme for a PNG by default. It cannot adapt to the reader's theme, and would otherwise get the
-        // author's.
+        // Draw a PNG with the `auto` theme as light. A PNG cannot adapt to the reader's theme, and would otherwise get
+        // the author's.
         if export.figure.theme == Theme::Auto && !self.is_svg() {
             export.figure.theme = Theme::Light;
         }
@@ -282,7 +283,7 @@ impl Embed {
         format!("{}lessons/{language}/{}/", self.addresses.site, step.slug)
     }
 
-    /// The URL of the same view in the lab or in the lesson.
+    /// The URL that opens the figure's run in the lab, or its lesson step in the course.
     fn page_url(&self) -> String {
         match (self.lesson_step(), self.lesson_scope_attribute()) {
             (Some(step), Some((_, number))) => format!("{}?step={number}", self.lesson_url(step)),

@@ -14,7 +14,7 @@ use crate::session::{Session, query};
 
 /// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
 pub const LONGEST: usize = 500;
-/// The most scenes to describe. More would never fit in [`LONGEST`] characters.
+/// The maximum number of scenes that the alt text describes. More would never fit in [`LONGEST`] characters.
 const MAX_SCENES: usize = 50;
 
 /// Appends the author's `caption` to `title`, then as many of the `sentences` as fit the length limit.
@@ -32,7 +32,8 @@ pub(super) fn join_within_limit(title: &str, caption: &str, sentences: Vec<Strin
     alt
 }
 
-/// Describes a run in sentences: first the offsets that the cluster view shows, then each scene with its Story text.
+/// Returns the alt text's sentences: the offsets in the cluster view, if shown, then each scene's Story text. Empty
+/// during a comparison.
 pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
     // The title of a comparison already states the outcome of both runs.
     if session.compared().is_some() {
@@ -42,7 +43,7 @@ pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) 
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
     // Omit the scenes after an unanswered question, which would reveal its solution. If the picture shows only the
-    // cluster, with no answer, omit the scenes after the playhead instead.
+    // cluster view, without the run's outcome, omit the scenes after the playhead instead.
     let moment = (!figure.answer && !figure.has_diagram()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
     let describe = |scene: &Scene| {

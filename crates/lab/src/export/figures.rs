@@ -56,7 +56,7 @@ pub fn draw(
         None => each_run(&mut |side| draw_verdict(text, session, results[side], run_width)),
     }];
     if parts.has(FigurePart::Cluster) {
-        // Label the cluster view with its time only if the picture also shows other moments, in an answer or a diagram.
+        // Label the cluster view with its time only if the picture also shows the run's outcome, timelines or messages.
         let moment = match !options.figure.answer && !options.figure.has_diagram() {
             true => String::new(),
             false => say!(text, ClusterAt, time = millis(session.playhead().at)),
@@ -146,7 +146,7 @@ fn draw_verdict(text: &Text, session: &Session, result: &RunResult, width: u32) 
         warning.severity == WarningSeverity::Warning && !cause.contains(&warning.text)
     });
     let warnings = text.sentences(warnings.map(|warning| warning.text));
-    // Omit "Prevented by" in a comparison, where run B already shows the effect of a change.
+    // Omit "Prevented by" in a comparison, where run B already shows the effect of other settings.
     let prevented_by = (session.compared().is_none())
         .then(|| Prevention::of(&result.script, &result.verdict, result.answer()))
         .flatten()

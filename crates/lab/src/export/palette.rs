@@ -1,7 +1,7 @@
 //! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times smaller than an RGBA
 //! one.
 
-/// A colour gets its own palette entry only if it differs from every existing entry by this much in some channel.
+/// A colour gets its own palette entry only if it differs from every existing entry by at least this much in some channel.
 const MIN_COLOUR_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
 /// The number of buckets in which pixels are counted, one for each value of the upper 6 bits of red, green and blue.

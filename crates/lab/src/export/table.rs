@@ -8,7 +8,7 @@ use highwater_i18n::{Text, say};
 use crate::session::Session;
 use crate::session::outcomes::Outcomes;
 
-/// Draws the table. Also returns a sentence for each run, for screen readers.
+/// Draws a table of outcomes. Also returns a sentence for each run, for screen readers.
 pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
     let table = outcomes.table(text, parts);
     let blocks = [

@@ -5,7 +5,7 @@ use highwater_core::scenario::{Expected, names};
 use crate::link::{self, Content, LinkError, View, widget};
 use crate::session::Session;
 
-/// A row or a column of a table, written `LABEL: name=value name=value`.
+/// A row or a column of a table of outcomes, written `LABEL: name=value name=value`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableEntry {
     /// The heading that the author gave the row or column. May be empty.
@@ -98,8 +98,8 @@ impl TableEntry {
         format!("{}\n{}", base.run, TableEntry::write_all(rows))
     }
 
-    /// Parses saved rows for a figure whose own run is `base`. If they were saved with another base, a row that names
-    /// no scenario inherits the old base's parameters, so its result does not change.
+    /// Parses rows from [`TableEntry::save`] for a figure whose own run is `base`. If they were saved with another base,
+    /// a row that names no scenario inherits the old base's parameters, so its result does not change.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);

@@ -7,7 +7,7 @@ use highwater_i18n::Key;
 pub struct InspectorTable {
     /// The table's heading: the process and the Kafka class. Unique among the tables shown together.
     pub name: String,
-    /// The translation key of the sentence below the heading.
+    /// The translation key of the sentence that describes the table, shown below its heading.
     pub description: Key,
     /// The column headings, which are Kafka's field names.
     pub columns: Vec<&'static str>,

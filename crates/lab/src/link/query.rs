@@ -6,7 +6,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_
 /// A `name=value` pair of a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parameter {
-    /// The text before the `=`, percent-decoded and trimmed.
+    /// The parameter's name, percent-decoded and trimmed.
     pub name: String,
     /// The parameter's value, percent-decoded.
     pub value: String,

@@ -13,7 +13,7 @@ use crate::figure::FigureSpec;
 use crate::toggle::Toggle;
 pub use errors::error_messages;
 
-/// The name of each of [`Toggle::ALL`] in the `controls` attribute. The settings' aliases are accepted too.
+/// The names that the `controls` attribute accepts, in the order of [`Toggle::ALL`]. It accepts the settings' aliases too.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -28,15 +28,15 @@ pub const NAMES: &[&str] = &[
 const LAYOUTS: &[&str] = &["rows", "tree"];
 /// The values of the `load` attribute. This module only validates them; the widget's boot script applies them.
 const LOADS: &[&str] = &["near", "touch"];
-/// The longest heading, caption or question, in characters.
+/// The maximum length of a widget's heading, caption or question, in characters.
 pub const LONGEST: usize = 600;
 /// The minimum and maximum of the widget's `height` attribute, in px.
 pub const HEIGHT_LIMITS: (u32, u32) = (80, 4_000);
 /// A widget narrower than this, in px, uses its phone layout. `embed.js` and `widget.css` repeat the number.
 pub const NARROW_BREAKPOINT: u32 = 660;
 
-/// The height of a widget with one diagram, in px. `embed.js` repeats this height and the next two, to reserve space on
-/// the page.
+/// The height of a widget with one diagram, in px. `embed.js` repeats it, [`QUESTION_HEIGHT`] and
+/// [`SECOND_DIAGRAM_HEIGHT`] to reserve space on the page.
 const BASE_HEIGHT: u32 = 640;
 /// The extra height of a widget that asks the reader a question, in px.
 const QUESTION_HEIGHT: u32 = 160;
@@ -76,7 +76,7 @@ pub enum Height {
     Auto,
     /// A fixed height in px.
     Fixed(u32),
-    /// The heights in px in a wide and in a narrow page column. They apply until the reader presses "Show all".
+    /// The widget's heights in px in a wide and in a narrow page column, until the reader presses "Show all".
     Fitted([u32; 2]),
     /// The widget is as tall as its content, so a page cannot reserve its space. The Share dialog uses this to measure
     /// a figure.
@@ -177,7 +177,7 @@ pub fn read(address: &str) -> WidgetOptions {
     if options.figure.rows.is_empty() {
         options.figure.rows = std::mem::take(&mut options.figure.columns);
     }
-    // A table shows every answer at once, so there is nothing to predict.
+    // A table of outcomes shows every result at once, so drop the prediction question.
     options
         .figure
         .question

@@ -21,7 +21,7 @@ pub struct IndexEntry {
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// The name in the scenario picker.
+    /// The recording's name in the scenario picker.
     pub title: String,
 }
 
@@ -67,7 +67,7 @@ pub struct Recording {
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// How many times the script ran on the real cluster. Only values that were equal every time are included.
+    /// How many times the script ran on the real cluster. The recording keeps only the values that were equal every time.
     pub times: u64,
     /// The text of the script that replays the recording in the lab.
     pub text: Arc<str>,

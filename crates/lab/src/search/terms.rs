@@ -19,14 +19,14 @@ pub struct Term {
 #[derive(Debug)]
 pub struct ParsedQuery {
     pub terms: Vec<Term>,
-    /// Whether no word had to be corrected or dropped.
+    /// Whether no word of the query was misspelled or unknown.
     pub is_exact: bool,
 }
 
 /// The normalized words of the index, against which a query is split, completed and corrected.
 #[derive(Debug)]
 pub struct Vocabulary {
-    /// The text of all documents.
+    /// The normalized text of all documents, concatenated.
     text: String,
     synonyms: Vec<Vec<String>>,
     ignored: Vec<String>,
@@ -72,8 +72,8 @@ impl Vocabulary {
                 // synonym.
                 WritingSystem::Hangul if !is_first => 0,
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
-                // Most Chinese words have two characters. Do not pair these two if the second starts a synonym or an
-                // ignored word.
+                // Most Chinese words have two characters. Do not pair this character with the next if the next starts a
+                // synonym or an ignored word.
                 WritingSystem::Han if self.starts_with_listed_phrase(&join(&words[at + 1..])) => 0,
                 _ if self.text.contains(&join(&words[at..at + 2])) => 2,
                 _ => 0,

@@ -242,8 +242,8 @@ impl Session {
         }
     }
 
-    /// Replaces run A with the run of `script`, and reruns B. The playhead stays in place unless it is past the new
-    /// end, or is still at its default in the Story view.
+    /// Replaces run A with the run of `script`, and reruns B. The playhead stays in place unless it is past the new end,
+    /// or the Story view is shown and the user has not placed it.
     pub(super) fn run_script(&mut self, script: Script) {
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());

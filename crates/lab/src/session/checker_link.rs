@@ -4,8 +4,8 @@ use highwater_core::scenario::Script;
 
 use crate::link::query::encode;
 
-/// Name prefixes of the settings that only affect how a script is simulated. They are omitted, because What if runs its
-/// own scripts.
+/// Name prefixes of the settings that only affect how a script is simulated. Links to the What if page omit them, because
+/// that page runs its own scripts.
 const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "isr",
     "settle",

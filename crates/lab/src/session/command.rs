@@ -25,7 +25,7 @@ pub enum Command {
     LoadScenario(String),
     /// Opens a recording of a real cluster, in the format of [`crate::recording`].
     LoadTrace {
-        /// The id that links use, or empty for a file that the user opened.
+        /// The recording's id in links, or empty for a file that the user opened.
         id: String,
         /// The recording as JSON.
         file: String,
@@ -37,7 +37,7 @@ pub enum Command {
         /// The value, in script syntax.
         value: String,
     },
-    /// Changes several settings as one edit, as `--set` does.
+    /// Changes several settings as one edit, as the command line's `--set` does.
     ChangeSettings(SettingsChange),
     /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
@@ -101,7 +101,8 @@ pub enum Command {
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Turns [hop-by-hop](super::hops) playback on or off in Story. Sent when the user expands or collapses a scene.
+    /// Makes playback stop at each [hop](super::hops) (`true`) or at each scene. Sent when the user expands or collapses
+    /// a scene of the Story view.
     ShowHops(bool),
 
     // View
@@ -115,6 +116,6 @@ pub enum Command {
     ToggleFold(Millis),
     /// Expands (`true`) or collapses the idle period between two rows of the Steps view.
     ExpandPause(Range<Millis>, bool),
-    /// Chooses how the timelines are drawn.
+    /// Chooses the timeline view: Story, Steps or Charts.
     SetStyle(Style),
 }

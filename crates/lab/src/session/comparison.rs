@@ -92,8 +92,8 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Explains the effect of the one setting in which run B differs from the run `before`. Returns `None` unless it is
-    /// the only changed setting, is one of the four main settings, and left the answer the same.
+    /// Explains why run B has the same [answer](RunResult::answer) as the run `before`. Returns `None` unless the answers
+    /// are equal and exactly one setting differs, which must be a [`Toggle`].
     fn remark_on_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {
@@ -132,7 +132,7 @@ impl Session {
         self.playhead = self.clamp(self.playhead);
     }
 
-    /// The settings that run B overrides, during a comparison.
+    /// The settings that run B overrides, or `None` outside a comparison.
     pub(super) fn overrides(&self) -> Option<Arc<Overrides>> {
         self.compared.as_ref().map(|b| b.overrides.clone())
     }

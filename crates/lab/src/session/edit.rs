@@ -64,7 +64,7 @@ impl Session {
         self.load_changed_settings(script, text.into(), None);
     }
 
-    /// Runs a script whose settings have changed, and sets the remark that explains the effect.
+    /// Runs a script whose settings have changed, and updates [`Session::remark`] to explain the effect.
     fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let (before, playhead) = (self.result.clone(), self.playhead);
         self.load_script(script, text);

@@ -36,7 +36,7 @@ pub struct History {
 }
 
 impl History {
-    /// Pushes the state before an edit onto the undo stack.
+    /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
     pub fn push_undo_point(&mut self, before: UndoPoint) {
         self.future.clear();
         self.is_typing = false;

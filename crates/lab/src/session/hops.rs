@@ -32,11 +32,11 @@ pub enum Weight {
 /// An instant at which playback stops to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hop {
-    /// The instant at which the playhead stops.
+    /// The instant at which playback stops to show the caption.
     pub instant: Instant,
     /// The event that the caption describes.
     pub event: EventId,
-    /// Decides how long the caption stays on screen.
+    /// The event's importance, which decides how long its caption stays on screen.
     pub weight: Weight,
 }
 
@@ -121,8 +121,8 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     run.after(last.unwrap_or(event).id)
 }
 
-/// Returns a hop at the time when the message that caused `event` was sent, so that the user sees the message travel
-/// before its effect.
+/// Returns a hop at the send time of the message that caused `event`, so that the user sees the message travel. `None`
+/// unless that message is drawn and was sent in an earlier millisecond.
 fn departure_hop(run: &Run, event: &Event) -> Option<Hop> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {

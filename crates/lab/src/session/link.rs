@@ -41,7 +41,7 @@ impl Session {
         self.opened()?.wanted.as_deref()
     }
 
-    /// Returns the URL query that reopens the current view. With no `language`, the link opens in the reader's own.
+    /// Returns the URL query that reopens the current view. With no `language`, the link opens in the reader's language.
     pub fn link(&self, language: Option<&str>) -> String {
         let mut view = self.script_as_view();
         let (selected, playhead) = self.default_focus();
@@ -88,8 +88,8 @@ impl Session {
         session
     }
 
-    /// Returns a view with only its content and settings set. It identifies the exact script in the shortest way: by a
-    /// recording id, a library id, or the script text.
+    /// Returns a link [`View`] with only `content` and `settings` set. It identifies the exact script in the shortest
+    /// way: by a recording id, a built-in scenario's id, or the script text.
     fn script_as_view(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.

@@ -17,7 +17,8 @@ pub struct Matrix {
     script: Script,
     /// Every combination of the four main settings, in table order.
     pub all: Vec<Toggles>,
-    /// The answers computed so far, in table order. `None` for a combination that the script does not allow.
+    /// The answers computed so far, in the order of `all`. `None` for a combination of settings that the script does not
+    /// allow.
     pub done: Vec<Option<Answer>>,
 }
 
@@ -44,15 +45,15 @@ impl Matrix {
         }
     }
 
-    /// The answer under these settings, once it has been computed.
+    /// The run's answer under these settings. `None` if it is not computed yet, or if the script does not allow them.
     pub fn answer(&self, toggles: Toggles) -> Option<&Answer> {
         self.done
             .get(self.all.iter().position(|other| *other == toggles)?)?
             .as_ref()
     }
 
-    /// Discards the computed cells if `script` has changed in anything but the four main settings, or if it has other
-    /// combinations of them.
+    /// Discards the computed cells if `script` has changed in anything but the four main settings, or if the possible
+    /// combinations of those settings have changed.
     pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
         if now.all != self.all

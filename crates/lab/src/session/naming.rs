@@ -18,8 +18,8 @@ pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry
     is_same.then_some(entry)
 }
 
-/// Whether a scenario has the initial state and the steps of the built-in `entry`. Every change of a setting calls
-/// this, so the last parsed entry is cached.
+/// Whether a scenario has the initial state and the steps of the built-in `entry`. The last parsed entry is cached,
+/// because this runs whenever a setting changes.
 fn has_original_steps(entry: &'static library::LibraryEntry, scenario: &Scenario) -> bool {
     thread_local! {
         static PARSED: RefCell<(&'static str, Scenario)> = RefCell::default();

@@ -14,9 +14,9 @@ use crate::link::widget::WidgetOptions;
 use crate::link::{self, Content, LinkError, Setting};
 use crate::toggle::Toggle;
 
-/// The largest number of runs in a table.
+/// The maximum number of runs in a table of outcomes.
 const MAX_RUNS: usize = 12;
-/// The largest number of columns. More would not fit a phone.
+/// The maximum number of columns in a table of outcomes. More would not fit a phone.
 const MAX_COLUMNS: usize = 3;
 
 /// The simulated runs of a table of outcomes, with the rows and columns that define them.
@@ -32,13 +32,13 @@ pub struct Outcomes {
 /// A row or a column of the table, which changes the widget's scenario or settings.
 #[derive(Clone, Debug)]
 struct TableVariant {
-    /// The name that error messages use for it, such as `rows[2]`.
+    /// The name of the row or column in error messages, such as `rows[2]`.
     place: String,
     entry: TableEntry,
     /// Whether the entry has its own scenario or script, instead of changing the widget's.
     has_own_scenario: bool,
     settings: Vec<Setting>,
-    /// The run with only this row's or column's change applied.
+    /// The run with only this row's or column's scenario and settings applied.
     session: Session,
 }
 
@@ -141,8 +141,8 @@ fn prefix_error(place: &str, error: LinkError) -> LinkError {
     }
 }
 
-/// Runs a grid cell, with the changes of its row and its column. They may not assign the same setting, because one
-/// heading would then be wrong.
+/// Runs a grid cell with the settings of its row and its column. Fails if both name a scenario or assign the same
+/// setting, because one heading would then be wrong.
 fn run_cell(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkError> {
     let (first, second) = match column.has_own_scenario {
         true => (column, row),

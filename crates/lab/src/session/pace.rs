@@ -9,10 +9,11 @@ use highwater_core::sim::Run;
 
 /// The real time in ms for which playback pauses at a [turning point](is_turning_point).
 const TURNING_POINT_PAUSE_MS: f64 = 900.0;
-/// The real time in ms that playback spends on a timeout, whatever its simulated length.
+/// The minimum real time in ms that playback spends on a session or replica lag timeout, whatever its simulated length.
 const TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
-/// The turning points and timeouts of a run, which playback shows slowly even when it speeds up the rest.
+/// The failures, elections, ISR shrinks, truncations and timeouts of a run, which playback shows slowly even when it
+/// speeds up the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pace {
     turning_points: Vec<Millis>,
@@ -20,7 +21,7 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// Finds the turning points of a run, and the timeouts that expire in it.
+    /// Finds a run's broker stops, leader changes, ISR shrinks and truncations, and the timeouts that expire in it.
     pub fn new(run: &Run) -> Pace {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
         Pace {
@@ -64,8 +65,8 @@ pub(super) fn is_turning_point(event: &Event) -> bool {
     }
 }
 
-/// If `event` is the expiry of a broker's session or lag limit, returns the period since the broker's last heartbeat or
-/// catch-up.
+/// If `event` results from an expired broker session or replica lag timeout, returns the period since the broker's last
+/// heartbeat or catch-up.
 fn expired_timeout_period(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;

@@ -15,9 +15,9 @@ use super::state::Session;
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
 const PAUSE_BEFORE_GAP_MS: f64 = 1_000.0;
-/// The longest real time in ms that the hops of one scene take together.
+/// The maximum real time in ms that all [hops](super::hops) of one scene take, when playback moves by scene.
 const MAX_SCENE_MS: f64 = 1_700.0;
-/// The longest real time in ms that one hop of a scene takes.
+/// The maximum real time in ms that one [hop](super::hops) takes, when playback moves by scene.
 const MAX_SCENE_HOP_MS: f64 = 400.0;
 /// The real time in ms for which the end of a scene stays on screen.
 const SCENE_END_PAUSE_MS: f64 = 1_200.0;
@@ -25,9 +25,9 @@ const SCENE_END_PAUSE_MS: f64 = 1_200.0;
 /// The content of the caption that playback shows at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Caption {
-    /// The index of the current scene in run A and in run B, and whether that scene is over.
+    /// For run A and run B, the index of the current scene and whether the playhead has reached its end.
     Scenes([Option<(usize, bool)>; 2]),
-    /// A caption for one event, when playback moves hop by hop.
+    /// A caption for one event, when playback moves by [hop](super::hops) instead of by scene.
     Hop {
         /// The event to describe in run A and in run B.
         events: [Option<EventId>; 2],
@@ -50,7 +50,7 @@ pub enum Progress {
 }
 
 impl Session {
-    /// Whether the user has expanded a scene of the Story view, so that playback stops at each message.
+    /// Whether the user has expanded a scene of the Story view, so that playback stops at each [hop](super::hops).
     pub fn shows_hops(&self) -> bool {
         self.hop_by_hop
     }
@@ -60,8 +60,8 @@ impl Session {
         self.player.speed
     }
 
-    /// Whether playback and the Next and Previous buttons move by scene. They move by hop in the Steps and Messages
-    /// views, and while a scene is expanded.
+    /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](super::hops) in the Steps and
+    /// Messages views, and while a scene is expanded.
     pub fn plays_scenes(&self) -> bool {
         !self.messages && !self.hop_by_hop && query::style(self) != Style::Steps
     }
@@ -93,8 +93,8 @@ impl Session {
         })
     }
 
-    /// Whether the cluster view draws messages in transit. It does during playback, and while the user steps through a
-    /// run hop by hop.
+    /// Whether the cluster view draws messages in transit. It does during playback, even if paused, and while the user
+    /// steps through a run by [hop](super::hops).
     pub fn shows_messages_in_transit(&self) -> bool {
         self.player.progress.is_some() || !(self.plays_scenes() || self.is_finished())
     }
@@ -311,7 +311,7 @@ impl Session {
         }
     }
 
-    /// The minimum real time in ms until the next frame, so that a turning point or a timeout is on screen long enough.
+    /// The minimum real time in ms until the next frame, so that a failure, election or timeout is on screen long enough.
     pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.min_playback_ms(from, to));

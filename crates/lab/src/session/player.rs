@@ -27,7 +27,8 @@ pub(super) struct Player {
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
     pub stop_at: Option<Instant>,
-    /// The fraction of the way from the current hop to the next, from 0 to 1. Pausing keeps it; seeking clears it.
+    /// The fraction of the way from the playhead to the next instant that playback shows, from 0 to 1. Pausing keeps it;
+    /// seeking clears it.
     pub progress: Option<f64>,
 }
 

@@ -11,7 +11,7 @@ use highwater_i18n::{Text, kafka_names};
 
 use super::state::Session;
 
-/// How to draw the timelines. The default depends on the number of sends in the run.
+/// The session's timeline view: Story, Steps or Charts. Unless one was chosen, the number of sends in the run decides.
 pub fn style(session: &Session) -> Style {
     session
         .style

@@ -35,8 +35,8 @@ pub fn with_settings(text: &str, settings: &Settings) -> String {
     });
     let text = format!("{header}{body}");
     if let Some(script) = placed {
-        // Keep the step lines of a script with zones or voters as written, because their expansion should follow the
-        // new settings.
+        // Keep the step lines of a script with zones or voters as written, so that the parser expands them under the new
+        // settings.
         return match script.get(names::VOTERS) {
             Some(voters) if voters != "none" => lines::with_setting(&text, names::VOTERS, &voters),
             _ => text,
@@ -139,7 +139,7 @@ fn push_steps(out: &mut String, steps: &[Step]) {
     push_lines(out, &Vec::from_iter(steps.iter().map(print_step)));
 }
 
-/// Appends step lines, writing a series of equal ones as a `repeat`.
+/// Appends step lines. [`MIN_REPEAT`] or more consecutive equal lines become one `repeat` line.
 pub fn push_lines(out: &mut String, lines: &[String]) {
     for equal in lines.chunk_by(|a, b| a == b) {
         let line = format!("{}\n", equal[0]);

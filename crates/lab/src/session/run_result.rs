@@ -20,7 +20,7 @@ use super::script;
 /// A simulated run, with its verdict and the data needed to play it back.
 #[derive(Clone, Debug)]
 pub struct RunResult {
-    /// The script that ran, with its zones, voters and client.
+    /// The script that ran, with its zones, KRaft voters and client library.
     pub script: Script,
     /// The simulator's output, including every event and message.
     pub run: Run,
@@ -36,14 +36,14 @@ pub struct RunResult {
     pub scenes: Scenes,
     /// The instants at which playback stops to show a caption.
     pub hops: Hops,
-    /// The turning points and timeouts that playback shows slowly.
+    /// The failures, elections and timeouts that playback shows slowly.
     pub pace: Pace,
     /// The simulated time at which each script step started.
     pub times: Vec<Millis>,
 }
 
 impl RunResult {
-    /// Simulates and analyses a scenario that has no zones, voters or client.
+    /// Simulates and analyses a scenario that has no zones, KRaft voters or client library.
     pub fn of(scenario: &Scenario) -> Arc<RunResult> {
         RunResult::of_script(scenario.clone().into())
     }

@@ -186,7 +186,7 @@ impl Session {
         &self.scenario
     }
 
-    /// The script in the editor, or the last valid one.
+    /// Parses the editor's text. If it is invalid, returns the last valid script.
     pub(super) fn current_script(&self) -> Script {
         Script::parse(&self.text).unwrap_or_else(|_| self.result.script.clone())
     }
@@ -196,7 +196,7 @@ impl Session {
         &self.result
     }
 
-    /// The explanation of the last edit's effect, if it changed a setting.
+    /// The explanation of the last setting change: the problem that it prevented, or why the outcome stayed the same.
     pub fn remark(&self) -> Option<&Remark> {
         self.remark.as_ref()
     }

@@ -32,7 +32,7 @@ pub(super) fn insert_action(
     if let Some(next) = entries.get_mut(place) {
         next.when = When::At(next.at);
     }
-    // Do not wait for the broker to start. A later step would interrupt the wait, which would be reported as a timeout.
+    // Add `no-wait` to a `start` step. A later step would otherwise interrupt its wait, which would be reported as a timeout.
     if action.starts_with("start ") && !action.contains("no-wait") {
         action += " no-wait";
     }
@@ -54,7 +54,7 @@ pub(super) fn insert_action(
     (out + &trailing, place)
 }
 
-/// Splits a script into its header, its statements, and the comments after the last.
+/// Splits a script into its header, its statements, and the comments after the last statement.
 fn split_script(
     text: &str,
     script: &Script,

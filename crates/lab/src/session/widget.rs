@@ -93,7 +93,8 @@ impl Session {
         })
     }
 
-    /// Applies a request from the host page. Ignores theme and language requests, which the caller must apply.
+    /// Applies a request from the page that embeds the widget. Ignores theme and language requests, which the caller must
+    /// apply.
     pub fn apply_request(&mut self, request: HostRequest) {
         self.apply(match request {
             HostRequest::At(Playhead::End) => Command::Last,
@@ -115,7 +116,8 @@ impl Session {
         self.question.as_ref()
     }
 
-    /// Closes the question, shows the hidden events, and resets the playhead and selection to their defaults.
+    /// Closes the prediction question, shows the hidden events, and resets the playhead and selection. Does nothing if no
+    /// question is open.
     pub fn reveal_outcome(&mut self) {
         if self.question.take().is_some() {
             self.focus_on_outcome();
@@ -165,7 +167,7 @@ impl Session {
         Tenths::try_from(scaled).unwrap_or_default()
     }
 
-    /// The inverse of [`Session::slider_position`].
+    /// Converts a slider position between 0 and `length` to an instant. The inverse of [`Session::slider_position`].
     pub fn instant_at_slider(&self, place: Tenths, length: Tenths) -> Instant {
         let (from, to) = self.slider_range();
         let span = i64::from(to.saturating_sub(from));

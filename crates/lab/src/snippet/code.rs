@@ -71,7 +71,7 @@ impl Embed {
         }
     }
 
-    /// Returns the instructions on where to paste the code and where to upload the picture.
+    /// Returns the instructions on where to paste the snippet and, if it has a picture, where to upload that.
     pub fn instructions(&self, text: &Text) -> String {
         let (platform, file) = (self.form.platform, self.picture_file_name());
         let note = if self.is_netlify_embed() {

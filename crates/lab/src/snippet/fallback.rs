@@ -23,7 +23,8 @@ impl Embed {
         Embed { gallery_id, ..self }
     }
 
-    /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure.
+    /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure. A
+    /// lesson gets no summary.
     pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
         if self.has_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
             self.alt = self.picture(session, text).alt;
@@ -33,8 +34,8 @@ impl Embed {
         self
     }
 
-    /// Returns the figure as lines of text: its table, its open question or its answer, or else a description of its
-    /// diagram.
+    /// Returns the figure as lines of text: its table of outcomes, its prediction question or the run's outcome, or else
+    /// a description of its diagram.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.run_widget(session);
         if let Some(outcomes) = outcomes {

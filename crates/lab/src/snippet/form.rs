@@ -10,10 +10,10 @@ use crate::figure::FigureSpec;
 use crate::link::{self, Playhead};
 use crate::session::Session;
 
-/// The lesson step that the dialog was opened from.
+/// The lesson step that the Share dialog was opened from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonStep {
-    /// The last part of the lesson's URL.
+    /// The lesson's name in its URL.
     pub slug: String,
     /// The step's number, from 1.
     pub number: usize,
@@ -27,13 +27,13 @@ pub struct LessonStep {
 pub struct EmbedForm {
     /// The kind of figure. [`EmbedForm::choose_kind`] sets it.
     pub kind: FigureKind,
-    /// The lesson step that the dialog was opened from, if any.
+    /// The lesson step that the Share dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
     /// The publishing platform that the embed code is for.
     pub platform: Platform,
     /// The figure's content. A table's rows and columns are kept while another kind of figure is chosen.
     pub figure: FigureSpec,
-    /// How the timelines are drawn.
+    /// The figure's timeline view: Story, Steps or Charts.
     pub style: Style,
     /// The playhead position for the cluster view, Steps or a question. With `None`, the widget uses its default.
     pub playhead: Option<Playhead>,
@@ -41,7 +41,7 @@ pub struct EmbedForm {
     pub start: String,
     /// The `end` attribute: the simulated time at which the diagrams and playback end. May be empty.
     pub end: String,
-    /// The `height` attribute. If empty, the measured heights are used.
+    /// The widget's `height` attribute. If it is empty, the heights measured in the preview are used.
     pub height: String,
     /// The language of the figure, which can differ from the dialog's.
     pub locale: Locale,
@@ -101,8 +101,8 @@ impl EmbedForm {
         of_lesson.flatten().chain(FigureKind::RUN_KINDS).collect()
     }
 
-    /// Switches to a kind of figure and resets the options to its defaults: one diagram, and only the toggles that
-    /// change the answer.
+    /// Switches to a kind of figure and resets the options to its defaults: one diagram, and at most the toggles that
+    /// change the run's outcome.
     pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
@@ -147,7 +147,7 @@ impl EmbedForm {
         }
     }
 
-    /// Whether the diagrams, toggles, question and time range can be chosen.
+    /// Whether the author can choose diagrams, toggles, a question and a time range. False for a table or a lesson.
     pub fn has_diagram_options(&self) -> bool {
         self.kind != FigureKind::Table && !self.kind.is_lesson()
     }

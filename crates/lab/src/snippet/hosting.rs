@@ -8,14 +8,14 @@ pub const ARCHIVE_FILE_NAME: &str = "highwater-widget.zip";
 pub const FOLDER: &str = "highwater";
 /// The URL of [`FOLDER`] when the author unpacks it in the root of their site.
 pub const DEFAULT_FOLDER_URL: &str = "/highwater/";
-/// The public address that hints and errors give as an example.
+/// The example of a public Highwater URL in the Share dialog's hints and errors.
 pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";
 
 /// The hosting options of the Share dialog, as the author typed them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hosting {
-    /// The URL of a public copy of Highwater. It is used only if this copy runs on a loopback address such as
-    /// `localhost`.
+    /// The URL of a public copy of Highwater. It is used only if the Share dialog itself is served from a loopback
+    /// address such as `localhost`.
     pub address: String,
     /// Whether the author's own site serves the widget files.
     pub own_files: bool,
@@ -28,7 +28,7 @@ pub struct Hosting {
 pub struct Addresses {
     /// The URL of the Highwater site that links open. It is a loopback address only if no public one is known.
     pub(super) site: String,
-    /// The URL of the widget files on the author's own site, if they serve them.
+    /// The URL of the widget files on the author's own site, or `None` if the Highwater site serves them.
     pub(super) folder: Option<String>,
 }
 
@@ -70,7 +70,8 @@ impl Hosting {
         }
     }
 
-    /// The URL at which readers can open the lab, if there is one. `site` is the URL of this copy.
+    /// The URL at which readers can open the lab: `site`, the URL of this copy of Highwater, or the typed address if
+    /// `site` is a loopback address. `None` if that address is needed but empty.
     pub fn public_site(&self, site: &str) -> Result<Option<String>, AddressError> {
         match self.address.trim() {
             _ if !is_loopback(site) => Ok(Some(site.to_owned())),
@@ -79,7 +80,7 @@ impl Hosting {
         }
     }
 
-    /// The URL of the author's own widget files, if they have any.
+    /// The validated URL of the widget files on the author's site, or `None` if the author does not host them.
     pub fn own_folder(&self) -> Result<Option<String>, AddressError> {
         match self.folder.trim() {
             _ if !self.own_files => Ok(None),

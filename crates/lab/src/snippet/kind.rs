@@ -12,8 +12,8 @@ use crate::link::Playhead;
 use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
-/// The maximum size of a run, in events, that is rerun to find the toggles that change its answer. Rerunning a larger
-/// one would stall the dialog, so all its toggles are offered.
+/// The maximum size of a run, in events, that is rerun to find the toggles that change its outcome. Rerunning a larger
+/// one would stall the Share dialog, so all its toggles are offered.
 const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
@@ -30,7 +30,7 @@ pub enum FigureKind {
     Story,
     /// The cluster at one moment.
     Cluster,
-    /// The three timelines as charts.
+    /// The Charts view, with the three timelines as charts.
     Charts,
     /// The Messages view, which is a sequence diagram.
     Messages,
@@ -57,7 +57,7 @@ impl FigureKind {
         }
     }
 
-    /// Whether it embeds a lesson page instead of a widget.
+    /// Whether this kind embeds a lesson page instead of a widget.
     pub fn is_lesson(self) -> bool {
         matches!(
             self,
@@ -80,8 +80,8 @@ impl FigureKind {
     }
 }
 
-/// Finds the toggles that change the run's answer when changed alone, each with the most serious part of the answer
-/// that it changes.
+/// Finds the toggles that alone change the run's outcome, each with the most serious result that it changes: data,
+/// copies, writes or reads. For a run above [`MAX_EVENTS_TO_RERUN`], returns every toggle with [`Part::Data`].
 pub(super) fn relevant_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
     let changed_part = |toggle: Toggle| {
@@ -166,7 +166,7 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
 }
 
 /// Lists the instants that the author can choose for a cluster figure, with their names: the initial one and the end of
-/// each scene.
+/// each scene of run A.
 pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
     let story = query::story(text, session);
     let scenes = story.rows.iter().filter(|row| row.heading.run != "B");

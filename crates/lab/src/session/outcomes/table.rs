@@ -41,7 +41,7 @@ impl Outcomes {
         }
     }
 
-    /// Builds a table with a row for each run and a column for each of `parts`.
+    /// Builds a table with a row for each run and a column for each of `parts` (data, copies, writes or reads).
     fn list_table(&self, text: &Text, parts: &[Part]) -> OutcomeTable {
         let row = |(run, (row, session)): (usize, (&TableVariant, &Session))| {
             let heading = OutcomeHeading {
@@ -70,7 +70,7 @@ impl Outcomes {
     /// Builds a grid with a cell for each run. If the ISR depends only on the column, or only on the row, it goes in
     /// those headings instead of the cells.
     fn grid_table(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
-        // Start every cell with the same part of the answer: the most serious one in which the runs differ.
+        // Start every cell with the same result: the first of data, writes, reads and copies in which the runs differ.
         let first = self.runs[0].result.answer();
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
         parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
@@ -110,7 +110,7 @@ impl Outcomes {
     }
 }
 
-/// Builds the cell that shows one part of a run's answer.
+/// Builds the cell that shows a run's result for `part`: data, copies, writes or reads.
 fn part_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
     let words = answer::format_table_cell(text, answer, part);
     OutcomeCell {
@@ -125,7 +125,7 @@ fn part_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCel
     }
 }
 
-/// Builds a grid cell that lists several parts of a run's answer. The first part decides the colour.
+/// Builds a grid cell that lists a run's result for each of `parts`. The first decides the colour.
 fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line =
@@ -139,7 +139,7 @@ fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Outcom
     cell
 }
 
-/// The column that shows a part of the answer.
+/// The table column that shows the result for data, copies, writes or reads.
 fn column_of(part: Part) -> FigurePart {
     match part {
         Part::Data => FigurePart::Data,
@@ -149,7 +149,7 @@ fn column_of(part: Part) -> FigurePart {
     }
 }
 
-/// The relative width of a part's column.
+/// The relative width of the data, copies, writes or reads column.
 fn relative_width(part: Part) -> u32 {
     match part {
         Part::Data => 28,
@@ -172,7 +172,7 @@ fn describe_isr(text: &Text, session: &Session) -> String {
             .into_iter()
             .flatten(),
     );
-    // Say so if every ISR member is down. Without ELR, the last member stays in the ISR after it fails.
+    // Add a note if every ISR member is down at the end. Without ELR, the last member stays in the ISR after it fails.
     let is_down = |id| index.last().down.contains(id);
     if !last.isr.is_empty() && last.isr.iter().all(is_down) {
         return say!(text, TableAllDown, value = isr);
