@@ -32,7 +32,7 @@ const EXPANDED_PAUSE_HEIGHT: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
-/// How a [`Segment`] is scaled.
+/// The kind of period that a [`Segment`] of the time axis covers, which decides its scale.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentKind {
     /// A period with events, drawn at the normal scale of the time axis.

@@ -14,7 +14,7 @@ use crate::steps::{Fill, Line};
 /// The state of a record in one replica's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordMark {
-    /// The record is in the log. Used by pictures that do not show the HW.
+    /// The record is in the log, whether committed or not. Used where the HW is not shown.
     Stored,
     /// The record is below the replica's own HW.
     Committed,
@@ -35,7 +35,7 @@ pub enum RecordMark {
 }
 
 impl RecordMark {
-    /// The state of the record at `offset` in a broker's log, given the broker's [`committed_end`].
+    /// The state of the record at `offset` in a broker's log, given the broker's [`committed_end`]. Ignores transactions.
     pub fn of(broker: &Broker, committed_end: Offset, offset: Offset) -> RecordMark {
         match offset {
             _ if !broker.is_up() => RecordMark::Offline,
@@ -45,8 +45,8 @@ impl RecordMark {
         }
     }
 
-    /// Returns `Aborted` for a batch that `log` has aborted, and `Undecided` for a committed one whose transaction is open.
-    /// Otherwise, or if the broker is down, returns `self`.
+    /// Returns `Aborted` for records that `log` lists as aborted, and `Undecided` for replicated (committed) records
+    /// whose transaction is open. Otherwise, or if the broker is down, returns `self`.
     pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
         match self {
@@ -93,7 +93,7 @@ impl RecordMark {
     }
 }
 
-/// Whether a batch is in a transaction that has no marker in `log` yet.
+/// Whether a batch belongs to a transaction that has no commit or abort marker in `log` yet.
 pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
     let stamp = batch.producer.filter(|stamp| stamp.transactional);
     let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
@@ -124,7 +124,7 @@ pub enum LegendSample {
     Fill(Fill),
     /// The bar of a follower's HW lag.
     LagBar,
-    /// The highlighted number of a scene that causes the run's result.
+    /// The highlighted number of a Story scene that is a cause of the run's result.
     Cause,
     /// The entry has no symbol, because it explains an abbreviation or a notation.
     Notation,

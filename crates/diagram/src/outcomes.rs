@@ -1,12 +1,12 @@
-//! A table of outcomes as text. The page lays it out with CSS, and export writes it as SVG.
+//! The text of a table that compares the results of several runs. The page lays it out with CSS, and export writes it as SVG.
 
 use highwater_i18n::answer::Severity;
 
 /// A table that compares the results of a few runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutcomeTable {
-    /// Whether each cell shows a different run. If not, each row shows one run, with a column for each part of its
-    /// answer.
+    /// Whether each cell shows a different run. If not, each row shows one run, with columns for aspects of its result,
+    /// such as data and writes.
     pub is_grid: bool,
     /// Each column's heading and relative width.
     pub columns: Vec<(OutcomeHeading, u32)>,
@@ -16,18 +16,18 @@ pub struct OutcomeTable {
     pub common: String,
 }
 
-/// The heading of a row or column.
+/// The heading of a row or column of an [`OutcomeTable`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutcomeHeading {
     /// The author's label, or a description of the run or of the column's content.
     pub label: String,
     /// The settings that the row or column changes, if its label does not state them. May be empty.
     pub settings: String,
-    /// The ISR of every run in the row or column, such as "ISR {1, 2}". Empty if they differ.
+    /// The ISR that all runs in the row or column share, such as "ISR {1, 2}". Empty if their ISRs differ.
     pub isr: String,
 }
 
-/// A table cell, which shows one or more parts of a run's answer.
+/// A cell of an [`OutcomeTable`], which shows one or more aspects of a run's result, such as data loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutcomeCell {
     /// The position of the cell's run among the table's runs, counted row by row.

@@ -1,4 +1,4 @@
-//! The parts that a widget, a picture or a lesson step can show or leave out.
+//! The elements of a figure ("parts") that a widget, a picture or a lesson step can show or hide.
 
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Key, Text};
@@ -6,16 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::view::Panel;
 
-/// The view that a part belongs to.
+/// The view, or group of views, that a [`FigurePart`] belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartView {
     /// The timelines of producer acks, follower HW lag and consumer visibility.
     Timelines,
-    /// The cluster view and the sequence diagram, which a figure shows only if `show` lists them.
+    /// The cluster view and the sequence diagram, which a figure draws only if its `show` attribute lists them.
     Diagrams,
     /// The producer, consumer and controller, which both the cluster view and the sequence diagram draw.
     Nodes,
-    /// The cluster view. It always draws the leader's log.
+    /// The details of the cluster view, such as followers and the HW. The leader's log is always drawn.
     Cluster,
     /// The optional details of the Story view: HW lag, causes and offsets.
     Story,
@@ -26,9 +26,9 @@ pub enum PartView {
 }
 
 impl PartView {
-    /// The views whose parts the `show` attribute lists.
+    /// The views whose figure parts a widget's `show` attribute lists.
     pub const IN_SHOW_ATTRIBUTE: &[Self] = &[Self::Timelines, Self::Diagrams];
-    /// The views whose parts the `hide` attribute lists.
+    /// The views whose figure parts a widget's `hide` attribute lists.
     pub const IN_HIDE_ATTRIBUTE: &[Self] = &[
         Self::Nodes,
         Self::Cluster,
@@ -36,7 +36,7 @@ impl PartView {
         Self::Table,
         Self::Heading,
     ];
-    /// The views whose parts the cluster view draws.
+    /// The views that contain the figure parts of the cluster view: its nodes and its details.
     pub const IN_CLUSTER_VIEW: &[Self] = &[Self::Nodes, Self::Cluster];
 }
 
@@ -63,13 +63,13 @@ figure_parts! {
     Requests: Diagrams, "messages", Key::TabMessages;
     Producer: Nodes, "producer", Key::ClusterProducer;
     Consumer: Nodes, "consumer", Key::ClusterConsumer;
-    /// Hiding the controller also hides the marks of fenced brokers and of the ELR.
+    /// The controller's box. Hiding it also hides the brokers' "fenced" and "ELR" labels.
     Controller: Nodes, "controller", Key::ClusterController;
     Followers: Cluster, "followers", Key::PartFollowers;
     /// Connections, messages in flight and waiting fetches.
     Messages: Cluster, "messages", Key::PartMessages;
     Leo: Cluster, "leo", Key::PartLeo;
-    /// Hiding the HW also hides the last stable offset.
+    /// Each log's HW line. Hiding it also hides the last stable offset (LSO).
     Hw: Cluster, "hw", Key::PartHw;
     Isr: Cluster, "isr", Key::PartIsr;
     Epochs: Cluster, "epochs", Key::PartEpochs;
@@ -82,7 +82,7 @@ figure_parts! {
     Lateness: Story, "lateness", Key::PartLateness;
     /// The highlight on the scenes that cause the run's result.
     Causes: Story, "causes", Key::PartCauses;
-    /// Each broker's LEO and HW in Story. They are drawn only if `lateness` is hidden.
+    /// Each broker's LEO and HW in the Story view. Drawn only if the HW lag bars (`lateness`) are hidden.
     Offsets: Story, "offsets", Key::PartOffsets;
     Data: Table, "data", Key::AnswerData;
     Copies: Table, "copies", Key::TableCopies;
@@ -135,7 +135,7 @@ impl From<Panel> for FigurePart {
 /// The set of parts that a figure draws. The default has every part, and arranges the cluster view in rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parts {
-    /// A bit for each part that is left out.
+    /// A bit for each hidden [`FigurePart`], indexed by its discriminant.
     hidden: u32,
     /// Whether the cluster's nodes form a [tree](crate::cluster::tree_levels) instead of rows.
     pub tree: bool,
@@ -198,8 +198,8 @@ impl Parts {
         self
     }
 
-    /// Arranges the cluster as a tree and hides [`HIDDEN_IN_TREE`] if there are at most three replicas, whose followers
-    /// fit side by side on a phone. Otherwise arranges it in rows.
+    /// With at most three replicas, arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. With more, whose
+    /// followers would not fit side by side on a phone, arranges it in rows.
     pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
         let crowded_out = HIDDEN_IN_TREE.into_iter().filter(|_| tree);

@@ -12,7 +12,8 @@ use crate::steps::labels::duration;
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
 const MAX_TRIGGER_AGE: Millis = Millis(100);
 
-/// Names the timer that led to an event, by following its triggers back. The idle period began at `from`.
+/// Describes the timer that led to `event` and so ended the idle period that began at `from`. Returns `None` if no
+/// known timer is among the event's recent triggers.
 pub fn describe_ending_timer(
     text: &Text,
     run: &Run,
@@ -45,8 +46,8 @@ pub fn describe_ending_timer(
         })
 }
 
-/// If `last` answers an expired fetch, describes how many of that node's fetches have expired since `from`. Returns
-/// `None` if there was only one.
+/// If `last` answers a fetch whose maximum wait expired, describes how many of that node's fetches have expired since
+/// `from`. Returns `None` for any other event, or if only one has.
 fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {

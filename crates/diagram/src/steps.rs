@@ -172,7 +172,7 @@ pub enum Line {
     Wait,
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
-    /// An amber line through the scenes of a write or read outage.
+    /// An amber line through the Story scenes that a write or read outage overlaps.
     Stopped,
 }
 
@@ -269,7 +269,7 @@ impl RunCells {
         self.story.iter().chain(cells)
     }
 
-    /// Joins all labels into one line for screen readers. A broker's labels start with its name.
+    /// Joins all labels into one line for screen readers. A broker's labels are prefixed with its name.
     pub fn describe(&self, text: &Text) -> String {
         let mut parts: Vec<String> = self.story.iter().map(Label::text).collect();
         for cell in &self.cells {

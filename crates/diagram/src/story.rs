@@ -34,11 +34,11 @@ pub use title::scene_title;
 
 /// A run and the analyses that its Story view is built from.
 pub struct StorySource<'a> {
-    /// The run's events, index and timeline, which the other views use too.
+    /// The run with its index and timeline.
     pub source: Source<'a>,
     /// The zone of each broker, for the column headings.
     pub placement: &'a Placement,
-    /// The run's scenes. Each becomes a row.
+    /// The run's scenes: the groups of events that become the rows of the Story view.
     pub scenes: &'a Scenes,
     /// The outcome of each record, such as acknowledged or lost.
     pub verdict: &'a Verdict,
@@ -46,7 +46,7 @@ pub struct StorySource<'a> {
     pub impact: &'a Impact,
 }
 
-/// An abbreviation that the legend explains if a row uses it.
+/// An abbreviation that the Story view's legend explains if a row uses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StoryTerm {
     /// The in-sync replicas.
@@ -62,7 +62,7 @@ pub struct Story {
     pub brokers: Vec<BrokerId>,
     /// The title above the brokers' columns.
     pub logs_title: String,
-    /// The name of each broker's column. In a narrow layout, each cell repeats it.
+    /// The name of each broker's column, such as "Broker 1". In a narrow layout, each cell repeats it.
     pub log_names: Vec<String>,
     /// The rows in order. In a comparison, a scene that differs has a row for A and then one for B.
     pub rows: Vec<Arc<StoryRow>>,
@@ -83,7 +83,7 @@ pub struct StoryRow {
     pub start: Instant,
     /// The end of the scene, whose state the row's cells show.
     pub end: Instant,
-    /// The number of scenes just before this one that a very long story leaves out.
+    /// The number of scenes left out just before this row because the story exceeds its row limit.
     pub omitted: usize,
 }
 
@@ -100,7 +100,7 @@ pub struct SceneHeading {
     pub title: String,
     /// The effects of the opening event, such as an election or a truncation. May be empty.
     pub consequences: String,
-    /// The change of the ISR, such as "ISR {1, 2, 3} → {1, 2}". Empty if it is unchanged or the story shows no offsets.
+    /// The change of the ISR, such as "ISR {1, 2, 3} → {1, 2}". Empty if the ISR is unchanged or LEO and HW are not shown.
     pub isr: String,
     /// The abbreviations that the heading uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
@@ -108,18 +108,18 @@ pub struct SceneHeading {
     pub role: Role,
     /// Whether the scene is highlighted as a cause of the run's result.
     pub is_cause: bool,
-    /// Whether records are lost in this scene, or a broker drops records in a scene that leads to a loss.
+    /// Whether records are lost in this scene, or a broker drops records here and the scene is a cause of the run's loss.
     pub is_harmful: bool,
 }
 
-/// The producer's or the consumer's cell.
+/// The producer's or the consumer's cell in a row of the Story view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientCell {
     /// A label for each group of records with the same outcome, and for each write or read outage.
     pub labels: Vec<Label>,
     /// The amber line at the cell's edge, if a write or read outage overlaps the scene.
     pub line: Option<Line>,
-    /// Whether no leader serves clients at the end of the scene.
+    /// Whether the partition has no leader that serves clients at the end of the scene.
     pub is_offline: bool,
 }
 
@@ -132,16 +132,17 @@ pub struct ReplicaCell {
     pub fill: Option<Fill>,
     /// The broker's log, followed by the records that it dropped in this scene.
     pub blocks: Vec<LogBlock>,
-    /// The broker's role or fault, if that changed in this scene. The last row always names the leader, and a story that
-    /// shows LEO and HW names every role except "in sync".
+    /// The broker's role or fault as text, or empty if it is unchanged since the previous row. The last row always
+    /// names the leader, and a story that shows LEO and HW names every role except "in sync".
     pub role: String,
     /// The broker's LEO and HW as text. Empty if it is down or the story shows no offsets.
     pub offsets: String,
-    /// How long the follower's HW was behind the leader's in this scene.
+    /// The longest period that began in this scene in which the follower's HW was behind the leader's. `None` if there
+    /// is none or lag bars are hidden.
     pub lag: Option<HwLagBar>,
 }
 
-/// The longest time in a scene for which a follower's HW was behind the leader's.
+/// A bar for the longest period that began in a scene in which a follower's HW was behind the leader's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HwLagBar {
     /// The label below the bar, such as "HW 5 ms late".
@@ -152,7 +153,7 @@ pub struct HwLagBar {
     pub matters: bool,
 }
 
-/// One or more consecutive entries of a log.
+/// A box in a Story cell that represents one or more consecutive entries of a broker's log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogBlock {
     /// The text in the block, such as "m2" or "m1–4".
@@ -166,8 +167,8 @@ pub struct LogBlock {
 }
 
 impl Story {
-    /// Returns the legend entries for the symbols and notations that the rows use. Without `has_logs`, it omits those
-    /// of the brokers' columns.
+    /// Returns the legend entries for the symbols and notations that the rows use. If `has_logs` is false, omits the
+    /// entries for the brokers' columns.
     pub fn legend(&self, text: &Text, has_logs: bool) -> Vec<LegendEntry> {
         let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
         let blocks = || cells().flat_map(|cell| &cell.blocks);
@@ -229,7 +230,7 @@ impl Story {
                 {
                     3
                 }
-                // A cause ranks high only before the loss. Later ones add little to the explanation.
+                // A cause ranks high only before the loss. Later causes add little to the explanation.
                 Role::Cause if is_before_loss && row.heading.is_cause => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,

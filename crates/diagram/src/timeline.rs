@@ -38,7 +38,7 @@ pub struct Timeline {
 /// A column of the timelines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lane {
-    /// Script steps and the controller's decisions.
+    /// The "What happens" column, which shows script steps and the controller's decisions.
     Story,
     /// The producer's column, which shows sends and their acknowledgements.
     Producer,
@@ -53,7 +53,7 @@ pub enum Lane {
 pub struct RecordRange {
     /// The first record's number: m1 is 1.
     pub first: u64,
-    /// The length of the range: m1–m500 has 500.
+    /// The number of records: 500 for m1–m500.
     pub count: u64,
 }
 
@@ -112,7 +112,7 @@ pub enum MarkKind {
     /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery timeout) and the
     /// latency.
     NotAcked(Option<Outcome>, Waits),
-    /// Records were lost that were acknowledged, readable or sent with `acks=0`.
+    /// Records were lost after being acknowledged, becoming readable or being sent with `acks=0`.
     Lost,
     /// Log entries without a record name were lost: entries of the initial state, or a transaction marker.
     LostUnnamed(UnnamedLoss),
@@ -179,7 +179,7 @@ pub enum SpanKind {
     Follower(bool),
     /// The broker is down, frozen, cut off or not fetching.
     Fault(BrokerFault),
-    /// The broker has begun a controlled shutdown, and still runs.
+    /// The broker has begun a controlled shutdown and is still running.
     ShuttingDown,
     /// This follower keeps the leader's HW from advancing for at least one second.
     HoldsHw,
@@ -314,7 +314,8 @@ impl Timeline {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
-    /// Whether one reason for a wait lasts at most 10 ms (a few round trips). Time after the timeline's end does not count.
+    /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few round trips). Time
+    /// after the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)
@@ -377,7 +378,7 @@ impl Mark {
     /// Merges the event `next` into this one if one label can describe both. Returns whether they were merged.
     fn try_merge(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
-        // Do not merge losses from different events, because Story assigns each loss to the scene of its event.
+        // Do not merge losses from different events, because the Story view assigns each loss to the scene of its event.
         if self.kind == Lost && self.event != next.event {
             return false;
         }

@@ -22,7 +22,7 @@ pub enum Panel {
 }
 
 impl Panel {
-    /// All three timelines, in the order of their columns.
+    /// The ack, HW lag and visibility timelines, in the order of their columns.
     pub const ALL: [Panel; 3] = [Panel::Acks, Panel::Lag, Panel::Visibility];
 
     /// The timeline that contains the column `lane`, or `None` for the "What happens" column.
@@ -54,7 +54,7 @@ impl Panel {
 pub struct Source<'a> {
     /// The simulator's output, with every event and message.
     pub run: &'a Run,
-    /// The run's faults, roles and ISR.
+    /// The run's faults, roles and ISR after each event.
     pub index: &'a RunIndex,
     /// The run's events and intervals, arranged in columns.
     pub timeline: &'a Timeline,
@@ -72,7 +72,7 @@ pub(crate) fn all_brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> 
 /// The choice of timelines, time range and expanded idle periods for Steps and Charts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TimelineOptions {
-    /// The timelines to show.
+    /// The figure parts that select which timelines (acks, HW lag, visibility) to show.
     pub panels: Parts,
     /// The time range to show (inclusive), or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
@@ -83,7 +83,7 @@ pub struct TimelineOptions {
 /// How the timelines are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Style {
-    /// A table with a row for each scene.
+    /// A table with a row for each scene: a script step or timeout and its effects.
     #[default]
     Story,
     /// A table with a row for each time at which something changes.

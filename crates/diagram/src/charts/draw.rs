@@ -26,7 +26,7 @@ const TITLE_FONT: Font = Font {
 const PLOT_SIZES: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS_HEIGHT: i32 = 90;
-/// The most sends that compact mode has room to show as rows.
+/// The most sends for which a compact chart shows labelled bars instead of a plot.
 const MAX_COMPACT_ROWS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
@@ -43,7 +43,7 @@ struct ChartWriter<'a> {
     width: i32,
     out: String,
     plots: Vec<Range<i32>>,
-    /// Whether the current chart labels its time axis. Compact charts share the labels of the last one.
+    /// Whether the chart being drawn labels its time axis. In compact mode, only the bottom chart does.
     has_time_labels: bool,
 }
 
@@ -162,7 +162,7 @@ impl ChartWriter<'_> {
         );
     }
 
-    /// Returns the path data of a rectangle for each interval.
+    /// Returns SVG path data with one rectangle, at least 2 px wide, for each time interval.
     fn rectangles_path(&self, intervals: &[(Millis, Millis)], top: i32, height: i32) -> String {
         let mut path = String::new();
         for &(from, to) in intervals {
@@ -233,8 +233,8 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Records the plot's vertical range and shades the times at which clients wait. All waits share one path, so that
-    /// overlaps are not darker.
+    /// Records the plot's vertical range and shades the incidents of [`WARNING_CLASS`]. They share one SVG path, so
+    /// that overlaps are not darker.
     fn begin_plot(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
         let waits = incidents
             .iter()

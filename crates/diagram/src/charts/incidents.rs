@@ -14,7 +14,7 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class of an incident or a send result that delays or fails the producer or the consumer.
+/// The CSS class of an incident that delays or fails writes or reads, and of a send without a measured latency.
 pub const WARNING_CLASS: &str = "chart-warning";
 
 /// A label and the time intervals that its bar covers, in order. A bar shows an incident (such as a crash), a send or a
@@ -64,7 +64,7 @@ impl IncidentGroup {
     }
 }
 
-/// Returns a labelled bar for each fault, outage or ISR change between `from` and `to`.
+/// Returns the labelled bars of the faults, outages, shutdowns, ISR changes and duplicates between `from` and `to`.
 pub fn incident_bars(
     source: &Source<'_>,
     (from, to): (Millis, Millis),

@@ -1,4 +1,4 @@
-//! The labelled bars that replace the plots when a run has too few sends to make a curve.
+//! The labelled bars that a chart shows instead of a plot when its time range has few sends.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
@@ -10,8 +10,8 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
-/// Returns a row for each send, with a bar from the send to the end of its `latency`. `class` colours a send that
-/// succeeded.
+/// Returns a labelled bar for each send, as long as its `latency`. `class` colours a send that has a latency and whose
+/// records were not lost.
 pub fn send_rows(
     sends: &[&SendLatency],
     latency: fn(&SendLatency) -> Result<Millis, Missing>,

@@ -24,9 +24,9 @@ pub struct Chart {
     pub series: Vec<Series>,
     /// The highest point of each spike in the plotted values, with its label.
     pub peaks: Vec<(Point, String)>,
-    /// The highest peak and the failure counts as text, for screen readers.
+    /// The chart's highest peak and failure counts as text, for screen readers.
     pub summary: String,
-    /// The number of sends in the time range.
+    /// The number of sends in the chart's time range.
     pub send_count: usize,
     /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_AS_ROWS`] sends.
     pub rows: Vec<LabelledBar>,

@@ -67,9 +67,9 @@ pub enum SendState {
 /// One produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// The records passed to the call.
+    /// The records that the produce call sends.
     pub records: Records,
-    /// The call's result so far.
+    /// The produce call's result so far.
     pub state: SendState,
     may_be_appended: bool,
 }

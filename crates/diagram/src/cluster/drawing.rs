@@ -26,7 +26,7 @@ const MARK_LINE_HEIGHT: i32 = 14;
 const GUTTER_WIDTH: i32 = 72;
 /// The maximum width of a log cell, including its margins.
 const MAX_CELL_PITCH: i32 = 58;
-/// The space between a zone's box and its brokers.
+/// The space in px between a zone's box and the boxes of its brokers.
 const ZONE_INSET: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
 const CONNECTION_Y_OFFSET: i32 = 18;
@@ -210,7 +210,7 @@ impl Canvas<'_> {
         }
         let names = left + columns * pitch + 5;
         let first = top + (CELL_HEIGHT - marks.len() as i32 * MARK_LINE_HEIGHT) / 2;
-        // The LEO is drawn first, so that the thicker lines cover it.
+        // Draw the LEO line first, so that the thicker HW and LSO lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
             let (class, y) = (
                 format!("cl-{}", mark.term),

@@ -114,9 +114,9 @@ pub fn link_label(text: &Text, link: &Link) -> String {
     }
 }
 
-/// The countdown label of a timer at time `now`. If `node` is the controller, the label also names the broker.
+/// The countdown label of a timer at time `now`, to be drawn on `node`. On the controller, it also names the timer's broker.
 pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
-    // A fixed number of digits keeps the label from jumping while it counts.
+    // Always show one decimal, so that the label's width does not change on every tick of the countdown.
     let tenths = timer.deadline.since(now).0.div_ceil(100);
     let time = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
     let state = match (timer.kind, tenths) {

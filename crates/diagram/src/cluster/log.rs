@@ -15,7 +15,7 @@ use crate::marks::{RecordMark, committed_end, is_in_open_transaction};
 
 /// Logs with up to this many offsets get one column for each offset.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
-/// The most columns that epoch boundaries may create. Beyond it, the oldest epochs share a column.
+/// The most log columns that leader epoch boundaries may create. Beyond this limit, the oldest epochs share a column.
 const MAX_EPOCH_COLUMNS: u64 = 10;
 
 /// One box in the drawing of a log. It represents one offset or a range of offsets.
@@ -23,7 +23,7 @@ const MAX_EPOCH_COLUMNS: u64 = 10;
 pub struct Cell {
     /// The offsets that the cell covers.
     pub offsets: Range<Offset>,
-    /// The state of these offsets in the broker's log, or `None` if it has never held them.
+    /// The state of the cell's records in the broker's log, or `None` if the log has never held the cell's first offset.
     pub mark: Option<RecordMark>,
     /// The content of the log at the cell's first offset: records or a transaction marker.
     pub payload: Option<Payload>,

@@ -113,7 +113,7 @@ pub struct Flight {
 }
 
 impl Flight {
-    /// Whether the view draws this kind of message. It omits disconnects, and heartbeats because they are so frequent.
+    /// Whether the cluster view draws this kind of message. It omits disconnects and heartbeats.
     pub fn is_shown(body: &Body) -> bool {
         !matches!(
             body,

@@ -121,7 +121,8 @@ pub struct ClusterSnapshot {
     pub controller_up: bool,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
-    /// The ISR size that an `acks=all` write needs. Newer releases cap `min_isr` at the replication factor.
+    /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which newer Kafka releases cap at the
+    /// replication factor.
     pub needed_isr: u32,
     /// The producer's `acks`.
     pub acks: Acks,
@@ -136,7 +137,7 @@ pub struct ClusterSnapshot {
     pub spare_brokers: Vec<BrokerId>,
     /// Whether followers fetch only when the script tells them to.
     pub manual_fetch: bool,
-    /// The timeouts that are running, soonest first.
+    /// The session and replica lag timeouts that are counting down, soonest first.
     pub timers: Vec<Timer>,
     /// The kind of election at the last leader change. `None` while the run's first leader is in place.
     pub election: Option<Election>,
@@ -274,7 +275,7 @@ impl ClusterSnapshot {
         }
     }
 
-    /// Like [`ClusterSnapshot::new`], with the zones and voters of the script that ran.
+    /// Like [`ClusterSnapshot::new`], but also fills in the zones and controller quorum voters that `script` declares.
     pub fn with_zones(
         script: &Script,
         run: &Run,
@@ -288,7 +289,7 @@ impl ClusterSnapshot {
         }
     }
 
-    /// Removes the travelling and lost messages, for a still picture. Keeps those that a fault holds back.
+    /// Removes the messages that are in transit or lost, and keeps those that a fault holds back.
     pub fn keep_only_held_messages(&mut self) {
         self.flights
             .retain(|flight| flight.state == FlightState::Held);

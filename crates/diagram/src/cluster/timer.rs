@@ -8,7 +8,7 @@ use highwater_core::sim::Simulation;
 
 use super::snapshot::Replica;
 
-/// The limit that a [`Timer`] counts down to.
+/// The Kafka timeout that a [`Timer`] counts down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimerKind {
     /// The session timeout, after which the controller fences the broker.
@@ -17,14 +17,15 @@ pub enum TimerKind {
     Lag,
 }
 
-/// A running timeout. Kafka checks it periodically, so it takes effect shortly after the deadline.
+/// A broker's session or replica lag timeout that is counting down. Kafka checks it periodically, so it takes effect
+/// shortly after the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
     /// Which timeout is counting down.
     pub kind: TimerKind,
     /// The broker that is fenced or removed from the ISR if the timeout expires.
     pub broker: BrokerId,
-    /// The time at which the limit is reached.
+    /// The simulated time at which the timeout expires.
     pub deadline: Millis,
     limit: Millis,
 }

@@ -6,7 +6,7 @@ use highwater_i18n::{Text, say};
 use super::{ClusterSnapshot, LinkState, labels};
 use crate::part::{FigurePart, Parts};
 
-/// A box of the tree, with the arrow that connects it to the leader.
+/// A box in the cluster view's tree layout, with the arrow that connects it to the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeBox {
     /// The node in the box, or `None` for the box of the topic's settings.

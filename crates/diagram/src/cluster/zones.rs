@@ -6,7 +6,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::{Script, Statement, Voter};
 use highwater_core::sim::{Instant, Run};
 
-/// A zone at one instant.
+/// An availability zone's brokers and dedicated controllers at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Zone {
     /// The name that the script gives the zone.
@@ -15,11 +15,11 @@ pub struct Zone {
     pub brokers: Vec<BrokerId>,
     /// For each dedicated controller in the zone, whether it is available (see [`Zones::voters`]).
     pub controllers: Vec<bool>,
-    /// The index in `controllers` of the active controller, if it is known to be one of them.
+    /// The index in [`Zone::controllers`] of the active controller, if it is known to be in this zone.
     pub active: Option<usize>,
 }
 
-/// The zones and voters at one instant. Empty if the script has none.
+/// The availability zones and controller quorum voters at one instant. Empty if the script declares none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Zones {
     /// The zones in display order.

@@ -6,10 +6,10 @@ use super::{Figure, TextStyle};
 
 const GAP: u32 = 6;
 const PADDING: u32 = 8;
-/// The minimum width in px at which all four tiles fit on one line.
+/// The minimum picture width in px at which the answer's four tiles fit in one row.
 const MIN_WIDTH_FOR_ONE_LINE: u32 = 560;
 
-/// Draws a tile for each part of an answer, in one line or in two.
+/// Draws a run's four-part result summary as tiles: four in a row, or two if `width` is small.
 pub fn draw_answer(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= MIN_WIDTH_FOR_ONE_LINE {
         4

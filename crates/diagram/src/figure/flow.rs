@@ -24,7 +24,7 @@ pub struct TextStyle {
 impl TextStyle {
     /// Large bold text, for the title of a picture or of a run.
     pub const TITLE: TextStyle = TextStyle::new("x-ink", 14, true);
-    /// Slightly larger text, for the sentence that explains the result.
+    /// Text slightly larger than the body, for the sentence that explains a run's result.
     pub const LEAD_SENTENCE: TextStyle = TextStyle::new("x-ink", 13, false);
     /// The default style, for captions and table cells.
     pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);

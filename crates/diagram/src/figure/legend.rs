@@ -9,7 +9,7 @@ const SAMPLE_HEIGHT: u32 = 12;
 const SAMPLE_TOP: u32 = 3;
 const GAP: u32 = 6;
 
-/// Draws the entries in as many rows as `width` requires.
+/// Draws a legend, wrapping its entries into rows of at most `width` px.
 pub fn draw_legend(entries: &[LegendEntry], width: u32) -> Figure {
     let entry = |LegendEntry {
                      sample, meaning, ..

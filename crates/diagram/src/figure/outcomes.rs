@@ -1,4 +1,4 @@
-//! Draws a table of outcomes.
+//! Draws an [`OutcomeTable`], which compares the results of several runs, for an exported picture.
 
 use super::answer::severity_classes;
 use super::flow::TextFlow;
@@ -7,7 +7,7 @@ use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
-/// The minimum width in px at which a row's heading is beside its cells instead of above them.
+/// The minimum table width in px at which a row's heading is beside its cells instead of above them.
 const MIN_WIDTH_FOR_LABEL_COLUMN: u32 = 560;
 /// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
 const LABEL_WIDTH_SHARE: u32 = 38;

@@ -18,7 +18,7 @@ const MIN_LANE_WIDTH: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
 /// B side by side.
 const PREFERRED_LANE_WIDTH: u32 = 96;
-/// The relative width of a broker's column. The next two are for a client's column and the "What happens" column.
+/// The width of a broker's column, relative to the other columns of the Steps table.
 const BROKER_WIDTH_SHARE: u32 = 4;
 const CLIENT_WIDTH_SHARE: u32 = 5;
 const DESCRIPTION_WIDTH_SHARE: u32 = 6;
@@ -29,12 +29,12 @@ const GAP: u32 = 4;
 /// The SVG definition of the hatching that fills the cell of a paused, frozen or cut-off broker.
 pub(super) const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
 
-/// The row and the record that a picture of Steps emphasizes.
+/// The row and the record that a picture of the Steps view emphasizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Highlight {
     /// The playhead's time. The last row at or before it has its time in a black box.
     pub playhead: Option<Millis>,
-    /// The record whose labels get a coloured background.
+    /// The number of the record (1 for m1) whose labels get a coloured background.
     pub record: Option<u64>,
 }
 

@@ -36,7 +36,7 @@ enum Column {
 }
 
 impl Column {
-    /// The column's relative width. A client's labels are longer than a log's.
+    /// The column's relative width. The producer's and the consumer's are wider, because their labels are longer.
     fn width_share(self) -> u32 {
         match self {
             Column::Replica(_) => BROKER_WIDTH_SHARE,
@@ -55,8 +55,8 @@ struct Grid {
     /// The width of the title column in px, or zero if titles go above the cells.
     title: u32,
     lines: Vec<Vec<Column>>,
-    /// Whether each cell starts with its column's name. This replaces the headings when the clients' cells wrap below
-    /// the brokers'.
+    /// Whether each cell starts with its column's name. The names replace the column headings when the producer's and
+    /// the consumer's cells wrap below the brokers' cells.
     has_cell_names: bool,
 }
 
@@ -216,7 +216,7 @@ fn draw_scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) ->
         draw_cell_background(figure, line, fill, area);
     };
     let cells = grid.layout_row(|width| draw_scene_heading(row, width), content, paint);
-    // Add a margin to a scene that takes several lines, so that it stands apart from its neighbours.
+    // If titles are above the cells, add a margin to separate neighbouring scenes.
     let margin = if grid.title == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
     let height = cells.height + 3 * margin;

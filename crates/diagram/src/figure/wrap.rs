@@ -87,7 +87,7 @@ fn can_break_chinese(before: char, after: char) -> bool {
     (chinese(before) || chinese(after)) && !attached
 }
 
-/// Whether byte `index` is inside a short run of Chinese characters.
+/// Whether byte `index` is inside a run of at most [`MAX_CHINESE_WORD_LENGTH`] Chinese characters.
 fn is_in_chinese_word(text: &str, index: usize) -> bool {
     let is_han = |c: &char| matches!(c, '\u{4e00}'..='\u{9fff}');
     let before = text[..index].chars().rev().take_while(is_han).count();

@@ -24,8 +24,8 @@ impl From<&ClusterStatus> for BrokerRoles {
     }
 }
 
-/// Turns events into notes on the brokers' lines. It stores each follower's last reported LEO, so that an unchanged
-/// one gets no note.
+/// Turns events into notes on the brokers' lines in the sequence diagram, such as "HW 1 → 2". A follower's reported LEO
+/// gets a note only when it changes.
 #[derive(Default)]
 pub struct NoteWriter {
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
@@ -35,8 +35,8 @@ pub struct NoteWriter {
 }
 
 impl NoteWriter {
-    /// Whether the message that has just arrived is a fetch that reports a higher LEO to the leader, and so acts as an
-    /// ack. `later` holds the events after the arrival.
+    /// Whether the message that has just arrived is a follower's fetch that reports a higher LEO, which confirms
+    /// replication to the leader. `later` holds the events after the arrival.
     pub fn acts_as_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {

@@ -14,7 +14,7 @@ use highwater_core::sim::{MessageRecord, Run};
 
 use highwater_summary::Prominence;
 
-/// An index of a run's messages: whether each is significant, and which records it carries.
+/// An index of a run's messages: which are idle (polling, heartbeats or repeated failures), and which records each carries.
 #[derive(Clone, Debug, Default)]
 pub struct MessageIndex {
     /// Whether each message is more than idle polling, indexed by message id.
@@ -113,14 +113,15 @@ impl MessageIndex {
         }
     }
 
-    /// Makes a request and its delivered response both significant if either is.
+    /// Makes a request and its response both significant if either is. Skips a lost response, and an insignificant
+    /// response to a fetch that waited at the broker.
     fn pair_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
             };
             let own = message.id.0 as usize;
-            // The response to a fetch that was parked is not significant merely because its request was.
+            // The response to a fetch that waited at the broker is not significant merely because its request was.
             let was_parked = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant =
                 self.is_significant[own] || (self.is_significant[request] && !was_parked);
@@ -131,7 +132,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a request and its response as idle if the previous response on that connection had the same error.
+    /// Marks a request and its response as idle if the previous response of that category on the connection had the
+    /// same error (for a produce response, about the same send).
     fn mark_repeated_errors_idle(&mut self, run: &Run) {
         let mut last = Map::default();
         for record in &run.messages {

@@ -1,4 +1,4 @@
-//! Positions the rows and the nodes' vertical lines (lanes).
+//! Positions the sequence diagram's rows and the vertical line of each node.
 
 use highwater_core::kafka::ids::{BrokerId, MessageId, Millis};
 use highwater_core::kafka::message::Node;
@@ -24,7 +24,7 @@ pub(super) const BOLD_FONT: Font = Font { bold: true, ..FONT };
 pub(super) const LINE_HEIGHT: u32 = 15;
 /// The space to the left and to the right of a label.
 pub(super) const PADDING: u32 = 5;
-/// The number of messages that the description for screen readers lists.
+/// The most messages that the description for screen readers lists.
 const MAX_DESCRIBED_MESSAGES: usize = 20;
 
 /// The options that decide which messages a sequence diagram draws, and how wide it is.
@@ -40,7 +40,7 @@ pub struct Layout {
     pub range: Option<(Millis, Millis)>,
     /// Messages that arrive or are lost after this instant are not drawn.
     pub until: Option<Instant>,
-    /// The visible parts. A hidden producer, consumer or controller also hides its messages.
+    /// The figure parts to draw. Hiding the producer, consumer or controller also hides its messages.
     pub parts: Parts,
 }
 
@@ -59,14 +59,14 @@ pub struct Diagram {
     pub rows: Vec<MessageRow>,
     /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
-    /// Whether any idle message in the range is left out.
+    /// Whether any idle message (polling, a heartbeat or a repeated failure) in the time range is left out.
     pub omits_idle: bool,
     pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.
     pub(super) lane_spacing: u32,
     /// The width of the column of times.
     pub(super) time_width: u32,
-    /// The brokers' roles before the first row, and the label of each, such as "leader".
+    /// The brokers' roles before the first row, and the role label drawn for each broker, such as "leader".
     pub(super) start: (BrokerRoles, Vec<(BrokerId, String)>),
 }
 
@@ -134,7 +134,7 @@ impl Diagram {
         diagram
     }
 
-    /// The height of the rows, without the heading.
+    /// The diagram's height in px, without the heading of node names.
     pub fn height(&self) -> u32 {
         self.rows
             .last()

@@ -20,8 +20,8 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// Delays up to this long are not shown. A longer pause gets a row if it hides messages, and a message that travels
-/// longer shows when it was sent.
+/// A message that travels longer than this shows when it was sent. A pause longer than this gets a row if it hides idle
+/// messages.
 const MIN_SHOWN_DELAY: Millis = Millis(20);
 /// A pause longer than this gets a row even if it hides no messages.
 const LONG_PAUSE: Millis = Millis(300);
@@ -29,7 +29,7 @@ const LONG_PAUSE: Millis = Millis(300);
 /// A row of the sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRow {
-    /// Whether the row is a message, a note, a step or a pause.
+    /// Whether the row shows a message, a broker's state change, a script step or a pause.
     pub kind: RowKind,
     /// The row's text, before it is wrapped.
     pub label: String,
@@ -39,7 +39,7 @@ pub struct MessageRow {
     pub bottom: u32,
     /// The first event that the row shows. For a pause, the event that ends it.
     pub event: EventId,
-    /// The leaders and the stopped brokers at this row, which decide how their lines are drawn.
+    /// The brokers that are leader or down at this row, which decides how their vertical lines are drawn.
     pub roles: BrokerRoles,
     pub(super) at: Millis,
 }
@@ -53,7 +53,8 @@ pub enum RowKind {
     Note(BrokerId),
     /// A script step or a decision of the controller.
     Step,
-    /// A pause between two rows. If it hides messages, it holds the idle period of the [`Clock`] that a click expands.
+    /// A pause between two rows. Holds the idle period of the [`Clock`] that a click expands, if the pause has idle
+    /// messages and lies in one.
     Pause(Option<Segment>),
 }
 
@@ -136,7 +137,7 @@ pub fn build_rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message was idle or involved a hidden node. If so, a fetch that is parked next gets no note.
+    // Whether the last message was idle or involved a hidden node. If so, a fetch that then waits at the broker gets no note.
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
@@ -272,7 +273,8 @@ struct RowCollector<'a> {
     rows: Vec<MessageRow>,
     /// The time of the last row.
     latest: Millis,
-    /// The idle messages since the last row. Only those in an expanded period have a row.
+    /// One entry for each idle message since the last row: `Some` if the message may be drawn, and `None` if it is only
+    /// counted.
     idle: Vec<Option<MessageRow>>,
     omits_idle: bool,
 }

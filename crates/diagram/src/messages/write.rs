@@ -16,8 +16,8 @@ use crate::svg::escape;
 const BASELINE: u32 = 12;
 
 impl Diagram {
-    /// Draws the nodes' names above their lines. A name that would overlap another moves up by one line of text. Brokers'
-    /// names are placed first, so the others move.
+    /// Draws the nodes' names above their vertical lines. A name that would overlap another moves up by one line of
+    /// text. Brokers' names are placed first.
     pub fn draw_heading(&self) -> Figure {
         let mut names: Vec<(&str, u32, u32, u32)> = Vec::new();
         for brokers in [true, false] {

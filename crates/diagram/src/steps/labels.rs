@@ -84,8 +84,8 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     })
 }
 
-/// Explains why consumers cannot read a record at time `at`. A transaction that has ended still holds the LSO back
-/// until its marker is committed, so its explanation names the pending marker.
+/// Explains why consumers cannot read a record at time `at`. If its transaction has ended, the explanation names the
+/// commit or abort marker that still holds back the LSO.
 pub fn unreadable_reason(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
@@ -106,7 +106,7 @@ pub fn unnamed_loss_label(text: &Text, loss: UnnamedLoss) -> Label {
     strong_label(Tone::Lost, say!(text, TimelineLost, records = name))
 }
 
-/// The name of a transaction's marker in a log.
+/// The name of a transaction marker in a log: "COMMIT" or "ABORT".
 pub fn marker_name(commit: bool) -> String {
     if commit { "COMMIT" } else { "ABORT" }.to_owned()
 }

@@ -7,8 +7,8 @@ use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_summary::scenes::{Opening, Role, Scene};
 
-/// Whether a scene opens with a fault or a timeout that causes the run's result. Ordinary sends and recovery steps do
-/// not count.
+/// Whether a scene is a cause of the run's result and opens with a fault, a timeout or a similar step. Ordinary sends
+/// and fetches, and recovery steps, do not count.
 pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,
@@ -31,7 +31,8 @@ pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
 }
 
-/// Returns each truncation to a follower's own HW in the scenes that cause the result, as `(broker, time)`.
+/// Returns `(broker, time)` for each truncation of a follower to its own HW, in the scenes that contribute to the run's
+/// result.
 pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
     let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
     let events = involved

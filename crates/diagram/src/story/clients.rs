@@ -15,11 +15,11 @@ use crate::steps::labels::{
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
-/// The shortest wait that counts as unusually long. Normal replication takes less.
+/// The shortest ack or read latency that counts as unusually long. Normal replication takes less.
 const LONG_WAIT: Millis = Millis(200);
 
-/// Builds the producer's and the consumer's cell. `was_offline` is true if the previous scene ended without a
-/// leader.
+/// Builds the producer's and the consumer's cell. `was_offline` is true if no leader served clients at the end of the
+/// previous scene.
 pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
     let (is_offline, status) = (context.is_offline(), context.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
@@ -54,7 +54,7 @@ pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
-/// The records that have one outcome in a scene, and the longest of their waits.
+/// The numbers of the records that share an outcome in a scene, and their longest ack or read latency.
 #[derive(Default)]
 struct RecordGroup {
     records: Vec<u64>,
@@ -95,7 +95,7 @@ impl RecordGroup {
         (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), rest.to_owned()))
     }
 
-    /// The longest wait as text, or `None` if it is shorter than [`LONG_WAIT`].
+    /// The group's longest latency as text, or `None` if it is shorter than [`LONG_WAIT`].
     fn format_long_wait(&self) -> Option<String> {
         (self.wait >= LONG_WAIT).then(|| duration(self.wait))
     }
@@ -181,7 +181,7 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     hidden.first()?;
     let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
     Some(match by {
-        // The cell already has a "no leader" label for these reasons.
+        // Omit a reason that is a missing leader, because the cell already has a "no leader" label.
         None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
         Some(by) => {
             let reason = unreadable_reason(text, context.index(), by, context.end.at);
@@ -197,7 +197,7 @@ fn waiting_records<'a>(
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {
     let (now, mut records, mut by) = (context.end.at, Vec::new(), None);
-    // Take the reason from just before the next scene, when the requests in flight have arrived.
+    // Take the wait's reason from just before the next scene, when the requests in flight have arrived.
     let settled = context
         .next
         .map_or(now, |next| next.since(Millis(1)).max(now));

@@ -17,10 +17,10 @@ use super::context::SceneContext;
 use super::{clients, outages, partition};
 use crate::steps::labels::{duration, keep_durations_whole};
 
-/// The most effects that are listed under one title.
+/// The most effects that are listed under a scene's title.
 const MAX_PHRASES: usize = 3;
 
-/// Describes the effects of a whole scene in one line. May be empty.
+/// Describes a scene's effects, such as an election or a truncation, in one line. Empty if it has none.
 pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
     join_phrases(
@@ -29,7 +29,8 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
     )
 }
 
-/// Describes the effects shown in one row. It omits an ISR change if the row has a separate line for the ISR.
+/// Describes the effects listed under one row's title. If the row shows the ISR on its own line, this omits the ISR's
+/// members but names the followers that rejoined.
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all = Vec::from_iter(
@@ -91,7 +92,7 @@ fn consequence_phrases(
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
-    // Mention a write to the old leader only if the send finally fails, because a retry usually finds the new one.
+    // Mention a write to a former leader only if the send finally fails, because a retry usually reaches the new leader.
     let has_failure = events.iter().any(|e| {
         matches!(
             e.kind,
@@ -116,7 +117,8 @@ fn consequence_phrases(
     phrases
 }
 
-/// Explains a `then` step that was delayed by at least [`LONG_PAUSE`] because the script waited for a send's result.
+/// If the scene opens with a `then` step that waited at least [`LONG_PAUSE`] for an earlier send's result, explains the
+/// delay.
 fn describe_script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let (run, Opening::Step(step)) = (context.run(), scene.opening) else {
         return None;
@@ -155,7 +157,7 @@ fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String>
         .map(without_full_stop)
 }
 
-/// Describes how a step on a voter or a zone affected the controller, such as a failover or a lost quorum.
+/// Describes how a script step on a quorum voter or a zone affected the controller, such as a failover or a lost quorum.
 fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.quorum_steps.iter();
     let actions = Vec::from_iter(steps.map(|step| &run.scenario.steps[*step as usize].action));
@@ -210,7 +212,7 @@ fn without_full_stop(sentence: String) -> String {
     sentence.trim_end_matches(['.', '。']).to_owned()
 }
 
-/// The phrases for the scene's last change of leader, and for its net change of the ISR.
+/// Returns two phrases: one for the scene's last change of leader, and one for its net change of the ISR.
 fn describe_partition_changes(
     text: &Text,
     run: &Run,
@@ -294,7 +296,8 @@ fn describe_truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = S
     to_hw.into_iter().chain(to_leader)
 }
 
-/// Explains a refused append. A "not leader" error is mentioned only if a send finally failed (`has_failure`).
+/// Explains a refused append, or returns `None` for any other event. A "not leader" error is explained only if a send
+/// finally failed (`has_failure`).
 fn describe_rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;
@@ -313,7 +316,7 @@ fn describe_rejection(text: &Text, event: &Event, has_failure: bool) -> Option<S
     }
 }
 
-/// Describes a less common event, such as a refused registration. Most of them reuse their playback caption.
+/// Describes an uncommon event, such as a refused registration or a broker's exit. Returns `None` for other events.
 fn describe_uncommon_event(text: &Text, run: &Run, event: &Event) -> Option<String> {
     match event.kind {
         EventKind::RegistrationRefused { broker, .. } => {

@@ -1,4 +1,4 @@
-//! The part of a run from which one row's cells are built.
+//! The events and cluster state from which one Story row's cells are built.
 
 use std::ops::Range;
 
@@ -16,24 +16,25 @@ use crate::timeline::{Lane, Mark, SpanKind, Timeline};
 pub struct SceneContext<'a> {
     pub text: &'a Text,
     pub input: &'a StorySource<'a>,
-    /// The ids of the scene's events, up to `end`.
+    /// The ids of the scene's events, up to the instant [`SceneContext::end`].
     pub events: Range<u32>,
     pub start: Millis,
     pub end: Instant,
     /// The time at which the next scene opens, or `None` if the story shows no later scene.
     pub next: Option<Millis>,
-    /// The period that the row covers: from the start of its scene to the start of the next, or else through `limit`.
+    /// The period that the row covers: from the start of its scene to the start of the next, or for the last row to the
+    /// last time that the story shows.
     pub times: Range<Millis>,
     /// The last time that the story shows.
     pub limit: Millis,
     /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
-    /// Each truncation to a follower's own HW that leads to a loss, as `(broker, time)`.
+    /// `(broker, time)` for each truncation of a follower to its own HW that contributes to a loss.
     pub stale_hw_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
-    /// The faults, roles and ISR at `end`.
+    /// The faults, roles and ISR at the end of the scene.
     pub status: &'a ClusterStatus,
-    /// The figure's visible parts, which select the optional details.
+    /// The figure parts to draw, which select the optional details: HW lag, causes and offsets.
     pub parts: Parts,
     /// Whether records from before the first step are named with their leader epochs.
     pub shows_epochs: bool,
@@ -56,8 +57,8 @@ impl<'a> SceneContext<'a> {
         &self.run().events[self.events.start as usize..self.events.end as usize]
     }
 
-    /// Whether the row shows each broker's LEO, HW and role, and any ISR change. These are shown only if the HW lag is
-    /// hidden.
+    /// Whether the row shows each broker's LEO, HW and role, and any ISR change: offsets are enabled and HW lag bars
+    /// are hidden.
     pub fn shows_offsets(&self) -> bool {
         self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }

@@ -12,9 +12,10 @@ use super::context::SceneContext;
 use crate::marks::{RecordMark, committed_end, common_prefix_end};
 use crate::steps::labels::marker_name;
 
-/// The fewest consecutive entries in the same state that are drawn as one block, such as "m1–3".
+/// The fewest consecutive log entries in the same state that are drawn as one block, such as "m1–3". Entries named with
+/// their leader epoch merge from two on.
 const MIN_ENTRIES_PER_RANGE: u64 = 3;
-/// The most blocks drawn for one log. The earliest ones are replaced by "…".
+/// The most blocks drawn for one log, including the "…" that replaces the earliest ones of a longer log.
 const MAX_BLOCKS: usize = 6;
 
 /// Consecutive log entries in the same state, which can be drawn as one block.
@@ -22,7 +23,7 @@ const MAX_BLOCKS: usize = 6;
 struct EntryGroup {
     batch: Batch,
     mark: RecordMark,
-    /// The leader epoch, if it is part of the name.
+    /// The entries' leader epoch, if their block's name includes it.
     epoch: Option<LeaderEpoch>,
 }
 
@@ -166,7 +167,7 @@ fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
     Vec::new()
 }
 
-/// Whether the broker fetched a dropped batch again within the scene.
+/// Whether the broker's log holds a dropped batch again, judged by the batch's last offset.
 fn was_fetched_again(broker: &Broker, batch: &Batch) -> bool {
     let last = Offset(batch.end().0 - 1);
     broker

@@ -12,8 +12,8 @@ use super::context::SceneContext;
 use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
 
-/// Iterates over the long outages of `service` that overlap a row. If the rest of the run is hidden, it omits those
-/// that have not ended.
+/// Iterates over the long write or read outages (`service`) that overlap a row. If the rest of the run is hidden, omits
+/// outages that have not ended.
 pub fn overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,

@@ -23,8 +23,8 @@ pub fn opens_with_isr_shrink(run: &Run, scene: &Scene) -> bool {
     )
 }
 
-/// Returns a row's line for the ISR, such as "ISR {1, 2, 3} → {1, 2}", and updates `last`. The line is empty if the ISR
-/// equals `last` or the story shows no offsets.
+/// Returns a row's ISR line, such as "ISR {1, 2, 3} → {1, 2}", and stores the row's ISR in `last`. The line is empty if
+/// the ISR is unchanged or LEO and HW are not shown.
 pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
     let isr = &context.status.partition.isr;
     match last.replace(isr.clone()) {
@@ -65,8 +65,8 @@ pub fn heading_terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Ve
     terms
 }
 
-/// Names the followers that rejoined the ISR during a scene that a script step opened. Its title would not mention
-/// them.
+/// If a script step opened the scene, names the followers that rejoined the ISR before event id `until`. Such a scene's
+/// title does not mention them.
 pub fn describe_isr_rejoins(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
     let Opening::Step(_) = scene.opening else {
         return None;

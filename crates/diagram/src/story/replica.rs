@@ -112,7 +112,7 @@ fn longest_hw_lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagB
             Millis(u64::MAX) => say!(context.text, StoryHwBehind),
             time => say!(context.text, StoryHwLate, time = duration(time)),
         },
-        // 1 ms fills an eighth of the cell, and 30 s all of it.
+        // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills all of it.
         percent: (12 + longest.0.max(1).ilog2() * 6).min(100),
         matters,
     })

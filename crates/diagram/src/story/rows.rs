@@ -17,13 +17,13 @@ use crate::part::{FigurePart, Parts};
 use crate::steps::labels::duration;
 use crate::view::Panel;
 
-/// The row limit for one run. Rows are costly, because each replays the run to its scene. A longer story keeps its
-/// first and last scenes and those that cause its result.
+/// The most scenes of one run that get a row, because each row replays the run to its scene. A longer story keeps its
+/// first and last scenes and those that cause the run's result.
 const MAX_SCENES: usize = 60;
 
 impl Story {
-    /// Builds the story of one run, or of two compared runs. It shows the scenes that overlap `range`, and cuts the
-    /// last one at `until`.
+    /// Builds the story of one run, or of two compared runs. It shows the scenes that overlap `range`, and omits events
+    /// after `until`.
     pub fn new(
         sources: &[StorySource<'_>],
         range: Option<(Millis, Millis)>,
@@ -95,7 +95,7 @@ struct ShownRange<'a> {
     limit: Instant,
     /// Whether the rest of the run is hidden until the user answers a question about it.
     hides_future: bool,
-    /// The number of each scene up to the limit.
+    /// The displayed number of each scene that begins by [`ShownRange::limit`].
     numbers: &'a [usize],
 }
 
@@ -220,7 +220,7 @@ fn pause_label(text: &Text, scene: &Scene, index: usize) -> String {
     say!(text, TimelineLater, wait = duration(scene.pause))
 }
 
-/// Merges the rows of A and B by their numbers. A scene that looks the same in both appears once.
+/// Merges the rows of runs A and B by scene number. A scene that looks the same in both appears once.
 fn merge_runs(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
     let (mut a, mut b) = (a.into_iter().peekable(), b.into_iter().peekable());
     let mut rows = Vec::new();

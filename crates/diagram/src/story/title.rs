@@ -41,8 +41,8 @@ pub fn scene_title(
         Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
             let action = |step: u32| &run.scenario.steps[step as usize].action;
-            // Stopping a voter can add a generated step that stops the controller. Take the title from the step that
-            // the author wrote.
+            // Stopping a quorum voter can add a generated step that stops the controller. Take the title from the step
+            // that the script's author wrote.
             let is_written = |step: &u32| !scene.quorum_steps.contains(step);
             let first = scene
                 .steps
@@ -107,7 +107,8 @@ fn title_of_sends(
     })
 }
 
-/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2" if every step cuts a link of the same broker.
+/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2" if every step cuts a link between one broker and
+/// others.
 fn title_of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let link = |step: &u32| match run.scenario.steps[*step as usize].action {
         Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),
@@ -124,8 +125,8 @@ fn title_of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
-/// Returns a title such as "Brokers 2 and 3 restart" if [`broker_and_phrase_key`] covers every step and none was
-/// impossible. A step that stops or starts the controller, or heals all links, gets a fixed title instead.
+/// Returns a title such as "Brokers 2 and 3 restart" if each step acts on one broker and could be carried out. A step
+/// that stops or starts the controller, or heals all links, gets a fixed title instead.
 fn title_of_broker_steps(
     text: &Text,
     run: &Run,
@@ -161,6 +162,7 @@ fn title_of_broker_steps(
     ))
 }
 
+/// Returns the broker that an action applies to and the locale key of its title, or `None` if the action has no such title.
 fn broker_and_phrase_key(action: &Action) -> Option<(BrokerId, Key)> {
     Some(match *action {
         Action::Stop(broker) => (broker, Key::SceneStop),
@@ -188,8 +190,7 @@ fn broker_and_phrase_key(action: &Action) -> Option<(BrokerId, Key)> {
     })
 }
 
-/// Returns the fallback title, which describes one or two steps in full, or else the first step and the number of
-/// others.
+/// Returns a title that describes one or two steps in full. With more, it describes the first and counts the others.
 fn fallback_title(text: &Text, run: &Run, steps: &[u32]) -> String {
     let named = if steps.len() > 2 { 1 } else { 2 };
     let phrases = steps
@@ -239,7 +240,7 @@ fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
     }
 }
 
-/// The brokers whose sessions expired in the same millisecond as `event`.
+/// The brokers whose sessions expired at `event` or later in the same millisecond.
 fn brokers_expired_with(run: &Run, event: &Event) -> BrokerSet {
     let later = run.events[event.id.0 as usize..].iter();
     let same_time = later.take_while(|other| other.at == event.at);

@@ -9,10 +9,10 @@ use highwater_summary::{ClusterStatus, ReplicaRole};
 
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
-/// The number of states that a replica can be in at once. See [`current_span_kinds`].
+/// The number of intervals that can be open for one replica: role, controlled shutdown, fault, HW lag and LEO lag.
 const STATE_COUNT: usize = 5;
 
-/// A replica's log after the events so far.
+/// A replica's offsets and batches, updated as the run's events are applied in order.
 #[derive(Default)]
 struct ReplicaLog {
     id: BrokerId,

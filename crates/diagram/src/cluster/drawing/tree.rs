@@ -1,4 +1,4 @@
-//! Draws the cluster as a tree.
+//! Draws the cluster view's tree layout: the producer and the topic above the leader, and the followers below it.
 
 use std::fmt::Write;
 

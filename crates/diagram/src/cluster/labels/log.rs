@@ -20,7 +20,7 @@ pub struct CellLabel {
     /// The leader epoch of a single-offset cell, such as "e2". `None` if epochs are hidden or [not
     /// relevant](ClusterSnapshot::are_epochs_relevant).
     pub epoch: Option<String>,
-    /// The offsets and the epoch in words.
+    /// The cell's offsets in words, with its leader epoch unless epochs are hidden.
     pub tooltip: String,
     /// The cell's CSS classes.
     pub class: &'static str,
@@ -112,9 +112,9 @@ fn cell_name(cell: &Cell) -> String {
 pub struct OffsetMark {
     /// The label: "LSO", "HW" or "LEO".
     pub name: &'static str,
-    /// The value shown after the name.
+    /// The value of the LSO, HW or LEO, shown after its label.
     pub offset: Offset,
-    /// The id of its glossary entry, which is also the suffix of its CSS class.
+    /// The id of the glossary entry for the LSO, HW or LEO, which is also the suffix of the line's CSS class.
     pub term: &'static str,
     /// The number of log cells to the left of the line.
     pub column: usize,

@@ -16,7 +16,7 @@ use super::{Label, Tone, broker_set, isr, name, records};
 use crate::cluster::{ClusterSnapshot, Records, Replica, SendState, Sent, Zone};
 use crate::part::{FigurePart, Parts};
 
-/// The labels next to a node's name.
+/// The labels next to a node's name: a broker's roles, the controller's ISR and ELR, or the consumer's `read_committed`.
 pub fn role_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -91,7 +91,7 @@ fn voter_label(text: &Text, is_available: bool, is_active: bool) -> Label {
     label.term("controller")
 }
 
-/// Labels for a node's current state.
+/// Labels for a node's current state, such as a broker's faults, the producer's sends or the consumer's reads.
 pub fn status_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -207,7 +207,7 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
             .count();
         labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
     }
-    // A timer's label takes most of the line, so omit the election reason and the epoch while one is shown.
+    // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
     let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
     labels.push(elected_leader_label(text, snapshot, has_room).term("leader"));
     if parts.has(FigurePart::Epochs) && has_room {
@@ -306,7 +306,7 @@ fn broker_status_labels(
     labels
 }
 
-/// Labels for the ISR size that `acks=all` needs, and for the followers that it waits for.
+/// Labels for the ISR size that a write needs (only under `acks=all`), and for the followers that a write is waiting for.
 fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
     let needs = (snapshot.acks == Acks::All)
         .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
