@@ -1,5 +1,5 @@
-//! Checks one set of settings against each [`Failure`], then looks for the smallest change that helps. The list of
-//! failures is called the ladder, and the search for one failure is a rung.
+//! Checks one set of settings against each [`Failure`], then looks for the smallest change that prevents the first loss. This
+//! series of searches is called the ladder, and the search for one failure is a rung.
 
 use highwater_core::check::{Bounds, Property, Question};
 use highwater_core::kafka::rules::ControllerKind;
@@ -20,16 +20,16 @@ pub const BOUNDS: Bounds = Bounds {
     epochs: 6,
 };
 
-/// The ladder's results so far.
+/// The results so far of a [`Ladder`]: one search for each [`Failure`], and the suggested fix.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LadderReport {
-    /// The rungs, in the order of [`Failure::ALL`].
+    /// The search for each failure, in the order of [`Failure::ALL`].
     pub rungs: [SearchReport; Failure::ALL.len()],
     /// The smallest change of settings that prevents the loss in [`LadderReport::first_loss`].
     pub fix: Option<Query>,
-    /// Whether the search for a candidate change reached its limit. That change is not suggested, but it may help.
+    /// Whether the search for a candidate fix gave up at its limit. That candidate is not suggested, but it may help.
     pub fix_unfinished: bool,
-    /// Whether the producer uses acks=0. The rungs then ask about sent records instead of acknowledged ones.
+    /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of an acknowledged one.
     pub unacknowledged: bool,
     /// Whether the search used the KRaft controller in place of ZooKeeper, which it does not model.
     pub approximate: bool,
@@ -39,7 +39,7 @@ pub struct LadderReport {
 
 impl LadderReport {
     /// The progress or result of the search for `failure`.
-    pub fn rung(&self, failure: Failure) -> &SearchReport {
+    pub fn search_for(&self, failure: Failure) -> &SearchReport {
         &self.rungs[failure as usize]
     }
 
@@ -47,7 +47,7 @@ impl LadderReport {
     pub fn first_loss(&self) -> Option<Failure> {
         Failure::ALL
             .into_iter()
-            .find(|failure| self.rung(*failure).is_violated())
+            .find(|failure| self.search_for(*failure).is_violated())
     }
 }
 
@@ -56,7 +56,7 @@ pub struct Ladder {
     settings: Settings,
     max_states: u64,
     report: LadderReport,
-    /// The candidate fixes that are left to try, each with the settings that result from it.
+    /// The changes of settings that are left to try as fixes, each with the settings that result from it.
     candidates: std::vec::IntoIter<(Query, Settings)>,
     /// The changes that give the most durable plausible settings. See [`Ladder::with_most_durable`].
     most_durable_changes: Query,
@@ -75,8 +75,8 @@ struct Task {
 impl Task {
     /// The maximum counterexample length for this search. Only the confirmation of a loss by a single fault has one.
     ///
-    /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A
-    /// longer search would rarely matter: the rung is [`Outcome::DependsOn`] whether it gives up or proves them safe.
+    /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A longer
+    /// search would rarely matter: the result is [`Outcome::DependsOn`] whether it gives up or proves them safe.
     fn max_events(&self) -> Option<u32> {
         let TaskPurpose::Confirm(loss) = &self.purpose else {
             return None;
@@ -95,15 +95,15 @@ impl Task {
 #[derive(PartialEq)]
 enum TaskPurpose {
     /// Checks the user's settings.
-    Rung,
+    UserSettings,
     /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
     Confirm(SearchReport),
-    /// Checks whether this change prevents the first loss.
+    /// Checks whether this change of settings prevents [`LadderReport::first_loss`].
     Fix(Query),
 }
 
 impl Ladder {
-    /// Prepares the searches. `max_states` limits those with four or more replicas; smaller ones have no limit on states.
+    /// Prepares the searches. `max_states` applies only with four or more replicas; with fewer there is no limit on states.
     pub fn new(settings: Settings, max_states: u64) -> Ladder {
         let unacknowledged = settings.acks == Acks::None;
         let candidates = (fix::candidates(&settings).into_iter())
@@ -124,10 +124,10 @@ impl Ladder {
         }
     }
 
-    /// For settings that are partly unknown: treats the ladder's own as the least durable plausible values, and those
-    /// with `changes` applied as the most durable.
+    /// For settings that are partly unknown: treats those given to [`Ladder::new`] as the least durable plausible values, and
+    /// the same with `changes` applied as the most durable.
     ///
-    /// A rung then reports a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
+    /// A failure's result is then a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
     pub fn with_most_durable(self, changes: Query) -> Ladder {
         Ladder {
             most_durable_changes: changes,
@@ -135,15 +135,15 @@ impl Ladder {
         }
     }
 
-    /// Replaces the changes to try as fixes. Each comes with the settings that result from it.
-    pub(crate) fn with_candidates(self, candidates: Vec<(Query, Settings)>) -> Ladder {
+    /// Replaces the changes of settings to try as fixes. Each comes with the settings that result from it.
+    pub(crate) fn with_fix_candidates(self, candidates: Vec<(Query, Settings)>) -> Ladder {
         Ladder {
             candidates: candidates.into_iter(),
             ..self
         }
     }
 
-    /// Runs a ladder that has not been iterated yet to its end, reusing the search results in `shared`.
+    /// Runs all the searches, reusing the results in `shared`. The ladder must not have been iterated yet.
     pub fn finish(mut self, shared: &SharedSearches) -> LadderReport {
         while let Some(task) = self.next_task() {
             let search = || self.search(&task).last().unwrap_or_default();
@@ -157,7 +157,7 @@ impl Ladder {
                 .clone();
             // A counterexample from the cache has another ladder's broker ids, so this ladder repeats the search with
             // its own.
-            if !searched_here && task.purpose == TaskPurpose::Rung && result.is_violated() {
+            if !searched_here && task.purpose == TaskPurpose::UserSettings && result.is_violated() {
                 result = search();
             }
             self.record_result(task, result);
@@ -171,9 +171,9 @@ impl Ladder {
     fn next_task(&mut self) -> Option<Task> {
         let open = Failure::ALL
             .into_iter()
-            .find(|failure| self.report.rung(*failure).outcome.is_none());
+            .find(|failure| self.report.search_for(*failure).outcome.is_none());
         let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
-            (Some(failure), None) => (TaskPurpose::Rung, failure, self.settings.clone()),
+            (Some(failure), None) => (TaskPurpose::UserSettings, failure, self.settings.clone()),
             (Some(failure), Some(loss)) => {
                 let most_durable =
                     settings_with_change(&self.settings, &self.most_durable_changes)?;
@@ -203,10 +203,10 @@ impl Ladder {
                 .map(|(name, _)| name.to_owned()),
         );
         match task.purpose {
-            TaskPurpose::Rung if result.is_violated() && !unknown.is_empty() => {
+            TaskPurpose::UserSettings if result.is_violated() && !unknown.is_empty() => {
                 self.unconfirmed = Some(result)
             }
-            TaskPurpose::Rung => *rung = result,
+            TaskPurpose::UserSettings => *rung = result,
             TaskPurpose::Confirm(loss) if result.is_violated() => *rung = loss,
             TaskPurpose::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
             TaskPurpose::Fix(change) if result.outcome == Some(Outcome::Safe) => {
@@ -239,7 +239,7 @@ impl Ladder {
             ..Question::of(settings)
         };
         let search = Search::new(question, if is_large { self.max_states } else { u64::MAX });
-        if task.purpose == TaskPurpose::Rung {
+        if task.purpose == TaskPurpose::UserSettings {
             search
         } else {
             search.without_script().with_max_events(task.max_events())

@@ -12,8 +12,8 @@ use crate::query::Query;
 pub const RACKS: &str = "broker.rack";
 const ZONE_NAMES: [&str; 3] = ["a", "b", "c"];
 
-/// Returns a `broker.rack` value that spreads the replicas, then the other brokers, evenly over one to three zones. The
-/// earlier zones get the larger shares.
+/// Returns a `broker.rack` value that spreads the replicas, then the other brokers, evenly over `zones` zones (at most
+/// three). The earlier zones get the larger shares.
 fn spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
@@ -61,8 +61,8 @@ pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
 }
 
-/// The values of `broker.rack` that the form offers, each with its replicas per zone as a label, such as "2 + 1". The
-/// cluster's current value replaces the generated one with the same label.
+/// The values of `broker.rack` that the settings form offers, each with its replicas per zone as a label, such as "2 + 1". If
+/// every broker has a rack, the current value replaces the generated one with the same label.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
         let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
@@ -96,7 +96,7 @@ pub(crate) fn replicas_by_zone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     zones.filter_map(with_replicas).collect()
 }
 
-/// A value for `voters` that puts them on up to three brokers, in different zones where possible.
+/// A value for `voters` that makes up to three brokers the quorum's voters, in different zones where possible.
 pub fn voters_on_brokers(cluster: &Script) -> String {
     let placement = cluster.placement();
     let is_first_in_zone = |broker: BrokerId| {

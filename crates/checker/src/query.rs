@@ -49,7 +49,7 @@ impl Query {
             .map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
-    /// The parameters that are settings, without those of a custom search.
+    /// The parameters that are settings: all except `faults`, `records`, `epochs` and `property`.
     pub fn setting_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.pairs()
             .filter(|(name, _)| SEARCH_PARAMETERS.iter().all(|(other, _)| other != name))
@@ -125,7 +125,7 @@ impl Query {
         Ok(self.cluster()?.settings().clone())
     }
 
-    /// A script without steps that has the settings, the voters and the client.
+    /// Returns a script without steps that has the query's settings, voters and client library.
     pub fn cluster(&self) -> Result<Script, InvalidParameter> {
         let (cluster, error) = self.resolve();
         error.map_or(Ok(cluster), Err)
@@ -148,7 +148,7 @@ impl Query {
         })
     }
 
-    /// Returns a cluster with every valid setting, and the error of the first invalid one.
+    /// Returns a script without steps that has every valid setting, and the error of the first invalid one.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.apply_valid_settings();
         match error.as_ref().and_then(|_| self.with_implied_brokers()) {

@@ -8,8 +8,8 @@ use highwater_core::kafka::settings::{FetchMode, Settings};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, parse, print};
 use highwater_core::sim;
 
-/// Simplifies the script that replays a loss, and applies `settings`. Returns `None` if only the exact replay loses a
-/// record.
+/// Simplifies the script that replays a loss, and applies `settings`. Returns `None` if `replay` is invalid or does not
+/// script its fetches, or if no simplified script loses an acknowledged record.
 pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
@@ -41,7 +41,7 @@ enum RestartStrategy {
 
 fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrategy) -> Scenario {
     let mut postponed = Vec::new();
-    let mut retold = RetoldScript {
+    let mut retold = SimplifiedScript {
         scenario: Scenario {
             settings: Settings {
                 replicas: replay.settings.replicas.clone(),
@@ -49,7 +49,7 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
             },
             ..Scenario::default()
         },
-        ..RetoldScript::default()
+        ..SimplifiedScript::default()
     };
     let run = sim::run(replay);
     for (index, step) in replay.steps.iter().enumerate() {
@@ -114,15 +114,15 @@ fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
 
 /// The simplified script under construction, with the brokers that its steps so far have paused or crashed.
 #[derive(Default)]
-struct RetoldScript {
+struct SimplifiedScript {
     scenario: Scenario,
     paused: BrokerSet,
     down: BrokerSet,
-    /// Whether a record was sent after the followers were paused. Until then they are caught up, and stay in the ISR.
+    /// Whether a record was sent after the followers were paused. Until one is, they are caught up and stay in the ISR.
     is_behind: bool,
 }
 
-impl RetoldScript {
+impl SimplifiedScript {
     fn add_step(&mut self, when: When, action: Action) {
         self.scenario.steps.push(Step { when, action });
     }

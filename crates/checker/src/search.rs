@@ -6,7 +6,7 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
-/// The number of states that one call to `Search::next` expands.
+/// The number of states that one call to `Search::next` expands, unless the search has a depth limit.
 const STATES_PER_SLICE: u64 = 10_000;
 
 /// The result of a finished search.
@@ -25,10 +25,10 @@ pub enum Outcome {
     Unknown(u32),
     /// No record is ever acknowledged with these settings, so a property about acknowledged records holds trivially.
     NothingAcknowledged,
-    /// The checker cannot answer the question, for this reason.
+    /// The checker cannot search with these settings. The string is the reason.
     Unsupported(String),
-    /// The named settings are unknown. Their least durable plausible values lose a record, and no loss was found with the
-    /// most durable.
+    /// The result depends on the named settings, whose values are unknown. Their least durable plausible values lose a
+    /// record, and no loss was found with the most durable.
     DependsOn(Vec<String>),
 }
 
@@ -70,15 +70,15 @@ impl LossCondition {
 pub struct SearchReport {
     /// Distinct states found.
     pub states: u64,
-    /// The number of events in the sequences that are being explored.
+    /// The search depth so far: the number of events in the sequences that are being explored.
     pub depth: u32,
     /// States waiting to be expanded.
     pub queued: u64,
     /// The memory that the search uses, in bytes.
     pub bytes: u64,
-    /// The result. Only the last report has one.
+    /// The search's result. `None` until its last report.
     pub outcome: Option<Outcome>,
-    /// The condition on the followers in the shortest counterexample, if it has one.
+    /// The condition on the followers under which the shortest counterexample occurs. `None` if there is no such condition.
     pub condition: Option<LossCondition>,
 }
 

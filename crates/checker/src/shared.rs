@@ -9,7 +9,7 @@ use highwater_core::kafka::settings::Settings;
 use crate::failure::Failure;
 use crate::search::SearchReport;
 
-/// Identifies a search by its rung, its limit on events and its settings.
+/// Identifies a search by its failure, its limit on events and its settings.
 type SearchKey = (Failure, Option<u32>, Settings);
 /// The result of one search. It is empty while a thread is still searching.
 type Slot = Arc<OnceLock<SearchReport>>;

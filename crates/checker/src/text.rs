@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::ladder::{BOUNDS, LadderReport};
 use crate::search::{LossCondition, Outcome};
 
-/// The translated name of the failure that a rung checks.
+/// The translated name of a failure.
 pub fn failure(text: &Text, failure: Failure) -> String {
     match failure {
         Failure::OneCrash => say!(text, RungOneCrash),
@@ -17,7 +17,7 @@ pub fn failure(text: &Text, failure: Failure) -> String {
     }
 }
 
-/// The translated result of a rung. `outcome` is `None` while its search is running.
+/// The translated result of the search for one failure. `outcome` is `None` while the search is running.
 pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     match outcome {
         None => say!(text, LadderChecking),
@@ -33,9 +33,10 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     }
 }
 
-/// Describes the condition of a rung's shortest loss, such as "if both followers have already left the ISR".
+/// Describes when `failure` loses a record, such as "if both followers have already left the ISR". `None` if no loss was
+/// found, or if it needs no such condition.
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
-    let rung = report.rung(failure);
+    let rung = report.search_for(failure);
     Some(match rung.condition.filter(|_| rung.is_violated())? {
         LossCondition::NotFetched => say!(text, LossIfNotFetched),
         LossCondition::LeftIsr { count, followers } => match (count, followers) {
@@ -46,7 +47,7 @@ pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> O
     })
 }
 
-/// The ladder's summary: the first failure that loses a record and under what condition, or else the overall result.
+/// Summarizes the searches: the first failure that loses a record and under what condition, or else the overall result.
 pub fn headline(text: &Text, report: &LadderReport) -> String {
     let all = |outcome: Outcome| {
         report
@@ -78,8 +79,8 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
     text.sentences([answer].into_iter().chain(condition))
 }
 
-/// Describes the suggested change, or states that none helps. `None` unless the ladder has finished with a loss, or if
-/// the search for a fix was inconclusive.
+/// Describes the suggested change of settings, or states that none helps. `None` until the searches have finished with a
+/// loss, and also if the search for a fix was inconclusive.
 pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {
@@ -92,7 +93,8 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     })
 }
 
-/// States the limits of the ladder's answer, such as its bounds.
+/// States the limits of the searches: their bounds and whether KRaft replaced ZooKeeper. Under acks=0, states only that they
+/// are about sent records.
 pub fn caveats(text: &Text, report: &LadderReport) -> String {
     if report.unacknowledged {
         return say!(text, LadderSentRecords);

@@ -19,7 +19,7 @@ pub use advice::{Advice, AdviceGoal};
 pub use defaults::cluster;
 pub use effect::{RowChange, effects};
 pub use incident::Incident;
-pub use lagging::Lagging;
+pub use lagging::LaggingOutcome;
 pub use simulated::Simulated;
 
 use crate::ladder::{Ladder, LadderReport};
@@ -40,8 +40,8 @@ pub struct WhatIfRow {
     pub worst_reads: Option<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
     pub silent: Option<String>,
-    /// For a failure of a zone, the outcome if the followers in the other zones had left the ISR.
-    pub lagging: Option<Lagging>,
+    /// For a failure of a zone, the outcome if the followers in the other zones had already left the ISR.
+    pub lagging: Option<LaggingOutcome>,
 }
 
 impl WhatIfRow {
@@ -59,11 +59,12 @@ impl WhatIfRow {
             worst_writes,
             worst_reads,
             silent: silent.map(|(script, _)| script),
-            lagging: Lagging::new(incident, cluster),
+            lagging: LaggingOutcome::new(incident, cluster),
         })
     }
 
-    /// Returns `worst_writes` or `worst_reads`, depending on `part`. `None` for any other part.
+    /// Returns `worst_writes` for [`Part::Writes`] and `worst_reads` for [`Part::Reads`]. `None` means that `script` is the
+    /// worst run, or that `part` is neither.
     pub fn worst_script_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
@@ -73,14 +74,14 @@ impl WhatIfRow {
     }
 }
 
-/// The part of the table that has been computed so far.
+/// The rows, search results and advice of the What if table that have been computed so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfReport {
     /// The finished rows, in the order of [`Incident::ALL`].
     pub rows: Vec<WhatIfRow>,
     /// The results of the searches for a lost record.
     pub ladder: LadderReport,
-    /// The suggested changes: at most one against a loss, then at most one against an [`AdviceGoal::Outage`].
+    /// The suggested changes of settings: at most one for [`AdviceGoal::Loss`], then at most one for [`AdviceGoal::Outage`].
     pub advice: Vec<Advice>,
     /// Whether this is the last report.
     pub done: bool,
@@ -103,14 +104,14 @@ impl WhatIf {
         let ladder = Ladder::new(cluster.settings().clone(), max_states);
         Ok(WhatIf {
             incidents: Incident::possible_in(&cluster).into_iter(),
-            ladder: ladder.with_candidates(advice::loss_candidates(&query, &cluster)),
+            ladder: ladder.with_fix_candidates(advice::loss_fix_candidates(&query, &cluster)),
             report: WhatIfReport::default(),
             cluster,
             query,
         })
     }
 
-    /// Stores the ladder's new results, and simplifies the script of each new counterexample.
+    /// Stores the results of the searches so far, and simplifies the script of each new counterexample where possible.
     fn store_ladder_report(&mut self, mut ladder: LadderReport) {
         for (new, old) in ladder.rungs.iter_mut().zip(&self.report.ladder.rungs) {
             if old.outcome.is_some() {

@@ -22,7 +22,7 @@ fn climb(settings: &str) -> LadderReport {
 
 /// One character per rung: `.` safe, `x` a loss that its script reproduces, `?` anything else.
 fn rungs(report: &LadderReport) -> String {
-    let mark = |failure| match &report.rung(failure).outcome {
+    let mark = |failure| match &report.search_for(failure).outcome {
         Some(Outcome::Safe) => '.',
         Some(Outcome::Violated {
             script: Some(script),
@@ -186,7 +186,7 @@ fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
         .expect("a report");
     assert_eq!(rungs(&report), "...?x");
     assert_eq!(
-        report.rung(Failure::PowerLoss).outcome,
+        report.search_for(Failure::PowerLoss).outcome,
         Some(Outcome::DependsOn(vec!["eligible.leader.replicas".into()]))
     );
 }

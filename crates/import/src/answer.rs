@@ -13,7 +13,7 @@ use crate::quorum::Majority;
 pub enum ImportAnswer {
     /// There is a risk under every plausible value of the unknown settings.
     Risk,
-    /// The input does not show enough to decide.
+    /// The input does not show enough to decide between "safe" and "at risk".
     Unknown,
     /// The input is complete, and no plausible value gives a risk.
     Safe,
@@ -21,8 +21,8 @@ pub enum ImportAnswer {
 
 /// The event after which the controller quorum loses, or may lose, its majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Trigger {
-    /// No event: the quorum is in this state already.
+pub enum QuorumTrigger {
+    /// No event: the majority is lost or in doubt already.
     Now,
     /// The shutdown of the nodes that the user selected.
     Stop,
@@ -35,8 +35,8 @@ pub enum Trigger {
 pub enum Reason {
     /// The shutdown makes this many partitions go offline, fall below min ISR or lose records.
     StopHarms(usize),
-    /// After this event, the controller quorum has lost or may have lost its majority.
-    Quorum(Trigger, Majority),
+    /// The event after which the controller quorum loses or may lose its majority, and the state of that majority.
+    Quorum(QuorumTrigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
     /// This many topics, of which the input has only settings, would not survive the loss of one broker.

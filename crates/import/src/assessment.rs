@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::answer::{Assessment, ImportAnswer, Reason, Trigger};
+use crate::answer::{Assessment, ImportAnswer, Reason, QuorumTrigger};
 
 use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described_partitions};
 use crate::impacts::impacts;
@@ -21,13 +21,13 @@ impl Assessment {
         }
     }
 
-    /// Adds the problems that the cluster has now. Callers add them first, so that they precede the effects of a
-    /// failure.
+    /// Adds a reason for each problem that the cluster has now. Callers add these first, so that they precede the effects of
+    /// a failure.
     fn add_current_problems(&mut self, report: &ImportReport) {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
-        self.add_quorum_reason(Trigger::Now, report.cluster.quorum.majority_without(&[]));
+        self.add_quorum_reason(QuorumTrigger::Now, report.cluster.quorum.majority_without(&[]));
         for status in [Status::Offline, Status::BelowMinIsr] {
             self.add_partitions_with_status(report, status);
         }
@@ -62,7 +62,7 @@ impl Assessment {
         self.add(Reason::NotSimulated(partition.name(), in_sync.count()));
     }
 
-    fn add_quorum_reason(&mut self, trigger: Trigger, majority: Majority) {
+    fn add_quorum_reason(&mut self, trigger: QuorumTrigger, majority: Majority) {
         match majority {
             Majority::Lost | Majority::InDoubt => self.add(Reason::Quorum(trigger, majority)),
             Majority::Uncounted => self.add_unknown_settings([VOTERS]),
@@ -74,7 +74,7 @@ impl Assessment {
     fn add_quorum_reason_if_worse(
         &mut self,
         report: &ImportReport,
-        trigger: Trigger,
+        trigger: QuorumTrigger,
         majority: Majority,
     ) {
         if majority < report.cluster.quorum.majority_without(&[]) {
@@ -108,8 +108,8 @@ fn no_partitions_reason(report: &ImportReport) -> Reason {
     }
 }
 
-/// The result of stopping several brokers together.
-pub struct PlannedStop {
+/// The simulated result of shutting down some brokers or zones together.
+pub struct PlannedShutdown {
     /// The zones that the user asked to stop.
     pub zones: Vec<String>,
     /// The brokers to stop, including every node of `zones`.
@@ -121,19 +121,19 @@ pub struct PlannedStop {
 }
 
 /// Answers "can these zones and brokers be stopped now?".
-pub fn stop_zones(report: &ImportReport, zones: &[String], brokers: &[u32]) -> PlannedStop {
+pub fn assess_zone_shutdown(report: &ImportReport, zones: &[String], brokers: &[u32]) -> PlannedShutdown {
     let (racks, without_rack) = (&report.cluster.racks, &report.cluster.without_rack);
     let in_zones = racks.iter().filter(|(_, rack)| zones.contains(rack));
     let others = in_zones
         .map(|(id, _)| id)
         .filter(|id| !brokers.contains(id));
     let nodes = Vec::from_iter(brokers.iter().chain(others).copied());
-    let mut stop = stop_together(report, &nodes);
+    let mut stop = assess_shutdown(report, &nodes);
     stop.zones = zones.to_vec();
     if zones.is_empty() || stop.assessment.answer() != ImportAnswer::Safe {
         return stop;
     }
-    let worst = || stop_together(report, &[&nodes[..], without_rack].concat());
+    let worst = || assess_shutdown(report, &[&nodes[..], without_rack].concat());
     if !without_rack.is_empty() && worst().assessment.answer() != ImportAnswer::Safe {
         stop.assessment
             .add(Reason::UnknownRacks(without_rack.clone()));
@@ -145,7 +145,7 @@ pub fn stop_zones(report: &ImportReport, zones: &[String], brokers: &[u32]) -> P
 }
 
 /// Answers "can these brokers be stopped now?".
-pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
+pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdown {
     let mut simulator = Simulator::new(&report.profiles);
 
     let mut sorted = brokers.to_vec();
@@ -167,7 +167,7 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
         Reason::StopHarms,
     );
     let majority = report.cluster.quorum.majority_without(brokers);
-    assessment.add_quorum_reason_if_worse(report, Trigger::Stop, majority);
+    assessment.add_quorum_reason_if_worse(report, QuorumTrigger::Stop, majority);
     // The results are discarded. The calls only record which unknown settings decide whether a partition is already
     // unavailable.
     for (_, finding) in described_partitions(&report.findings) {
@@ -206,7 +206,7 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
     {
         assessment.add_not_simulated(&report.findings[impact.partitions[0]], brokers);
     }
-    PlannedStop {
+    PlannedShutdown {
         zones: Vec::new(),
         brokers: brokers.to_vec(),
         impacts,
@@ -230,7 +230,7 @@ pub(crate) fn assess_one_failure(
         None if problems(report).any(|problem| matches!(problem, Problem::FragileQuorum(_))) => {}
         None => assessment.add_quorum_reason_if_worse(
             report,
-            Trigger::Failure,
+            QuorumTrigger::Failure,
             quorum.majority_after_one_failure(),
         ),
     }

@@ -33,11 +33,11 @@ pub struct Config {
     topics: BTreeMap<String, Vec<usize>>,
     /// For each min ISR row on which brokers disagree, the lowest value, by the row's index.
     lowest_min_isr: BTreeMap<usize, u32>,
-    /// The indexes of the rows whose values come only from unknown software.
+    /// The indexes in `rows` of the settings whose values come only from unknown software.
     unverified: BTreeSet<usize>,
     /// The oldest Kafka release that fits the input. `None` if the input or the user states the release.
     pub oldest_release: Option<Version>,
-    /// The settings that can change the answer, but whose value in the input could not be read.
+    /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
     pub unread: Vec<String>,
 }
 
@@ -225,7 +225,7 @@ impl Config {
             .is_some_and(|row| row.origin == Origin::Unknown)
     }
 
-    /// Whether the input has a value for this setting that could not be read.
+    /// Whether this setting can change the answer, has an unreadable value in the input, and was not set by the user.
     fn is_unread(&self, name: &str) -> bool {
         self.unread.iter().any(|other| other == name)
     }

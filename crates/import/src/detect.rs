@@ -1,5 +1,5 @@
-//! Distinguishes Kafka's output and configs from scenario scripts. It calls none of the readers, so that they are not
-//! linked into the lab.
+//! Distinguishes Kafka's output and configs from scenario scripts. It calls none of the parsers in `read`, so that they are
+//! not linked into the lab.
 
 use highwater_core::scenario::{normalize, parse};
 

@@ -20,7 +20,7 @@ pub struct Entry {
 pub enum Scope {
     /// The value is inferred from the input's format or content, not stated in it.
     Inferred,
-    /// The default of a managed cluster, whose settings may be in another file.
+    /// The default of a managed service such as MSK. The cluster's own settings may be in another file.
     ServiceDefault,
     /// The default of the image, chart, library or framework that a section configures.
     SoftwareDefault,
@@ -50,7 +50,7 @@ pub struct Layer {
     pub spring_rank: Option<u8>,
     /// Whether a broker would ignore the key as written.
     pub is_ignored_by_broker: bool,
-    /// Whether no known software reads the key, so that it may have no effect.
+    /// Whether the key is not known to be read by any software, so that it may have no effect.
     pub is_unverified: bool,
     /// Whether the software's default differs between versions. The value is then the least safe of those defaults.
     pub is_uncertain: bool,

@@ -73,7 +73,7 @@ pub struct PartitionHealth {
     pub partition: Partition,
     /// The line that describes the partition. `None` for an [example](PartitionHealth::is_example).
     pub at: Option<Location>,
-    /// The index of the partition's settings in [`crate::ImportReport::profiles`].
+    /// The index in [`crate::ImportReport::profiles`] of the partition's settings.
     pub profile: usize,
     /// The partition's health now.
     pub status: Status,

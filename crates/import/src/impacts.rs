@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
-use crate::partition::ReplicaState;
+use crate::partition::ReplicaRole;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
 
@@ -20,7 +20,7 @@ pub fn impacts<'a>(
         let brokers = Vec::from_iter(replicas.filter(|id| brokers.binary_search(id).is_ok()));
         let shrinks_isr = brokers
             .iter()
-            .any(|broker| finding.partition.role(*broker) <= ReplicaState::InSync);
+            .any(|broker| finding.partition.role(*broker) <= ReplicaRole::InSync);
         // A partition that is already offline counts as unchanged by the outage.
         let effect = match finding.status {
             Status::Offline => OutageEffect::Unchanged,

@@ -38,9 +38,9 @@ pub const SHARE_TOPIC: &str = "__share_group_state";
 #[derive(Clone, Copy)]
 pub struct InternalTopic {
     pub name: &'static str,
-    /// The setting for its replication factor, which defaults to 3.
+    /// The name of the setting for the topic's replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The setting for its min ISR. It defaults to 2, unless it is `min.insync.replicas` itself.
+    /// The name of the setting for the topic's min ISR. Its value defaults to 2, unless it is `min.insync.replicas` itself.
     pub min_isr: &'static str,
 }
 
@@ -231,7 +231,7 @@ pub fn affects_answer(name: &str) -> bool {
         )
 }
 
-/// A client's default `acks`, and each other default in which it differs from the Java client.
+/// A client library's default `acks`, and each other default in which it differs from the Java client.
 pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();
@@ -269,7 +269,8 @@ pub fn canonical_value(name: &str, value: &str) -> String {
     }
 }
 
-/// Caps a timeout at the model's limit. Kafka accepts longer ones, and `Integer.MAX_VALUE` is common.
+/// Returns `value`, capped at the simulator's limit if it is a timeout. Kafka accepts longer ones, and `Integer.MAX_VALUE` is
+/// common.
 pub fn model_value(name: &str, value: &str) -> String {
     match value.parse::<u64>() {
         Ok(millis) if name.ends_with(".ms") => millis.min(LONGEST.0).to_string(),

@@ -36,8 +36,8 @@ mod summary;
 pub mod text;
 mod zone;
 
-pub use answer::{Assessment, ImportAnswer, Reason, Trigger};
-pub use assessment::{PlannedStop, stop_together, stop_zones};
+pub use answer::{Assessment, ImportAnswer, Reason, QuorumTrigger};
+pub use assessment::{PlannedShutdown, assess_shutdown, assess_zone_shutdown};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
 pub use finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
@@ -53,7 +53,7 @@ pub use scenario::Outage;
 pub use setting::{Edit, Origin, SettingRow, Target};
 pub use source::{ImportError, MAX_BYTES, Source};
 pub use summary::{CommonCause, ImportSummary};
-pub use zone::Zone;
+pub use zone::ZoneLoss;
 
 /// Reads the sources as one cluster, applies the edits and simulates failures. Edits must pass [`Edit::validate`].
 pub fn import(sources: &[Source], edits: &[Edit]) -> Result<ImportReport, ImportError> {

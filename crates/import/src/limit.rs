@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A quantity that is limited in the input.
+/// A measure of the input's size that has a maximum. See [`InputLimit::max`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InputLimit {
     /// Lines of one source that are not blank.

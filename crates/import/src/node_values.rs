@@ -9,7 +9,7 @@ const MAX_NAME_BYTES: usize = 100;
 
 #[derive(Default)]
 pub struct NodeValues {
-    /// The values that a running cluster reports. `None` for a node without one, or with several.
+    /// Each node's value as a running cluster reports it. `None` for a node without a value, or with conflicting ones.
     listed: BTreeMap<u32, Option<String>>,
     /// The node ids and the values that each section of a config file states, in input order.
     configured: BTreeMap<Section, (Vec<u32>, Vec<Option<String>>)>,
@@ -24,7 +24,7 @@ impl NodeValues {
         self.listed.len()
     }
 
-    pub fn add_id(&mut self, section: Section, node: u32) {
+    pub fn add_node_id(&mut self, section: Section, node: u32) {
         let (nodes, _) = self.configured.entry(section).or_default();
         // A file may have both `broker.id` and `node.id`.
         if nodes.last() != Some(&node) {
@@ -37,7 +37,7 @@ impl NodeValues {
         values.push(literal_name(value));
     }
 
-    /// Each node that was seen, with its value. A running cluster overrides a file.
+    /// Returns each node's value, or `None` if it is missing or conflicting. Tool output overrides a config file.
     pub fn resolve(self) -> BTreeMap<u32, Option<String>> {
         let mut all = BTreeMap::new();
         for (nodes, mut values) in self.configured.into_values() {

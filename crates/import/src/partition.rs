@@ -31,7 +31,7 @@ pub struct Partition {
 
 /// A replica's role in its partition. Partitions with the same roles and settings share one simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReplicaState {
+pub(crate) enum ReplicaRole {
     Leader,
     InSync,
     Eligible,
@@ -61,15 +61,15 @@ impl Partition {
         format!("{topic}-{}", self.number)
     }
 
-    pub(crate) fn role(&self, broker: u32) -> ReplicaState {
+    pub(crate) fn role(&self, broker: u32) -> ReplicaRole {
         if self.leader == Some(broker) {
-            ReplicaState::Leader
+            ReplicaRole::Leader
         } else if self.isr.contains(&broker) {
-            ReplicaState::InSync
+            ReplicaRole::InSync
         } else if self.elr.contains(&broker) {
-            ReplicaState::Eligible
+            ReplicaRole::Eligible
         } else {
-            ReplicaState::Lagging
+            ReplicaRole::Lagging
         }
     }
 

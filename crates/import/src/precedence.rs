@@ -15,7 +15,7 @@ use crate::reading::Reading;
 pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
-    /// Whether known software reads any of the values.
+    /// Whether known software reads at least one of the setting's values in force.
     pub is_verified: bool,
 }
 

@@ -7,13 +7,13 @@ use crate::keys::{ACKS, MIN_ISR};
 /// A way of configuring known software whose effect is not known, so that the settings in it may not apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UncertainConfig {
-    /// Settings as a string, a list or a map, where the software expects another of these.
+    /// The settings are given as a string, a list or a map, but the software expects another of these types.
     WrongType,
     /// A key is repeated or replaces another, so the settings under one of them may be dropped.
     CompetingKeys,
-    /// A Helm value that may be newer than the chart, judging by the Kafka release of the image.
+    /// A Helm value that the chart may be too old to read, judging by the Kafka release of the image.
     NewerKey,
-    /// A resource whose status shows that it has not been applied.
+    /// A Kubernetes resource whose status shows that it has not been applied.
     NotReady,
     /// An MSK configuration that no cluster in the input uses, or a cluster without one while another cluster has one.
     Unattached,
@@ -44,7 +44,7 @@ pub enum Problem {
     ProducerWithoutAcks,
     /// Kafka or its container image ignores a key that resembles this setting.
     IgnoredKey(String),
-    /// The brokers state this setting and a dedicated controller does not.
+    /// The brokers' config states this setting, and a dedicated controller's config does not.
     ControllerOmits(String),
     /// This setting has another value on an earlier line of the same file.
     Conflict(String),
@@ -54,7 +54,7 @@ pub enum Problem {
     IdempotenceNeedsAcksAll,
     /// A partition lacks this field, or its value is invalid.
     InvalidField(String),
-    /// Kafka does not allow a topic's name, which may have been masked.
+    /// A topic's name is not valid in Kafka, perhaps because the user masked it.
     InvalidTopicName,
     /// The line seems to describe a partition, in an unsupported format.
     UnreadPartition,
@@ -90,7 +90,7 @@ pub enum Problem {
     TooFewBrokers(usize, usize),
     /// An internal topic, the number of brokers, and the topic's replication factor, which exceeds it.
     TooFewForInternal(String, usize, usize),
-    /// A Compose file has one broker, but a topic needs this many. The others are assumed to run on other hosts.
+    /// A Compose file has one broker, but a topic needs this many brokers. The others are assumed to run on other hosts.
     OtherBrokersAssumed(usize),
     /// A topic of a component such as Connect has one replica. The string is its key's prefix, such as
     /// `config.storage`.

@@ -86,8 +86,8 @@ impl Profile {
         self.unknown.iter().any(|(other, _)| other == name)
     }
 
-    /// The input of the checker's failure ladder: the least durable plausible settings, and the changes that give the
-    /// most durable ones.
+    /// The input for [`highwater_checker::Ladder`]: the least durable plausible settings, and the changes that give the most
+    /// durable ones.
     ///
     /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
     pub fn ladder(&self) -> Option<(Query, Query)> {

@@ -12,7 +12,7 @@ use crate::node_values::NodeValues;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// The smallest quorum that can lose a voter.
+/// The fewest voters with which a quorum keeps its majority after losing one.
 pub const MIN_VOTERS: usize = 3;
 
 /// Whether more than half of the voters are running. Ordered worst first.
@@ -33,24 +33,24 @@ pub enum Majority {
 pub struct QuorumReading {
     /// Whether the input has the output of `kafka-metadata-quorum.sh`.
     pub is_described: bool,
-    /// The voters that `--replication` shows as behind.
+    /// The voters that `kafka-metadata-quorum.sh describe --replication` shows as behind.
     pub lagging: BTreeSet<u32>,
     pub fenced: BTreeSet<u32>,
-    /// The quorum's leader in each `--status` output that reports a lagging follower. `None` if the output does not
-    /// name it.
+    /// The quorum's leader in each `kafka-metadata-quorum.sh describe --status` output that reports a lagging follower.
+    /// `None` if the output does not name the leader.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
     /// The line and the number of addresses of the longest `controller.quorum.bootstrap.servers`. The number is 0 if the
     /// value is a variable.
     pub bootstrap: Option<(Location, usize)>,
     /// The `process.roles` of each node.
     pub roles: NodeValues,
-    /// Whether a node is both broker and controller.
+    /// Whether any node is both broker and controller.
     pub has_combined_nodes: bool,
     /// Whether a dynamic quorum may have fewer than [`MIN_VOTERS`].
     pub may_be_small: bool,
 }
 
-/// The voters and their state.
+/// The controller quorum's voters and their state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quorum {
     /// The voters' node ids. Empty if the input does not name them.

@@ -19,7 +19,8 @@ use crate::software::Software;
 
 /// The most warnings of one kind that are kept. More would tell the user nothing new.
 const MAX_WARNINGS: usize = 1_000;
-/// Text counts as one extra value per this many bytes, because every reference to it reads it again.
+/// For [`InputLimit::Values`], a string counts as one extra value per this many bytes, because every reference to it reads it
+/// again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
 /// A supported format.
@@ -44,7 +45,7 @@ pub enum Format {
     IsrLog,
     /// Terraform.
     Terraform,
-    /// `kafka-cluster.sh list-endpoints` or `kafka-broker-api-versions.sh`.
+    /// A list of nodes from `kafka-cluster.sh list-endpoints` or `kafka-broker-api-versions.sh`.
     Nodes,
 }
 
@@ -92,7 +93,7 @@ impl DeploymentId {
 /// A cluster or a configuration of Amazon MSK.
 pub struct MskResource {
     pub at: Location,
-    /// The section that has its settings or defaults.
+    /// The section of the input that has the resource's settings or defaults.
     pub section: Section,
     /// For a configuration, its name. For a cluster, the name of the configuration that it uses, or `None` if it uses
     /// none. Empty if the name is unknown.
@@ -162,7 +163,7 @@ pub struct Reading {
     pub controller_omissions: BTreeMap<&'static str, Location>,
     /// Keys that resemble a broker setting. A broker would ignore them, but another program may read them.
     pub lookalike_keys: Vec<(Section, Location, &'static str)>,
-    /// The name of each known software in the input, with its [`Software::source`].
+    /// The name of each known piece of software in the input, with its [`Software::source`].
     pub software: BTreeMap<&'static str, &'static str>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
     pub unknown_software: Option<Location>,
@@ -172,7 +173,7 @@ pub struct Reading {
     pub msk_configurations: Vec<MskResource>,
     /// The named volumes of the current Compose file that start empty, and so cannot hold a config file.
     pub empty_volumes: BTreeSet<String>,
-    /// Where a container mounts a `server.properties`.
+    /// The line on which a container mounts a `server.properties`.
     pub mounted_config: Option<Location>,
     /// The first StatefulSet without a known image. It may be the program that reads a `server.properties` in the
     /// input.
@@ -210,12 +211,12 @@ pub struct Reading {
     pub reports_elr: bool,
     /// The first limit that was exceeded. Nothing more is stored after that.
     pub exceeded: Option<InputLimit>,
-    /// The number of values parsed so far, for [`InputLimit::Values`].
+    /// The number of YAML and JSON values parsed so far, for [`InputLimit::Values`].
     pub values: usize,
     /// The number of replicas of all partitions so far.
     replica_count: usize,
     last_section: Section,
-    /// The implied settings that were recorded, each with the index of its source.
+    /// The settings that [`Reading::add_implied_setting`] has recorded, each with the index of its source.
     implied_settings: BTreeSet<(usize, Scope, &'static str, String)>,
     warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
@@ -260,7 +261,7 @@ impl Reading {
         self.add_unknown_software(at);
     }
 
-    /// The number of brokers in the smallest deployment that is a whole cluster.
+    /// The number of brokers in the smallest deployment, not counting those that [`DeploymentId::may_be_partial`].
     pub fn fewest_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
             let pools = pools.values().filter(|pool| pool.roles.is_broker);

@@ -12,7 +12,7 @@ use crate::profile::Profile;
 use crate::reading::Format;
 use crate::scenario::{self, Outage};
 use crate::setting::SettingRow;
-use crate::zone::Zone;
+use crate::zone::ZoneLoss;
 
 /// The evidence that an answer rests on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,7 +40,7 @@ pub struct BrokerReport {
 
 impl BrokerReport {
     /// Whether a controlled shutdown and a crash have the same effects.
-    pub fn stop_and_crash_agree(&self) -> bool {
+    pub fn is_shutdown_same_as_crash(&self) -> bool {
         self.stop == self.crash
     }
 }
@@ -74,7 +74,7 @@ pub struct ImportReport {
     pub unread_settings: Vec<String>,
     /// Whether the answer rests on a running cluster, on files or on both.
     pub basis: Basis,
-    /// The name of each known software in the input, and the code or documentation in which its behaviour was looked
+    /// The name of each known piece of software in the input, and the code or documentation in which its behaviour was looked
     /// up.
     pub software: Vec<(String, String)>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
@@ -84,7 +84,7 @@ pub struct ImportReport {
     /// The settings in use whose values come only from unknown software.
     pub unverified_settings: Vec<String>,
     /// The effect of losing each zone, worst first. Zones do not affect the assessment.
-    pub zones: Vec<Zone>,
+    pub zones: Vec<ZoneLoss>,
     /// Whether the cluster withstands the crash of any one node.
     pub assessment: Assessment,
 }

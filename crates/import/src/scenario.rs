@@ -7,7 +7,7 @@ use highwater_core::scenario::names::MAX_REPLICAS;
 use highwater_core::scenario::{Action, Produce, Scenario, Start, StartReplica, Step, When};
 use serde::{Deserialize, Serialize};
 
-use crate::partition::{Partition, ReplicaState};
+use crate::partition::{Partition, ReplicaRole};
 
 /// The tools do not print offsets, so the current epoch gets this many committed records.
 const RECORDS: u64 = 2;
@@ -60,7 +60,7 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
     let (epoch, epoch_start) = epochs.last().copied().unwrap_or_default();
     let replica = |&broker: &u32| {
         let role = partition.role(broker);
-        let records = if role == ReplicaState::Lagging {
+        let records = if role == ReplicaRole::Lagging {
             RECORDS - 1
         } else {
             RECORDS
@@ -69,7 +69,7 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
             .windows(2)
             .map(|pair| (LeaderEpoch(pair[0].0), pair[1].1 - pair[0].1));
         // In a partition without a leader, every electable replica must be down, or it would have been elected.
-        let may_lead = role != ReplicaState::Lagging
+        let may_lead = role != ReplicaRole::Lagging
             || settings.unclean_leader_election
             || partition.last_known_elr.contains(&broker);
         StartReplica {

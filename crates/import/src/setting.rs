@@ -11,7 +11,7 @@ use crate::location::Location;
 pub enum Target {
     /// The value for brokers and clients. Topics that set their own keep it.
     Cluster,
-    /// The override of every topic for which the input has this value.
+    /// Each topic's override of the setting, where the input gives that override this value.
     Topics(String),
     /// The cluster-wide value and every topic's override.
     Everywhere,
@@ -72,7 +72,7 @@ pub struct SettingRow {
     pub name: String,
     /// The value in force, as Kafka spells it.
     pub value: String,
-    /// The source of the value. If several topics share the row, it is that of the first.
+    /// The source of the value. If several topics share the row, it is the source of the first topic's value.
     pub origin: Origin,
     /// The target of an edit that changes this row.
     pub target: Target,

@@ -10,7 +10,7 @@ use highwater_core::sim::{self, verdict::Unavailable};
 
 use crate::finding::OutageEffect;
 use crate::keys::ACKS;
-use crate::partition::{Partition, ReplicaState};
+use crate::partition::{Partition, ReplicaRole};
 use crate::profile::Profile;
 use crate::scenario::{self, Outage};
 
@@ -28,7 +28,7 @@ struct OutageShape {
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct ReplicaShape {
-    role: ReplicaState,
+    role: ReplicaRole,
     offline: bool,
     last_known: bool,
     failing: bool,
@@ -39,7 +39,7 @@ pub struct Simulator<'a> {
     /// For each profile, the settings of each variant, if the model supports them.
     settings: Vec<Vec<Option<Settings>>>,
     effects: BTreeMap<OutageShape, Rc<[OutageEffect]>>,
-    /// Each profile whose variants gave different results, with the result of each variant.
+    /// The index of each profile whose [`Profile::variants`] gave different results, with the result of each variant.
     disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
 
@@ -57,7 +57,7 @@ impl<'a> Simulator<'a> {
         self.effects.values().map(|effects| effects.len()).sum()
     }
 
-    /// The effect of an outage of `brokers` on the partition, for each variant of its profile.
+    /// The effect of an outage of `brokers` on the partition, for each of the [`Profile::variants`] of its profile.
     pub fn run(
         &mut self,
         profile: usize,

@@ -19,29 +19,29 @@ pub struct Software {
     pub source: &'static str,
     /// The paths of the maps, lists and strings that hold settings under Kafka's own names.
     configs: PathPatterns,
-    /// The members of `configs` that are strings.
+    /// The paths in `configs` whose values are strings.
     texts: PathPatterns,
-    /// The members of `configs` that are lists of lines.
+    /// The paths in `configs` whose values are lists of lines.
     lists: PathPatterns,
     /// The software's own keys for broker and topic settings.
     keys: PathPatterns,
     /// The software's own keys for client settings.
     client_keys: PathPatterns,
-    /// The prefixes under which it passes settings to a Java client by their own names.
+    /// The prefixes under which the software passes settings to a Java client by Kafka's names.
     client_configs: PathPatterns,
-    /// The maps that define a topic.
+    /// The paths of the maps that define a topic.
     topics: PathPatterns,
-    /// The lists of environment variables that become broker settings.
+    /// The paths of the lists of environment variables that become broker settings.
     variables: PathPatterns,
-    /// The text between `KAFKA_` and the setting's name in those variables, such as `CFG_`.
+    /// The text between `KAFKA_` and the setting's name in an environment variable, such as `CFG_`.
     infix: &'static str,
-    /// The settings whose variables also work without `infix`.
+    /// The settings whose environment variables also work without `infix`.
     aliases: &'static [&'static str],
     /// Keys that look like settings and are known to have no effect.
     ignores: PathPatterns,
-    /// The defaults in which it differs from Kafka.
+    /// The software's defaults that differ from Kafka's, as names and values.
     pub defaults: &'static [(&'static str, &'static str)],
-    /// Whether Kafka's defaults apply to the remaining broker settings. Otherwise they are unknown.
+    /// Whether Kafka's defaults apply to the broker settings that are not in `defaults`. Otherwise those are unknown.
     pub has_kafka_defaults: bool,
     /// Words that identify the application's files, if its keys are not distinctive. One match is enough.
     markers: &'static [&'static str],
@@ -49,7 +49,7 @@ pub struct Software {
 
 /// The way in which a piece of software treats a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Usage {
+pub enum KeyUsage {
     Read,
     Ignored,
     Unknown,
@@ -63,7 +63,7 @@ pub enum ValueType {
     Map,
 }
 
-/// The empty base that the entries below extend.
+/// A `Software` with every field empty, for other definitions to extend.
 const EMPTY_BASE: Software = Software {
     name: "",
     source: "",
@@ -86,7 +86,7 @@ const EMPTY_BASE: Software = Software {
 const COMMAND_PATHS: PathPatterns = &["command", "entrypoint", "args"];
 
 /// The values in the `server.properties` that Kafka ships as a sample.
-const SAMPLE_DEFAULTS: &[(&str, &str)] = &[
+const SAMPLE_CONFIG_DEFAULTS: &[(&str, &str)] = &[
     (OFFSETS_FACTOR, "1"),
     (TRANSACTIONS_FACTOR, "1"),
     (TRANSACTIONS_MIN_ISR, "1"),
@@ -147,21 +147,21 @@ pub const CONFLUENT_IMAGE: Software = Software {
 pub const CONFLUENT_LOCAL_IMAGE: Software = Software {
     name: "confluentinc/confluent-local",
     source: "confluentinc/kafka-images: configureDefaults",
-    defaults: SAMPLE_DEFAULTS,
+    defaults: SAMPLE_CONFIG_DEFAULTS,
     ..IMAGE_BASE
 };
 
 pub const WURSTMEISTER_IMAGE: Software = Software {
     name: "wurstmeister/kafka",
     source: "wurstmeister/kafka-docker: start-kafka.sh",
-    defaults: SAMPLE_DEFAULTS,
+    defaults: SAMPLE_CONFIG_DEFAULTS,
     ..IMAGE_BASE
 };
 
 pub const DEBEZIUM_IMAGE: Software = Software {
     name: "debezium/kafka",
     source: "debezium/container-images: docker-entrypoint.sh",
-    defaults: SAMPLE_DEFAULTS,
+    defaults: SAMPLE_CONFIG_DEFAULTS,
     ..IMAGE_BASE
 };
 
@@ -176,7 +176,7 @@ pub const BITNAMI_IMAGE_3: Software = Software {
         TRANSACTIONS_MIN_ISR,
         VOTERS,
     ],
-    defaults: SAMPLE_DEFAULTS,
+    defaults: SAMPLE_CONFIG_DEFAULTS,
     ..IMAGE_BASE
 };
 
@@ -191,7 +191,7 @@ pub const BITNAMI_IMAGE_4: Software = Software {
     ..BITNAMI_IMAGE_3
 };
 
-/// Only these images turn `CONNECT_*` variables into a worker's settings.
+/// Confluent's and Debezium's Connect images, the only ones that turn `CONNECT_*` variables into a worker's settings.
 pub const CONNECT_IMAGE: Software = Software {
     name: "Confluent's and Debezium's Connect images",
     source: "confluentinc/kafka-images; debezium/container-images: docker-entrypoint.sh",
@@ -241,7 +241,7 @@ pub const STRIMZI_BRIDGE: Software = Software {
     ..EMPTY_BASE
 };
 
-/// Confluent's operator generates settings of its own, so those that a resource omits are unknown.
+/// Confluent's operator. It generates settings of its own, so those that a resource omits are unknown.
 pub const CONFLUENT_OPERATOR: Software = Software {
     name: "Confluent for Kubernetes",
     source: "confluentinc/confluent-kubernetes-examples",
@@ -299,7 +299,7 @@ pub const BITNAMI_CHART_23: Software = Software {
     ],
     variables: &["extra.env.vars"],
     infix: "CFG_",
-    defaults: SAMPLE_DEFAULTS,
+    defaults: SAMPLE_CONFIG_DEFAULTS,
     ..BITNAMI_CHART_BASE
 };
 
@@ -336,7 +336,7 @@ pub const BITNAMI_CHART_32: Software = Software {
     ..BITNAMI_CHART_BASE
 };
 
-/// Before chart 32, `config` replaces the whole file that the chart would write.
+/// Bitnami's Helm chart before version 32, with `config` set. That value replaces the whole file that the chart would write.
 pub const BITNAMI_CHART_WITH_CONFIG: Software = Software {
     name: "Bitnami's chart with its own config",
     configs: &[
@@ -360,7 +360,7 @@ pub const CP_HELM: Software = Software {
 
 // Terraform and CloudFormation
 
-/// MSK's defaults depend on the cluster: see [`msk_defaults`].
+/// Amazon MSK. Its defaults depend on the cluster: see [`msk_defaults`].
 pub const MSK: Software = Software {
     name: "Amazon MSK",
     source: "AWS: \"Default Amazon MSK configuration\"",
@@ -401,7 +401,7 @@ pub const AIVEN_TOPIC: Software = Software {
     ..EMPTY_BASE
 };
 
-/// The defaults are Confluent Cloud's, whose replication factor cannot be changed.
+/// A Terraform topic on Confluent Cloud, with that service's defaults. Its replication factor cannot be changed.
 pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
     name: "Terraform's confluent_kafka_topic",
     source: "confluentinc/terraform-provider-confluent: confluent_kafka_topic.md; \
@@ -422,7 +422,7 @@ pub const APPLICATIONS: [&Software; 7] = [
     &CONNECT,
     &STREAMS,
     &MIRROR_MAKER,
-    &LIBRARIES,
+    &CLIENT_LIBRARIES,
 ];
 
 const SPRING: Software = Software {
@@ -500,7 +500,7 @@ const STREAMS: Software = Software {
     ..EMPTY_BASE
 };
 
-/// MirrorMaker's default replication factor applies to the topics that it copies.
+/// MirrorMaker, whose default replication factor applies to the topics that it copies.
 pub const MIRROR_MAKER: Software = Software {
     name: "MirrorMaker",
     source: "apache/kafka: MirrorMakerConfig, MirrorSourceConfig",
@@ -512,8 +512,8 @@ pub const MIRROR_MAKER: Software = Software {
     ..EMPTY_BASE
 };
 
-/// The client libraries' defaults are in `highwater_core::clients`.
-pub const LIBRARIES: Software = Software {
+/// The Kafka client libraries. Their defaults are in `highwater_core::clients`.
+pub const CLIENT_LIBRARIES: Software = Software {
     name: "Client libraries",
     source: "docs/clients.md",
     client_keys: &[
@@ -527,7 +527,7 @@ pub const LIBRARIES: Software = Software {
 
 /// A key in the input, and the setting that it resembles.
 pub struct InputKey<'a> {
-    /// The path of the map or string that holds it.
+    /// The path of the map or string that holds the key.
     pub parent: &'a str,
     /// The key as the input spells it.
     pub text: &'a str,
@@ -560,18 +560,18 @@ fn matches_any(patterns: PathPatterns, path: &str) -> bool {
 }
 
 impl Software {
-    pub fn usage(&self, key: &InputKey) -> Usage {
+    pub fn usage(&self, key: &InputKey) -> KeyUsage {
         if is_variable(key.text) && matches_any(self.variables, key.parent) {
             return if !key.is_for_client && self.maps_variable_to_setting(key.text, key.setting) {
-                Usage::Read
+                KeyUsage::Read
             } else {
-                Usage::Ignored
+                KeyUsage::Ignored
             };
         }
         // A topic's replication factor is not one of its configs.
         let is_config = key.setting != keys::REPLICATION_FACTOR || self.topics.is_empty();
         if key.text == key.setting && is_config && self.holds_config(key.parent) {
-            return Usage::Read;
+            return KeyUsage::Read;
         }
         let path = join(key.parent, &keys::dotted(key.text));
         let is_read = if key.is_for_client {
@@ -583,15 +583,15 @@ impl Software {
             matches_any(self.keys, &path)
         };
         if is_read {
-            Usage::Read
+            KeyUsage::Read
         } else if matches_any(self.ignores, &path) {
-            Usage::Ignored
+            KeyUsage::Ignored
         } else {
-            Usage::Unknown
+            KeyUsage::Unknown
         }
     }
 
-    /// Whether the map or string at this path goes to Kafka unchanged.
+    /// Whether the software passes the settings at this path to Kafka unchanged.
     pub fn holds_config(&self, path: &str) -> bool {
         matches_any(self.configs, path)
     }
@@ -613,7 +613,7 @@ impl Software {
         matches_any(self.topics, path)
     }
 
-    /// Whether a text has one of this application's markers. Always true for an application without markers.
+    /// Whether `text` contains one of the words that identify this application's files. Always true if it has no such words.
     pub fn matches_markers(&self, text: &str) -> bool {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }

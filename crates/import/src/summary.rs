@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::answer::Reason;
-use crate::assessment::PlannedStop;
+use crate::assessment::PlannedShutdown;
 use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::partition::Partition;
@@ -23,23 +23,24 @@ pub enum CommonCause {
     Down(u32, usize),
     /// A broker, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// These brokers are missing from ISRs. The one missing from the most partitions at risk is first.
+    /// The brokers that are missing from ISRs and have no cause of their own. The one missing from the most partitions at
+    /// risk is first.
     ManyBehind(Vec<u32>),
     /// These topics, sorted, have one replica. An empty name stands for new topics.
     SingleReplica(Vec<String>),
-    /// These topics, sorted, need every replica for a write.
+    /// These topics, sorted, need every replica in sync for an acks=all write.
     NoSpareReplica(Vec<String>),
     /// The shutdown takes down more than one in-sync replica of this many partitions.
     StoppedTogether(usize),
     /// Controlled shutdown is disabled.
-    AbruptStop,
+    NoControlledShutdown,
     /// Unclean election is on.
     UncleanElection,
     /// Unclean election is on because the managed service turns it on.
     UncleanByDefault,
 }
 
-/// The short form of a report.
+/// The short form of an [`ImportReport`]: the common causes of its findings, and a few example partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportSummary {
     /// The causes that the findings share, the most important first.
@@ -50,7 +51,7 @@ pub struct ImportSummary {
 
 impl ImportSummary {
     /// Summarizes the answer about the shutdown `stop`, or without one, about the crash of any one node.
-    pub fn new(report: &ImportReport, stop: Option<&PlannedStop>) -> ImportSummary {
+    pub fn new(report: &ImportReport, stop: Option<&PlannedShutdown>) -> ImportSummary {
         let affected = affected_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
         let mut causes = missing_broker_causes(report, &findings);
@@ -91,8 +92,9 @@ fn unclean_cause(report: &ImportReport) -> CommonCause {
     }
 }
 
-/// The partitions that are, or may be, at risk, worst first.
-fn affected_indexes(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
+/// The indexes in [`ImportReport::findings`] of the partitions that are or may be at risk, from the shutdown if there is one.
+/// The worst come first.
+fn affected_indexes(report: &ImportReport, stop: Option<&PlannedShutdown>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();
         groups
@@ -198,7 +200,7 @@ fn replication_causes(
 }
 
 fn shutdown_causes(
-    stop: &PlannedStop,
+    stop: &PlannedShutdown,
     affected: &[&PartitionHealth],
 ) -> impl Iterator<Item = CommonCause> {
     let stopped = BTreeSet::from_iter(&stop.brokers);
@@ -214,7 +216,7 @@ fn shutdown_causes(
     let together = (count > 0).then_some(CommonCause::StoppedTogether(count));
     together
         .into_iter()
-        .chain(loses_latest.then_some(CommonCause::AbruptStop))
+        .chain(loses_latest.then_some(CommonCause::NoControlledShutdown))
 }
 
 fn example_indexes(report: &ImportReport, affected: &[usize]) -> Vec<usize> {

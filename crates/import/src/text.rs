@@ -210,7 +210,7 @@ pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: O
     }
 }
 
-/// Explains why a profile has no failure ladder.
+/// Explains why the searches for a lost record cannot be run for a profile.
 pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
         answer::describe_unknown_setting(text, keys::REPLICATION_FACTOR)

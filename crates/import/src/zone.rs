@@ -14,20 +14,20 @@ use crate::simulator::Simulator;
 
 /// The effect of a crash of all nodes in one zone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Zone {
+pub struct ZoneLoss {
     /// The zone's value of `broker.rack`.
     pub name: String,
     /// The zone's nodes, in ascending order.
     pub nodes: Vec<u32>,
-    /// The effects on their partitions, worst first.
+    /// The effects of the zone's crash on the partitions with a replica in it, worst first.
     pub impacts: Vec<OutageImpact>,
     /// The zone's nodes that vote in the controller quorum.
     pub voters: Vec<u32>,
-    /// Whether the voters that remain are a majority.
+    /// Whether the controller quorum keeps its majority without the zone's voters.
     pub majority: Majority,
 }
 
-impl Zone {
+impl ZoneLoss {
     /// Whether the zone's loss would or might make a partition unavailable, or cost the quorum its majority.
     pub fn may_cause_outage(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
@@ -42,12 +42,12 @@ impl Zone {
     }
 }
 
-/// Checks every zone, and returns the worst first.
+/// Simulates a crash of each zone, and returns the results worst first.
 pub(crate) fn simulate_zone_losses(
     findings: &[PartitionHealth],
     profiles: &[Profile],
     cluster: &Cluster,
-) -> Vec<Zone> {
+) -> Vec<ZoneLoss> {
     let mut zones: BTreeMap<&str, (Vec<u32>, Vec<usize>)> = BTreeMap::new();
     for (node, rack) in &cluster.racks {
         zones.entry(rack).or_default().0.push(*node);
@@ -70,7 +70,7 @@ pub(crate) fn simulate_zone_losses(
     let zone = |(name, (nodes, hosted)): (&str, (Vec<u32>, Vec<usize>))| {
         let hosted = hosted.into_iter().map(|index| (index, &findings[index]));
         let voters = cluster.quorum.voters.iter().copied();
-        Zone {
+        ZoneLoss {
             name: name.to_owned(),
             impacts: impacts(hosted, &mut simulator, Outage::Crash, &nodes),
             majority: cluster.quorum.majority_without(&nodes),

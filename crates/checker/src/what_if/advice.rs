@@ -1,4 +1,4 @@
-//! Finds the smallest changes of settings that prevent a loss or an outage, and their costs.
+//! Finds the smallest changes of settings that prevent a loss or an outage, and the rows that each makes worse.
 //!
 //! Each change is tested by applying it on top of the user's settings, exactly as `--set` or a link would.
 
@@ -19,20 +19,20 @@ use crate::{fix, layout};
 pub enum AdviceGoal {
     /// The failure can lose a record.
     Loss,
-    /// Writes stay stopped, or one zone can hold every copy of a record.
+    /// Writes do not resume after the failure, or one zone can hold every copy of an acknowledged record.
     Outage,
 }
 
 /// A change of settings that was checked to prevent a problem.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Advice {
-    /// The failure that the change helps with.
+    /// The failure that the advice protects against.
     pub incident: Incident,
-    /// The problem that the change prevents.
+    /// Whether the advice prevents a loss or an outage.
     pub problem: AdviceGoal,
-    /// The settings to change. The advice was tried with exactly these.
+    /// The settings to change, with their new values. The advice was tested with exactly these.
     pub change: Query,
-    /// The rows whose writes or reads get worse with the change, each with the way in which it gets worse.
+    /// The rows whose writes or reads get worse if the advice is followed, each with the way in which it gets worse.
     pub costs: Vec<(RowChange, Incident)>,
 }
 
@@ -48,7 +48,7 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
         .find_map(|incident| {
             let is_listed = report.rows.iter().any(|row| row.incident == incident);
             (is_listed && !withstands_failure(cluster, incident)).then_some(())?;
-            let mut candidates = outage_candidates(query, cluster, incident).into_iter();
+            let mut candidates = outage_fix_candidates(query, cluster, incident).into_iter();
             let (change, _) = candidates.find(|(_, new)| withstands_failure(new, incident))?;
             Some((incident, AdviceGoal::Outage, change))
         });
@@ -60,7 +60,7 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
             ..WhatIfReport::default()
         };
         let mut costs = effects(report, &after);
-        costs.retain(|(effect, _)| effect.is_cost());
+        costs.retain(|(effect, _)| effect.is_worse());
         Some(Advice {
             incident,
             problem,
@@ -85,8 +85,9 @@ fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
             .all(resumes)
 }
 
-/// The changes that the ladder tries against a loss, extended with a broker and a rack for each new replica.
-pub(super) fn loss_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
+/// The changes of settings to try against a loss, each with the resulting settings. A change of the replication factor
+/// becomes a reassignment to three replicas, with any brokers and racks that it needs.
+pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
     let placed = |mut change: Query| {
         if change.has("replication.factor") {
             change.remove("replication.factor");
@@ -99,8 +100,9 @@ pub(super) fn loss_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Se
     candidates.filter_map(placed).collect()
 }
 
-/// Every combination of the applicable changes, smallest first, each with the cluster that it gives.
-fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Query, Script)> {
+/// Every combination of the changes of settings that may prevent the outage, each with the resulting cluster. The smallest
+/// come first, and those that drop replicas last.
+fn outage_fix_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Query, Script)> {
     let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
     let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
     let mut all = vec![(Query::default(), cluster.clone())];
@@ -150,8 +152,8 @@ fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec
     all.split_off(1)
 }
 
-/// Removes a redundant `brokers` from a change, and adds the main settings that it alters indirectly. Returns it with
-/// the resulting cluster, or `None` if that cluster is invalid.
+/// Removes a redundant `brokers` from `change`, and adds the [`MAIN_SETTINGS`] that it alters indirectly. Returns it with the
+/// resulting cluster, or `None` if that cluster is invalid.
 fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;

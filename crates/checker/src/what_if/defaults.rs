@@ -1,11 +1,12 @@
-//! The settings that the table uses where none is given.
+//! The settings that the What if table uses where the user gives none.
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Script, names};
 
 use crate::query::{InvalidParameter, Query};
 
-/// The settings that decide what can be lost. On every release they default to the commonly recommended values.
+/// The settings that decide what can be lost. The What if table defaults them to the commonly recommended values, whatever
+/// the release.
 pub(super) const MAIN_SETTINGS: [&str; 5] = [
     "acks",
     "min.insync.replicas",
@@ -30,7 +31,8 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// The release's default for each main setting that the user left unset and that the table sets to another value.
+/// The release's default for each of the [`MAIN_SETTINGS`], except the replication factor, that the user left unset and that
+/// the What if table sets to another value.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());

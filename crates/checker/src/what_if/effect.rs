@@ -1,25 +1,25 @@
-//! How a change of settings changes the table.
+//! Compares the What if table before and after a change of settings.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::Part;
 use highwater_summary::trial::PartChange;
 use serde::{Deserialize, Serialize};
 
-use super::{Incident, Lagging, Simulated, WhatIfReport, WhatIfRow};
+use super::{Incident, LaggingOutcome, Simulated, WhatIfReport, WhatIfRow};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
-/// One way in which a row can change.
+/// One way in which a change of settings alters a row of the What if table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RowChange {
-    /// A record could be lost, and no loss is found now.
+    /// The failure could lose a record with the old settings, and no loss is found with the new ones.
     PreventsLoss,
-    /// A record can now be lost.
+    /// The failure can lose a record with the new settings, and no loss was found with the old ones.
     AllowsLoss,
-    /// Writes resume after the failure, and did not before the change.
+    /// Writes resume after the failure with the new settings, and did not with the old ones.
     WritesResume,
-    /// Writes stay stopped after the failure, and resumed before the change.
+    /// Writes stay stopped after the failure with the new settings, and resumed with the old ones.
     WritesStayStopped,
     /// Writes stop for less time.
     WritesFaster,
@@ -33,7 +33,7 @@ pub enum RowChange {
 
 impl RowChange {
     /// Whether the row gets worse.
-    pub fn is_cost(self) -> bool {
+    pub fn is_worse(self) -> bool {
         use RowChange::*;
         matches!(
             self,
@@ -65,13 +65,13 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
 /// Whether a row's failure can lose a record. `None` if its search is undecided or no search covers it, except that a
 /// zone failure without a deciding search gives `Some(false)`.
 fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
-    if matches!(row.lagging, Some(Lagging::Lost(_))) {
+    if matches!(row.lagging, Some(LaggingOutcome::Lost(_))) {
         return Some(true);
     }
     let Some(rung) = row.incident.deciding_search(ladder) else {
         return row.incident.is_zone_failure().then_some(false);
     };
-    match ladder.rung(rung).outcome {
+    match ladder.search_for(rung).outcome {
         Some(Outcome::Violated { .. }) => Some(true),
         Some(Outcome::Safe) => Some(false),
         _ => None,

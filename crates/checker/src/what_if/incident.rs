@@ -1,4 +1,4 @@
-//! The rows of the What if table.
+//! The failures that have a row in the What if table.
 
 use highwater_core::scenario::Script;
 use serde::{Deserialize, Serialize};
@@ -66,11 +66,11 @@ impl Incident {
         matches!(self, Incident::Zone | Incident::Split)
     }
 
-    /// The search that decides whether this failure can lose a record. If several apply, it is the one with the worst
-    /// result. `None` if no search covers the failure.
+    /// The [`Failure`] whose search decides whether this incident can lose a record. If several apply, it is the one with the
+    /// worst result. `None` if no search covers the incident.
     ///
-    /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss proves nothing about a
-    /// whole zone, so the result is then `None`.
+    /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss proves nothing about a whole
+    /// zone, so the result is then `None`.
     pub fn deciding_search(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],
@@ -81,7 +81,7 @@ impl Incident {
             Incident::CrashesAndPowerLoss => &[Failure::CrashesAndPowerLoss],
             Incident::Restart | Incident::Hang => &[],
         };
-        let outcome = |rung: &Failure| ladder.rung(*rung).outcome.as_ref();
+        let outcome = |rung: &Failure| ladder.search_for(*rung).outcome.as_ref();
         let worst = rungs
             .iter()
             .copied()

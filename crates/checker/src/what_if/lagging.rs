@@ -14,19 +14,19 @@ use crate::layout::{brokers_without_rack, format_ids, replicas_by_zone};
 /// shows the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Lagging {
-    /// No zone holds `min.insync.replicas` replicas, so every acknowledged record is in at least two zones.
+pub enum LaggingOutcome {
+    /// No zone has enough replicas to acknowledge a record alone, so every acknowledged record is in at least two zones.
     Spread,
-    /// One zone can hold every copy. The record is offline until the zone returns.
+    /// One zone can hold every copy of an acknowledged record, which is then offline until the zone returns.
     Offline(String),
-    /// One zone can hold every copy, and the next leader lacks the record.
+    /// One zone can hold every copy of an acknowledged record, which is then lost because the next leader lacks it.
     Lost(String),
 }
 
-impl Lagging {
+impl LaggingOutcome {
     /// Returns `None` if `incident` is not the failure of a zone, if unknown racks leave the outcome open, or if the
     /// partition stays available with nothing lost while a zone is cut off.
-    pub(super) fn new(incident: Incident, cluster: &Script) -> Option<Lagging> {
+    pub(super) fn new(incident: Incident, cluster: &Script) -> Option<LaggingOutcome> {
         let verb = match incident {
             Incident::Zone => "kill",
             Incident::Split => "isolate",
@@ -37,27 +37,27 @@ impl Lagging {
             // A broker without a rack may be in any zone.
             return brokers_without_rack(cluster)
                 .is_empty()
-                .then_some(Lagging::Spread);
+                .then_some(LaggingOutcome::Spread);
         }
         let mut offline = None;
         for (zone, inside) in zones {
             let run = Simulated::of(&lagging_script(cluster, verb, zone, &inside))?;
             if !run.answer.data.lost_records().is_empty() {
-                return Some(Lagging::Lost(run.script));
+                return Some(LaggingOutcome::Lost(run.script));
             }
             // A zone that is cut off together with a majority of the voters goes on serving.
             if incident == Incident::Zone || run.unavailable.is_some() {
-                offline.get_or_insert(Lagging::Offline(run.script));
+                offline.get_or_insert(LaggingOutcome::Offline(run.script));
             }
         }
         offline
     }
 
-    /// The untitled script that shows every copy of a record in the failed zone.
+    /// The untitled script in which the failed zone holds every copy of a record. `None` for [`LaggingOutcome::Spread`].
     pub fn script(&self) -> Option<&str> {
         match self {
-            Lagging::Spread => None,
-            Lagging::Offline(script) | Lagging::Lost(script) => Some(script),
+            LaggingOutcome::Spread => None,
+            LaggingOutcome::Offline(script) | LaggingOutcome::Lost(script) => Some(script),
         }
     }
 }

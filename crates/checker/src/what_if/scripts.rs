@@ -30,7 +30,8 @@ pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
     scripts.map(make_failed_voter_active).collect()
 }
 
-/// If the script fails a voter, makes that voter the active controller, whose loss takes longest to recover from.
+/// Under KRaft, if the script fails a voter, makes that voter the active controller, whose loss takes longest to recover
+/// from. Any other script is returned unchanged.
 fn make_failed_voter_active(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
@@ -208,7 +209,7 @@ fn role_flags(cluster: &Script, broker: BrokerId) -> [bool; 4] {
     ]
 }
 
-/// The brokers with any role, replicas first.
+/// The replicas, then the other brokers that are voters or that the consumer reads from.
 fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let spare = settings
@@ -219,14 +220,14 @@ fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     settings.replicas.iter().chain(spare).copied().collect()
 }
 
-/// One broker for each combination of roles.
+/// One broker for each distinct value of [`role_flags`], except for brokers without a role.
 fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
     unique_by_key(brokers_with_roles(cluster), |broker| {
         role_flags(cluster, *broker)
     })
 }
 
-/// One pair of brokers for each combination of roles. If only one broker has a role, returns that broker alone.
+/// One pair of brokers for each distinct pair of [`role_flags`]. If only one broker has a role, returns that broker alone.
 fn representative_pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
     let brokers = brokers_with_roles(cluster);
     if brokers.len() == 1 {

@@ -11,9 +11,9 @@ use highwater_summary::{Answer, Part};
 /// does not.
 const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
-/// A script that has been run.
+/// A script, its simulated run and the outcome.
 pub struct Simulated {
-    /// The source from which `run` was simulated.
+    /// The text of the script that was simulated.
     pub script: String,
     /// The simulator's output for the script.
     pub run: Run,
@@ -46,7 +46,7 @@ impl Simulated {
         })
     }
 
-    /// How long writes or reads were held up. Longer than any run if they never resume.
+    /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. Longer than any run if they never resume.
     pub fn delay(&self, part: Part) -> Millis {
         let reads = self.answer.reads;
         let stop = reads.stop.map_or(Millis(0), |stop| stop.length());
@@ -59,7 +59,7 @@ impl Simulated {
         }
     }
 
-    /// Whether records are acknowledged, but consumers do not get them.
+    /// Whether writes are acknowledged at the end of the run, but the consumer never receives some record.
     pub fn hides_new_records(&self) -> bool {
         let late = self.answer.reads.wait_longer_than_stop();
         !self.writes_stay_stopped()
@@ -67,13 +67,13 @@ impl Simulated {
             && late.is_some_and(|wait| wait.end.is_none())
     }
 
-    /// Whether writes are still stopped at the end.
+    /// Whether writes are still stopped at the end of the run.
     pub fn writes_stay_stopped(&self) -> bool {
         self.answer.writes.is_still_stopped()
     }
 
     /// Whether the voters have no majority at the end. A failure's script stops the controller for no other reason.
-    pub fn lacks_majority(&self) -> bool {
+    pub fn lacks_voter_majority(&self) -> bool {
         !self.run.last().cluster().controller.running
     }
 }

@@ -84,7 +84,7 @@ fn format_setting(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// One sentence for each kind of effect, listing the affected rows. `effects` must be sorted by kind.
+/// One sentence for each kind of [`RowChange`], listing the affected rows. `effects` must be sorted by kind.
 fn effect_sentences(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
     let sentence = |rows: &[(RowChange, Incident)]| {
         let quoted = |(_, row): &(RowChange, Incident)| {

@@ -5,7 +5,7 @@ mod words;
 
 use highwater_checker::what_if::text::RowText;
 use highwater_checker::what_if::{
-    self, AdviceGoal, Incident, Lagging, RowChange, Simulated, WhatIf, WhatIfReport, WhatIfRow,
+    self, AdviceGoal, Incident, LaggingOutcome, RowChange, Simulated, WhatIf, WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{LadderReport, Outcome, Query, layout};
 use highwater_core::scenario::Script;
@@ -97,12 +97,12 @@ fn five_placements_lose_their_worst_zone() {
             "{settings}: {notes:?}"
         );
         match row.lagging.expect("a zone's row") {
-            Lagging::Spread => assert!(is_spread, "{settings}"),
-            Lagging::Offline(script) => {
+            LaggingOutcome::Spread => assert!(is_spread, "{settings}"),
+            LaggingOutcome::Offline(script) => {
                 let lagging = Simulated::of(&script).expect("a valid script");
                 assert_eq!((is_spread, stops(&lagging)[1]), (false, None), "{script}");
             }
-            Lagging::Lost(script) => panic!("{script}"),
+            LaggingOutcome::Lost(script) => panic!("{script}"),
         }
     }
 }
@@ -117,7 +117,7 @@ fn the_worst_zone_need_not_hold_the_first_replica() {
 fn lagging_followers_lose_a_record_under_weak_settings() {
     for weak in ["unclean=true", "acks=1 min.isr=1 unclean=true"] {
         let (row, _) = row(Incident::Zone, &format!("{TWO_AND_ONE} {weak}"));
-        assert!(matches!(row.lagging, Some(Lagging::Lost(_))), "{weak}");
+        assert!(matches!(row.lagging, Some(LaggingOutcome::Lost(_))), "{weak}");
     }
 }
 

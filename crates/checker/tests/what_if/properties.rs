@@ -2,7 +2,7 @@
 
 use highwater_checker::what_if::text::{self, RowText};
 use highwater_checker::what_if::{
-    self, Advice, AdviceGoal, Incident, Lagging, RowChange, Simulated, WhatIf, WhatIfReport,
+    self, Advice, AdviceGoal, Incident, LaggingOutcome, RowChange, Simulated, WhatIf, WhatIfReport,
     WhatIfRow,
 };
 use highwater_checker::{Outcome, Query};
@@ -113,7 +113,7 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
         let has_rows = row(report, Incident::CrashesAndPowerLoss).is_some();
         has_rows
             && (advice.problem == AdviceGoal::Outage
-                || rung.is_some_and(|rung| report.ladder.rung(rung).outcome.is_some()))
+                || rung.is_some_and(|rung| report.ladder.search_for(rung).outcome.is_some()))
     };
     let applied: Query = given.pairs().chain(advice.change.pairs()).collect();
     let after = reports(&applied).find(is_decided).expect("a table");
@@ -121,12 +121,12 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
     match advice.problem {
         AdviceGoal::Loss => {
             let rung = advice.incident.deciding_search(&after.ladder);
-            let outcome = &after.ladder.rung(rung.expect("a search")).outcome;
+            let outcome = &after.ladder.search_for(rung.expect("a search")).outcome;
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
         }
         AdviceGoal::Outage => {
             assert!(!writes_stay_stopped(promised), "{advice:?}");
-            let is_spread = promised.lagging == Some(Lagging::Spread);
+            let is_spread = promised.lagging == Some(LaggingOutcome::Spread);
             assert_eq!(is_spread, advice.incident == Incident::Zone, "{advice:?}");
         }
     }

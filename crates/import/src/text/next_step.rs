@@ -19,8 +19,8 @@ pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// Lists the next steps for the causes and then for the reasons, without repeats. `for_reason` returns the step for one
-/// reason.
+/// Lists the user's next steps for the causes and then for the reasons, without repeats. `for_reason` returns the step for
+/// one reason.
 pub fn next_steps(
     text: &Text,
     report: &ImportReport,
@@ -61,12 +61,12 @@ fn step_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Op
             return replication_step(text, report, weak);
         }
         CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
-        CommonCause::AbruptStop => say!(text, ImportNextControlled),
+        CommonCause::NoControlledShutdown => say!(text, ImportNextControlled),
         CommonCause::UncleanElection | CommonCause::UncleanByDefault => disable_unclean_step(text),
     })
 }
 
-/// The step for a reason that no cause explains. For an unknown setting, see [`how_to_find`].
+/// The user's next step for a reason that no [`CommonCause`] explains. For an unknown setting, see [`how_to_find`].
 pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
@@ -109,7 +109,8 @@ fn disable_unclean_step(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
-/// The changes that give these partitions at least three replicas, a min ISR above 1, and a replica to spare.
+/// Describes the changes of settings that give these partitions at least three replicas, a min ISR above 1, and a replica to
+/// spare.
 fn replication_step<'a>(
     text: &Text,
     report: &ImportReport,

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::{Text, say};
 
 use super::answer::describe_unknown_setting;
-use crate::answer::{Assessment, Reason, Trigger};
+use crate::answer::{Assessment, Reason, QuorumTrigger};
 use crate::keys::{CONTROLLER, VOTERS};
 use crate::quorum::{Majority, Quorum};
 use crate::report::ImportReport;
@@ -28,23 +28,23 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
 pub(super) fn describe_majority(
     text: &Text,
     quorum: &Quorum,
-    trigger: Trigger,
+    trigger: QuorumTrigger,
     majority: Majority,
 ) -> String {
     let effect = match (trigger, majority) {
         (_, Majority::Uncounted | Majority::Kept) => return describe_unknown_setting(text, VOTERS),
-        (Trigger::Now, Majority::Lost) => say!(text, ImportQuorumDown),
-        (Trigger::Now, Majority::InDoubt) => say!(text, ImportQuorumMayBeDown),
-        (Trigger::Stop, Majority::Lost) => {
+        (QuorumTrigger::Now, Majority::Lost) => say!(text, ImportQuorumDown),
+        (QuorumTrigger::Now, Majority::InDoubt) => say!(text, ImportQuorumMayBeDown),
+        (QuorumTrigger::Stop, Majority::Lost) => {
             say!(
                 text,
                 ImportQuorumLost,
                 brokers = to_broker_ids(&quorum.voters)
             )
         }
-        (Trigger::Stop, Majority::InDoubt) => say!(text, ImportQuorumMayBeLost),
-        (Trigger::Failure, Majority::Lost) => say!(text, ImportQuorumNoSpare),
-        (Trigger::Failure, Majority::InDoubt) => say!(text, ImportQuorumMayHaveNoSpare),
+        (QuorumTrigger::Stop, Majority::InDoubt) => say!(text, ImportQuorumMayBeLost),
+        (QuorumTrigger::Failure, Majority::Lost) => say!(text, ImportQuorumNoSpare),
+        (QuorumTrigger::Failure, Majority::InDoubt) => say!(text, ImportQuorumMayHaveNoSpare),
     };
     text.sentences(absent_voter_sentences(text, quorum).chain([effect]))
 }
@@ -64,8 +64,8 @@ pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// States how far the quorum was checked, and lists the voters that are down or behind unless a reason already does.
-/// May be empty.
+/// States which nodes are voters, or that the quorum was not checked, and lists the voters that are down or behind unless a
+/// reason already does. Empty for ZooKeeper.
 pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);

@@ -15,7 +15,7 @@ use crate::problem::Problem;
 use crate::quorum::Majority;
 use crate::report::{Basis, ImportReport};
 use crate::summary::CommonCause;
-use crate::zone::Zone;
+use crate::zone::ZoneLoss;
 
 /// Formats a reason, followed by the location of the warning that it repeats, if there is one.
 pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
@@ -66,7 +66,7 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
             say!(text, ImportCauseNoSpare, names = format_topics(text, names))
         }
         CommonCause::StoppedTogether(n) => say!(text, ImportCauseTogether, n),
-        CommonCause::AbruptStop => say!(text, ImportCauseAbrupt),
+        CommonCause::NoControlledShutdown => say!(text, ImportCauseAbrupt),
         CommonCause::UncleanElection => say!(text, ImportCauseUnclean),
         CommonCause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),
     }
@@ -136,7 +136,7 @@ pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assess
 }
 
 /// Describes the effect of losing a zone on the partitions and on the controller quorum.
-pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &Zone) -> String {
+pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -> String {
     let outages = zone.outages().map(|impact| {
         let describe = |index: &usize| {
             let partition = &report.findings[*index].partition;
@@ -171,7 +171,7 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &Zone) -> St
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// States how far zones were checked, and which of them can be lost without an outage. May be empty.
+/// States that zones were not checked or only partly, or else lists those that can be lost without an outage. May be empty.
 pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);

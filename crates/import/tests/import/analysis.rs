@@ -1,7 +1,7 @@
 //! Tests of the statuses and effects that the simulator finds.
 
 use highwater_core::{scenario, sim};
-use highwater_import::{Edit, Outage, OutageEffect, Status, Target, samples, stop_together};
+use highwater_import::{Edit, Outage, OutageEffect, Status, Target, samples, assess_shutdown};
 
 use crate::support::{import, try_import};
 
@@ -155,11 +155,11 @@ fn status_and_the_effect_of_losing_broker_7() {
 fn an_eligible_replica_takes_over() {
     let report = import("min.insync.replicas=2\nLeader: 1 Replicas: 1,2,3 Isr: 1 Elr: 3");
     assert_eq!(
-        stop_together(&report, &[1]).impacts[0].effect,
+        assess_shutdown(&report, &[1]).impacts[0].effect,
         OutageEffect::BelowMinIsr
     );
     assert_eq!(
-        stop_together(&report, &[1, 3]).impacts[0].effect,
+        assess_shutdown(&report, &[1, 3]).impacts[0].effect,
         OutageEffect::Offline
     );
 }

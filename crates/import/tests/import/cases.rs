@@ -4,7 +4,7 @@ use std::fs;
 
 use highwater_i18n::Text;
 use highwater_import::text::premises;
-use highwater_import::{Edit, ImportReport, Source, Target, import_ignoring, stop_zones};
+use highwater_import::{Edit, ImportReport, Source, Target, import_ignoring, assess_zone_shutdown};
 
 use crate::support::import;
 
@@ -71,7 +71,7 @@ fn mismatch(case: &str, text: Option<&str>) -> Option<String> {
     let assessment = if stop.is_empty() && zones.is_empty() {
         report.assessment
     } else {
-        stop_zones(&report, &zones, &stop).assessment
+        assess_zone_shutdown(&report, &zones, &stop).assessment
     };
     found.extend(
         assessment

@@ -1,7 +1,7 @@
 //! Properties of the restart guard, on random clusters.
 
 use highwater_import::text::ids;
-use highwater_import::{ImportAnswer, stop_together};
+use highwater_import::{ImportAnswer, assess_shutdown};
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
 use serde_json::json;
@@ -112,7 +112,7 @@ fn kcat_json(topics: &[Topic]) -> String {
 /// Whether stopping these brokers is reported as safe. kcat shows no min ISR, so the brokers' value is supplied.
 fn passes(output: &str, stop: &[u32]) -> bool {
     try_import(&format!("min.insync.replicas=2\n{output}"), &[])
-        .is_ok_and(|report| stop_together(&report, stop).assessment.answer() == ImportAnswer::Safe)
+        .is_ok_and(|report| assess_shutdown(&report, stop).assessment.answer() == ImportAnswer::Safe)
 }
 
 proptest! {

@@ -1,7 +1,7 @@
 //! The headline, the zones and the restart guard agree about the controller quorum, on random clusters.
 
 use highwater_import::text::ids;
-use highwater_import::{ImportAnswer, Majority, Reason, Status, stop_together, stop_zones};
+use highwater_import::{ImportAnswer, Majority, Reason, Status, assess_shutdown, assess_zone_shutdown};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
@@ -163,7 +163,7 @@ proptest! {
         let report = import(&text);
         let mut all_are_safe = true;
         for node in cluster.nodes() {
-            let stop = stop_together(&report, &[node]).assessment;
+            let stop = assess_shutdown(&report, &[node]).assessment;
             all_are_safe &= stop.answer() == ImportAnswer::Safe;
             let doubts_quorum = stop.reasons.iter().any(|reason| matches!(reason, Reason::Quorum(..)));
             // `--status` does not show how many voters lag, so some safe shutdowns may not be reported as safe.
@@ -184,7 +184,7 @@ proptest! {
         prop_assert!(!report.zones.is_empty());
         prop_assert!(report.findings.iter().all(|finding| finding.status > Status::BelowMinIsr));
         for zone in &report.zones {
-            let stop = stop_zones(&report, std::slice::from_ref(&zone.name), &[]).assessment;
+            let stop = assess_zone_shutdown(&report, std::slice::from_ref(&zone.name), &[]).assessment;
             let majorities = stop.reasons.iter().filter_map(|reason| match reason {
                 Reason::Quorum(_, majority) => Some(*majority),
                 _ => None,

@@ -2,7 +2,7 @@
 
 use highwater_i18n::Text;
 use highwater_import::{
-    Basis, CommonCause, ImportReport, ImportSummary, samples, stop_together, text,
+    Basis, CommonCause, ImportReport, ImportSummary, samples, assess_shutdown, text,
 };
 
 use crate::support::import;
@@ -54,7 +54,7 @@ fn causes_name_the_broker_or_the_topics() {
         (topic("Replicas: 1,2,3 Isr: 1,2,3"), &[], vec![]),
     ] {
         let report = import(&text);
-        let stop = (!stopped.is_empty()).then(|| stop_together(&report, stopped));
+        let stop = (!stopped.is_empty()).then(|| assess_shutdown(&report, stopped));
         assert_eq!(
             ImportSummary::new(&report, stop.as_ref()).causes,
             causes,

@@ -1,7 +1,7 @@
 //! Racks, and the loss of a zone.
 
 use highwater_import::text::ids;
-use highwater_import::{ImportAnswer, stop_zones};
+use highwater_import::{ImportAnswer, assess_zone_shutdown};
 use proptest::prelude::*;
 use proptest::sample::subsequence;
 use serde_json::json;
@@ -99,7 +99,7 @@ proptest! {
         for zone in &report.zones {
             let elsewhere = |replicas: &Vec<u32>| replicas.iter().filter(|id| !zone.nodes.contains(id)).count();
             let is_spared = partitions.iter().all(|replicas| elsewhere(replicas) >= 2);
-            let stop = stop_zones(&report, std::slice::from_ref(&zone.name), &[]);
+            let stop = assess_zone_shutdown(&report, std::slice::from_ref(&zone.name), &[]);
             prop_assert_eq!(zone.may_cause_outage(), !is_spared);
             prop_assert_eq!(stop.assessment.answer() == ImportAnswer::Safe, is_spared);
         }

@@ -15,19 +15,19 @@ const ELR: &str = "eligible.leader.replicas";
 const MIN_ISR: &str = "min.insync.replicas";
 const UNCLEAN: &str = "unclean.leader.election.enable";
 
-/// The translated goal, steps and costs of an [`Advice`].
+/// The translated goal, steps and drawbacks of an [`Advice`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceText {
-    /// The sentence that says what the change achieves. It introduces the steps.
+    /// The sentence that states what the advice achieves. It introduces the steps.
     pub goal: String,
-    /// Every change, in the order in which to make them.
+    /// The operator's steps, in the order in which to take them.
     pub steps: Vec<String>,
-    /// The sentences about what the change costs.
+    /// The sentences about the drawbacks of following the advice.
     pub costs: String,
 }
 
 impl AdviceText {
-    /// Joins the goal, the steps and the costs into one paragraph.
+    /// Joins the goal, the steps and the drawbacks into one paragraph.
     pub fn paragraph(self, text: &Text) -> String {
         text.sentences([vec![self.goal], self.steps, vec![self.costs]].concat())
     }
@@ -38,7 +38,7 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
     let failure = incident_name(text, advice.incident);
-    let mut costs = general_costs(text, &advice.change, &before, &after);
+    let mut costs = other_drawbacks(text, &advice.change, &before, &after);
     costs.extend(effect_sentences(text, &advice.costs));
     if advice.costs.is_empty() {
         costs.push(say!(text, WhatIfCostNothing));
@@ -54,7 +54,7 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     })
 }
 
-/// States that no candidate change prevents the first loss. `None` unless the finished searches show that.
+/// States that no candidate change of settings prevents the first loss. `None` unless the finished searches show that.
 pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder
@@ -131,8 +131,8 @@ fn describe_voters_step(text: &Text, cluster: &Script) -> String {
     }
 }
 
-/// The costs that no row of the table shows.
-fn general_costs(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+/// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or zone.
+fn other_drawbacks(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let (factor, old_factor) = (new.replicas.len(), old.replicas.len());
     let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;

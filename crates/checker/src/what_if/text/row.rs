@@ -1,4 +1,4 @@
-//! The cells and notes of one row.
+//! Formats the cells and notes of one row of the What if table.
 
 use highwater_core::clients::Client;
 use highwater_core::scenario::{Action, Script};
@@ -14,7 +14,7 @@ use highwater_summary::{LONG_WAIT, Limit, Part, Severity};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 use crate::text as ladder_text;
-use crate::what_if::{Incident, Lagging, Simulated, WhatIfRow};
+use crate::what_if::{Incident, LaggingOutcome, Simulated, WhatIfRow};
 
 /// The timeouts that are specific to the Java client. Other client libraries handle these waits differently.
 const CLIENT_TIMEOUTS: [&str; 4] = [
@@ -31,7 +31,7 @@ pub struct CellText {
     pub value: String,
     /// A remark below the value. May be empty.
     pub note: String,
-    /// The severity, which decides the cell's colour. `None` while a search is running.
+    /// The severity, which decides the cell's colour. `None` while the search that decides the cell is running.
     pub severity: Option<Severity>,
     /// The untitled script that demonstrates this cell, if it needs a script of its own.
     pub script: Option<String>,
@@ -112,11 +112,11 @@ impl RowText {
             client: client.map(differences).unwrap_or_default(),
             data: simulated_data_cell(text, row, &run),
             notes: simulated_notes(text, cluster, row, &run),
-            has_copies_in_two_zones: row.lagging == Some(Lagging::Spread),
+            has_copies_in_two_zones: row.lagging == Some(LaggingOutcome::Spread),
         })
     }
 
-    /// Returns the Data cell, which combines the simulated runs with the searches so far.
+    /// Returns the Data cell: the result so far of the search that decides this failure, or else that of the simulated runs.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
         let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
         let Some(rung) = (self.incident.deciding_search(ladder)).filter(|_| !shows_zone_loss)
@@ -124,7 +124,7 @@ impl RowText {
             return self.data.clone();
         };
         let plain = |value, severity| CellText::new(value, String::new(), severity);
-        match ladder.rung(rung).outcome.as_ref() {
+        match ladder.search_for(rung).outcome.as_ref() {
             None => CellText {
                 value: say!(text, WhatIfSearching),
                 ..CellText::default()
@@ -141,8 +141,8 @@ impl RowText {
 
     /// Returns the notes under the row, given the searches so far.
     pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
-        // The note that every record is in two zones is omitted unless the search for a single broker's failure found no
-        // loss.
+        // The note that every record is in two zones is shown only if the search for a single broker's failure proved it
+        // safe.
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && self.incident.deciding_search(ladder).is_none();
         let spread = has_copies_in_two_zones.then(|| NoteText {
@@ -153,7 +153,7 @@ impl RowText {
     }
 }
 
-/// Builds the Data cell from a run. It names no records, because the table never shows them.
+/// Builds the Data cell from the simulated runs alone. It names no records, because the table never shows them.
 fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
@@ -161,7 +161,7 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellTex
     };
     let (value, severity) = match (&run.answer.data, &row.lagging) {
         (Data::Lost { .. }, _) => return loss(String::new(), &run.script),
-        (_, Some(Lagging::Lost(script))) => return loss(say!(text, LossIfOtherZonesLag), script),
+        (_, Some(LaggingOutcome::Lost(script))) => return loss(say!(text, LossIfOtherZonesLag), script),
         (Data::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
         (Data::Duplicated(..), _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
         (Data::Reordered(_), _) => (say!(text, WhatIfCanReorder), Severity::Warning),
@@ -169,7 +169,7 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellTex
         _ => (say!(text, AnswerNothingLost), Severity::Good),
     };
     match row.lagging {
-        Some(Lagging::Offline(_)) => {
+        Some(LaggingOutcome::Offline(_)) => {
             CellText::new(value, say!(text, WhatIfInSync), Severity::Warning)
         }
         _ => CellText::new(value, say!(text, WhatIfOneRun), severity),
@@ -260,7 +260,7 @@ fn simulated_notes(
             script: script.map(str::to_owned),
         });
     };
-    if run.lacks_majority() {
+    if run.lacks_voter_majority() {
         add(say!(text, WhatIfNoMajority), None);
     }
     if matches!(run.unavailable, Some(Unavailable::BelowMinIsr { .. }))
@@ -286,8 +286,8 @@ fn simulated_notes(
         }
     }
     match &row.lagging {
-        Some(Lagging::Offline(script)) => add(say!(text, WhatIfLaggingOffline), Some(script)),
-        Some(Lagging::Lost(_)) => add(say!(text, WhatIfLaggingLost), None),
+        Some(LaggingOutcome::Offline(script)) => add(say!(text, WhatIfLaggingOffline), Some(script)),
+        Some(LaggingOutcome::Lost(_)) => add(say!(text, WhatIfLaggingLost), None),
         _ => {}
     }
     notes

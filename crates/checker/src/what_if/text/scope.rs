@@ -14,7 +14,7 @@ use crate::layout;
 use crate::query::Query;
 use crate::what_if::defaults::{MAIN_SETTINGS, overridden_defaults};
 
-/// Lists the release, the main settings and every other setting that the user gave.
+/// Lists the release, the controller type, the [`MAIN_SETTINGS`] and every other setting that the user gave.
 pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String {
     let names = (["kafka.version", "rule.controller"].into_iter())
         .chain(MAIN_SETTINGS)
