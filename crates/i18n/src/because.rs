@@ -102,7 +102,7 @@ impl<'a> Narrator<'a> {
         &self.run.scenario.settings
     }
 
-    fn records(&self, send: SendId) -> Arg<'static> {
+    fn sent_records(&self, send: SendId) -> Arg<'static> {
         sent_records(self.run, send)
     }
 

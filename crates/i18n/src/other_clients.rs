@@ -23,7 +23,7 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     let writes = Impact::new(run, &verdict).writes;
     let mut found = Vec::new();
 
-    if retries_failed_connections(client, run) && writes.iter().any(waited_for_leader) {
+    if spends_retries_on_failed_connections(client, run) && writes.iter().any(waited_for_leader) {
         found.push(say!(
             text,
             ClientRetriesConnections,
@@ -67,11 +67,11 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
 /// Whether the client library `client` would use up retries in this run where the Java client only waits for a leader.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
-    retries_failed_connections(client, run) && writes().iter().any(waited_for_leader)
+    spends_retries_on_failed_connections(client, run) && writes().iter().any(waited_for_leader)
 }
 
 /// Whether the client library counts a failed connection as a retry, and the run's `retries` setting is finite.
-fn retries_failed_connections(client: Client, run: &Run) -> bool {
+fn spends_retries_on_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES
 }

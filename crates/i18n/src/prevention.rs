@@ -34,8 +34,8 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
 }
 
 /// Formats a remedy's side effects in brackets, to follow the text of [`describe_remedy_settings`].
-pub fn costs_note(text: &Text, remedy: &Remedy) -> String {
-    let costs = remedy.costs.iter().map(|each| describe_cost(text, each));
+pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
+    let costs = remedy.costs.iter().map(|each| describe_side_effect(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
     let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
     say!(text, AnswerWithNote, value = "", note)
@@ -56,7 +56,7 @@ pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
 pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
     let remedies = prevention.remedies.iter();
     let remedies =
-        remedies.map(|remedy| describe_remedy_settings(text, remedy) + &costs_note(text, remedy));
+        remedies.map(|remedy| describe_remedy_settings(text, remedy) + &side_effects_note(text, remedy));
     let items = Vec::from_iter(remedies.chain(search_note(text, prevention)));
     say!(text, PreventedBy, list = items.join(" · "))
 }
@@ -71,7 +71,7 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
                 (numbers, Arg::RecordList(numbers))
             }
             _ => {
-                others.push(describe_cost(text, each));
+                others.push(describe_side_effect(text, each));
                 continue;
             }
         };
@@ -119,7 +119,7 @@ pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
     }
 }
 
-fn describe_cost(text: &Text, cost: &ChangeCost) -> String {
+fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
     let names = Arg::RecordList;
     match cost {
         ChangeCost::Refused(records) => say!(text, CostRefused, records = names(records)),

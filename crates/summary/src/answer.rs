@@ -93,8 +93,8 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The broker's error for the last send that failed during the final outage. `None` unless `stop` lasts until an operator
-/// acts, and is caused by an ISR below `min.insync.replicas`.
+/// The broker's error for the last send that failed during the last partition outage. `None` unless `stop` lasts until an
+/// operator acts, and is caused by an ISR below `min.insync.replicas`.
 fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
     let is_below_min_isr = stop.causes.iter().any(|found| {
         matches!(

@@ -133,7 +133,7 @@ pub fn intervals_of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Inte
 }
 
 /// The parts of `intervals` outside `covered`. Both must be sorted and free of overlaps.
-pub fn parts_outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
+pub fn subtract_intervals(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
     let mut parts = Vec::new();
     for interval in intervals {
         let first = covered.partition_point(|cover| cover.end_or_forever() <= interval.start);
@@ -150,7 +150,7 @@ pub fn parts_outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interv
 
 /// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of `first` is kept.
 pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
-    let rest = parts_outside(second, &first);
+    let rest = subtract_intervals(second, &first);
     remove_overlaps([first, rest].concat())
 }
 

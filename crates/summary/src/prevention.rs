@@ -125,7 +125,7 @@ impl PreventionSearch {
         if !harm.is_absent_from(&answer) {
             return None;
         }
-        let costs = harm.costs(
+        let costs = harm.prevention_costs(
             [self.script.settings(), script.settings()],
             [&self.answer, &answer],
             [&self.verdict, &verdict],

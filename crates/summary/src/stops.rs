@@ -1,6 +1,6 @@
-//! Finds the service stops of a run, and their causes. A service stop ("stop" in this crate) is a period in which the
-//! producer can get no ack, or the consumer no committed record. Unlike an outage, it can occur while the partition has
-//! a working leader.
+//! Finds the outages of writes and reads ([`ServiceStop`], or "stop" in names), and their causes. Each is a period in
+//! which the producer can get no ack, or the consumer no committed record. Unlike a partition outage (the core's
+//! `Outage`), it can occur while the partition has a working leader.
 
 mod reads;
 #[cfg(test)]

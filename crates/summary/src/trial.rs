@@ -60,7 +60,7 @@ impl SettingsChange {
 
 /// Whether a result of one run, such as its lost records or a delay, is better or worse than that of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PartChange {
+pub enum RelativeOutcome {
     /// The result has improved, for example by fewer lost records or a shorter wait.
     Better,
     /// The result is the same as before. Durations within 10 % of each other count as equal.
@@ -69,79 +69,79 @@ pub enum PartChange {
     Worse,
 }
 
-impl PartChange {
+impl RelativeOutcome {
     /// Compares two values of which the greater is the worse.
-    fn of<T: Ord>(before: T, after: T) -> PartChange {
+    fn of<T: Ord>(before: T, after: T) -> RelativeOutcome {
         match after.cmp(&before) {
-            Ordering::Less => PartChange::Better,
-            Ordering::Equal => PartChange::Same,
-            Ordering::Greater => PartChange::Worse,
+            Ordering::Less => RelativeOutcome::Better,
+            Ordering::Equal => RelativeOutcome::Same,
+            Ordering::Greater => RelativeOutcome::Worse,
         }
     }
 
     /// Compares two durations of which the longer is the worse. Durations within 10 % of each other count as equal.
-    pub fn of_durations(before: Millis, after: Millis) -> PartChange {
+    pub fn of_durations(before: Millis, after: Millis) -> RelativeOutcome {
         match before.0.abs_diff(after.0) > before.max(after).0 / 10 {
-            true => PartChange::of(before, after),
-            false => PartChange::Same,
+            true => RelativeOutcome::of(before, after),
+            false => RelativeOutcome::Same,
         }
     }
 
     /// Compares the longest delays of writes or reads and, if those are the same, the longest service stops. If neither
     /// stop ends, the one that starts earlier is the worse.
-    pub fn of_availability(before: Availability, after: Availability) -> PartChange {
+    pub fn of_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.stop, after.stop)
         {
-            return PartChange::of_durations(new.start, old.start);
+            return RelativeOutcome::of_durations(new.start, old.start);
         }
         let stop = |of: Availability| of.stop.map_or(Millis(0), Period::length);
-        PartChange::of_durations(before.delay(), after.delay())
-            .then(PartChange::of_durations(stop(before), stop(after)))
+        RelativeOutcome::of_durations(before.delay(), after.delay())
+            .then(RelativeOutcome::of_durations(stop(before), stop(after)))
     }
 
     /// Returns `next` if this comparison found no difference, like [`Ordering::then`].
-    fn then(self, next: PartChange) -> PartChange {
-        if self == PartChange::Same { next } else { self }
+    fn then(self, next: RelativeOutcome) -> RelativeOutcome {
+        if self == RelativeOutcome::Same { next } else { self }
     }
 }
 
 /// How each part of an answer compares with an earlier answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct AnswerDiff([PartChange; 4]);
+pub struct AnswerDiff([RelativeOutcome; 4]);
 
 impl AnswerDiff {
     /// The parts of an answer, in order of how serious a difference in them is, the most serious first.
     pub const PARTS_BY_SERIOUSNESS: [Part; 4] =
         [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
-    /// Compares the answers part by part. [`PartChange::Better`] means that `after` is the better one.
+    /// Compares the answers part by part. [`RelativeOutcome::Better`] means that `after` is the better one.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
         // A run without an ack cannot have too few copies, so it ranks best.
         let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
         AnswerDiff(Part::ALL.map(|part| {
             match part {
-                Part::Data => PartChange::of(data_rank(&before.data), data_rank(&after.data)),
-                Part::Copies => PartChange::of(copies(before), copies(after)),
-                Part::Writes => PartChange::of_availability(before.writes, after.writes)
-                    .then(PartChange::of(before.failed, after.failed)),
-                Part::Reads => PartChange::of_availability(before.reads, after.reads),
+                Part::Data => RelativeOutcome::of(data_rank(&before.data), data_rank(&after.data)),
+                Part::Copies => RelativeOutcome::of(copies(before), copies(after)),
+                Part::Writes => RelativeOutcome::of_availability(before.writes, after.writes)
+                    .then(RelativeOutcome::of(before.failed, after.failed)),
+                Part::Reads => RelativeOutcome::of_availability(before.reads, after.reads),
             }
         }))
     }
 
     /// Returns whether `part` got better, got worse or stayed the same.
-    pub fn of(self, part: Part) -> PartChange {
+    pub fn of(self, part: Part) -> RelativeOutcome {
         self.0[part as usize]
     }
 
     /// Whether `part` is better or worse in the later answer.
     pub fn differs(self, part: Part) -> bool {
-        self.of(part) != PartChange::Same
+        self.of(part) != RelativeOutcome::Same
     }
 
     /// The first of [`AnswerDiff::PARTS_BY_SERIOUSNESS`] that differs between the two answers.
-    pub fn most_serious_change(self) -> Option<Part> {
+    pub fn most_serious_differing_part(self) -> Option<Part> {
         (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter()).find(|part| self.differs(*part))
     }
 }

@@ -18,7 +18,7 @@ impl Narrator<'_> {
                 text,
                 AppendRefused,
                 broker,
-                records = self.records(*send),
+                records = self.sent_records(*send),
                 error,
             ),
             EventKind::DuplicateRecognised {
@@ -32,7 +32,7 @@ impl Narrator<'_> {
                     text,
                     DuplicateRecognised,
                     broker,
-                    records = self.records(*send),
+                    records = self.sent_records(*send),
                     offsets
                 )
             }
@@ -44,7 +44,7 @@ impl Narrator<'_> {
             } => say!(
                 text,
                 ProduceParked,
-                records = self.records(*send),
+                records = self.sent_records(*send),
                 broker,
                 required,
                 until,
@@ -55,7 +55,7 @@ impl Narrator<'_> {
                 result,
                 ..
             } => {
-                let records = self.records(*send);
+                let records = self.sent_records(*send);
                 match result {
                     Ok(_) if event.cause.rule == Rule::AcksNone => {
                         say!(text, CompletedSilently, broker, records)

@@ -85,7 +85,7 @@ impl Narrator<'_> {
                 say!(
                     text,
                     BodyProduce,
-                    records = self.records(request.send),
+                    records = self.sent_records(request.send),
                     acks = request.acks
                 )
             }
@@ -137,7 +137,7 @@ impl Narrator<'_> {
     }
 
     fn produce_response(&self, response: &ProduceResponse) -> String {
-        let records = self.records(response.send);
+        let records = self.sent_records(response.send);
         match response.result {
             Ok(_) => say!(self.text, BodyProduceOk, records),
             Err(error) => say!(self.text, BodyProduceError, error, records),

@@ -15,8 +15,8 @@ impl Narrator<'_> {
     pub fn caption(&self, event: &Event) -> String {
         let kind = &event.kind;
         self.zookeeper_caption(event)
-            .or_else(|| self.special_caption(event))
-            .or_else(|| self.script_caption(kind))
+            .or_else(|| self.incident_or_override_caption(event))
+            .or_else(|| self.scripted_event_caption(kind))
             .or_else(|| self.message_caption(kind))
             .or_else(|| self.client_caption(event))
             .or_else(|| self.producer_caption(kind))
@@ -30,7 +30,7 @@ impl Narrator<'_> {
     }
 
     /// Describes an incident, or an event for which the usual caption of its kind would be misleading.
-    fn special_caption(&self, event: &Event) -> Option<String> {
+    fn incident_or_override_caption(&self, event: &Event) -> Option<String> {
         let (text, rule) = (self.text, event.cause.rule);
         Some(match &event.kind {
             EventKind::Incident { broker, what } => self.incident(*broker, *what),
@@ -69,7 +69,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn script_caption(&self, kind: &EventKind) -> Option<String> {
+    fn scripted_event_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
         Some(match kind {
             EventKind::Step { step } => {
@@ -132,20 +132,20 @@ impl Narrator<'_> {
         let text = self.text;
         Some(match kind {
             EventKind::ProduceCalled { send, acks, .. } => {
-                say!(text, ProduceCalled, records = self.records(*send), acks)
+                say!(text, ProduceCalled, records = self.sent_records(*send), acks)
             }
             EventKind::ProduceSent { send, attempt, to } if *attempt > 1 => say!(
                 text,
                 ProduceSentAgain,
-                records = self.records(*send),
+                records = self.sent_records(*send),
                 to,
                 attempt,
             ),
             EventKind::ProduceSent { send, to, .. } => {
-                say!(text, ProduceSent, records = self.records(*send), to)
+                say!(text, ProduceSent, records = self.sent_records(*send), to)
             }
             EventKind::ProduceAnswered { send, outcome, .. } => {
-                let records = self.records(*send);
+                let records = self.sent_records(*send);
                 match outcome {
                     Outcome::Ok(base) => {
                         let offsets = *base..base.plus(records.count());
@@ -161,7 +161,7 @@ impl Narrator<'_> {
                 }
             }
             EventKind::DeliveryTimedOut { send } => {
-                say!(text, DeliveryTimedOut, records = self.records(*send))
+                say!(text, DeliveryTimedOut, records = self.sent_records(*send))
             }
             _ => return None,
         })

@@ -38,8 +38,8 @@ impl FullVerdict {
         };
         let mut problems: Vec<Vec<Finding>> = record_problems.iter().map(of_problem).collect();
         problems.extend(notes::falling_latest_offset_findings(facts));
-        problems.extend(stop_findings(writes, &[]));
-        problems.extend(stop_findings(reads, writes.stops));
+        problems.extend(service_stop_findings(writes, &[]));
+        problems.extend(service_stop_findings(reads, writes.stops));
         problems.extend(failed_send_findings(facts));
         problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));
@@ -90,7 +90,7 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
 
 /// Returns the findings for the longest service stop, then for the others of a second or more. Omits a stop if the
 /// overlapping stops in `reported` already have all of its causes.
-fn stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
+fn service_stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
     let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
     stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
     let is_reported = |stop: &ServiceStop| {

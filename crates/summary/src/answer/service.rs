@@ -10,7 +10,7 @@ use crate::finding::LONG_WAIT;
 use crate::interval::Period;
 use crate::limit::Limit;
 use crate::stops::{self, HypotheticalSend, ServiceStop};
-use crate::trial::PartChange;
+use crate::trial::RelativeOutcome;
 
 /// The interruptions and delays of either writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl Availability {
         let stop = self.stop.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
             wait.length() >= SHORTEST_STALL
-                && PartChange::of_durations(stop, wait.length()) == PartChange::Worse
+                && RelativeOutcome::of_durations(stop, wait.length()) == RelativeOutcome::Worse
         })
     }
 

@@ -43,7 +43,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     };
     let limit = removal.or_else(|| {
         let mut running = brokers.iter().filter(|_| fault == FollowerFault::Slow);
-        running.find_map(|id| fetch_delaying_limit(facts, interval, id))
+        running.find_map(|id| timeout_that_delayed_fetch(facts, interval, id))
     });
     let cause = Cause::Followers {
         brokers,
@@ -59,7 +59,7 @@ pub fn explain_stale_follower_hw(
     interval: &Interval,
     broker: BrokerId,
 ) -> WaitCause {
-    Cause::FollowerHw(broker).limited_by(fetch_delaying_limit(facts, interval, broker))
+    Cause::FollowerHw(broker).limited_by(timeout_that_delayed_fetch(facts, interval, broker))
 }
 
 /// The leader, if its own session expired during the interval. In that case the leader was cut off, not its followers.
@@ -104,7 +104,7 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
 }
 
 /// The fetch wait or fetch back-off setting, if it delayed the follower until the second half of the interval.
-fn fetch_delaying_limit(
+fn timeout_that_delayed_fetch(
     facts: Facts<'_>,
     interval: &Interval,
     follower: BrokerId,

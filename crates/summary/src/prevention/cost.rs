@@ -9,7 +9,7 @@ use highwater_core::sim::{RecordVerdict, Verdict};
 use super::harm::{Harm, has_unreadable_records};
 use crate::Records;
 use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
-use crate::trial::{AnswerDiff, PartChange};
+use crate::trial::{AnswerDiff, RelativeOutcome};
 
 /// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ pub enum Slowdown {
 
 impl Slowdown {
     fn of(before: Availability, after: Availability) -> Option<Slowdown> {
-        if PartChange::of_availability(before, after) != PartChange::Worse {
+        if RelativeOutcome::of_availability(before, after) != RelativeOutcome::Worse {
             return None;
         }
         if after.endless {
@@ -72,7 +72,7 @@ impl Slowdown {
         if after.is_still_stopped() {
             return Some(Slowdown::Unfinished);
         }
-        let is_longer = |old, new| PartChange::of_durations(old, new) == PartChange::Worse;
+        let is_longer = |old, new| RelativeOutcome::of_durations(old, new) == RelativeOutcome::Worse;
         let late = after.wait_longer_than_stop().and_then(Period::duration);
         if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
             return Some(Slowdown::Late(late));
@@ -84,7 +84,7 @@ impl Slowdown {
 
     /// Whether two slowdowns are so similar that one phrase can describe both.
     fn resembles(self, other: Slowdown) -> bool {
-        let is_same = |a, b| PartChange::of_durations(a, b) == PartChange::Same;
+        let is_same = |a, b| RelativeOutcome::of_durations(a, b) == RelativeOutcome::Same;
         match (self, other) {
             (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
             (
@@ -102,7 +102,7 @@ impl Slowdown {
 impl Harm {
     /// Lists the side effects of a change of settings that prevents this damage. Each array has the value before the
     /// change, then the value after it.
-    pub fn costs(
+    pub fn prevention_costs(
         &self,
         settings: [&Settings; 2],
         [before, after]: [&Answer; 2],

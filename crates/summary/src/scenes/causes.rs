@@ -84,7 +84,7 @@ fn origin_events<'a>(
             ..
         } => (Some(brokers), leaves_isr),
         Cause::Followers { brokers, .. } | Cause::TooFarBehind(brokers) => {
-            (Some(brokers), stops_fetching)
+            (Some(brokers), is_fetch_pause_of)
         }
         _ => (None, leaves_isr),
     };
@@ -106,6 +106,6 @@ fn leaves_isr(kind: &EventKind, broker: BrokerId) -> bool {
         if before.isr.contains(broker) && !after.isr.contains(broker))
 }
 
-fn stops_fetching(kind: &EventKind, broker: BrokerId) -> bool {
+fn is_fetch_pause_of(kind: &EventKind, broker: BrokerId) -> bool {
     matches!(kind, EventKind::LinkChanged { from, state: LinkState::FetchPaused, .. } if *from == Node::Broker(broker))
 }

@@ -10,7 +10,7 @@ use super::ServiceStop;
 use crate::cause::{Cause, HangingTransaction, explain_stopped_reads};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
-    FOREVER, Gap, Interval, Period, intervals_of_waits, parts_outside, remove_overlaps,
+    FOREVER, Gap, Interval, Period, intervals_of_waits, subtract_intervals, remove_overlaps,
 };
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
@@ -21,7 +21,7 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let outages = outages.filter(|outage| outage.kind == OutageKind::NoLeader);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
 
-    let mut waits = parts_outside(&consumer_waits(facts), &outages);
+    let mut waits = subtract_intervals(&consumer_waits(facts), &outages);
     // After any leader change the consumer backs off once before it finds the new leader, so short waits are ignored.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));

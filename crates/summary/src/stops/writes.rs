@@ -50,8 +50,8 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
         .collect()
 }
 
-/// The periods without an ack that count as service stops. The shorter a period, the stronger the evidence of an outage
-/// or fault that it needs.
+/// The periods without an ack that count as service stops. The shorter a period, the stronger the evidence of a partition
+/// outage or fault that it needs.
 fn gaps_counting_as_stops(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
@@ -65,7 +65,7 @@ fn gaps_counting_as_stops(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
-    let faults = follower_faults(facts);
+    let faults = stalled_follower_intervals(facts);
     let layers = [
         specific,
         unreachable_leader_intervals(facts),
@@ -132,7 +132,7 @@ fn waits_for_followers(facts: Facts<'_>) -> bool {
 }
 
 /// The periods in which a follower in the ISR cannot fetch from the leader. Empty unless the run uses `acks=all`.
-fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
+fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.uses_acks_all() {
         return Vec::new();
     }

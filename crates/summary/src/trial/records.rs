@@ -5,7 +5,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::Wait;
 use highwater_core::sim::{Impact, RecordVerdict, Verdict};
 
-use super::PartChange;
+use super::RelativeOutcome;
 use crate::NOTICEABLE;
 
 /// A difference in one record after a change of settings. Each variant has the record's number first.
@@ -57,6 +57,6 @@ fn outcome_flags(record: &RecordVerdict) -> [bool; 9] {
 /// The durations of two waits, if both ended and they differ noticeably.
 fn differing_wait_durations(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
     let (before, after) = (before?.duration()?, after?.duration()?);
-    let differs = PartChange::of_durations(before, after) != PartChange::Same;
+    let differs = RelativeOutcome::of_durations(before, after) != RelativeOutcome::Same;
     (differs && before.0.abs_diff(after.0) >= NOTICEABLE.0).then_some([before, after])
 }
