@@ -52,7 +52,7 @@ impl Default for FigureSpec {
 
 impl FigureSpec {
     /// Whether the figure has timelines or the sequence diagram, rather than only the cluster view.
-    pub fn has_diagram(&self) -> bool {
+    pub fn has_timelines_or_messages(&self) -> bool {
         self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
     }
 

@@ -46,7 +46,7 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
     }
     tables.extend([
         controller::partition_table(cluster),
-        controller::sessions_table(cluster),
+        controller::broker_sessions_table(cluster),
     ]);
     tables
 }

@@ -24,7 +24,7 @@ pub enum PuzzleState {
     /// A record that the initial run loses is still lost.
     StillLost,
     /// The settings prevent the initial run's record loss, but make the listed results worse.
-    Costly(Vec<ChangeCost>),
+    SolvedWithDrawbacks(Vec<ChangeCost>),
     /// The settings prevent the initial run's record loss, and make no other result worse.
     Solved,
 }
@@ -60,7 +60,7 @@ impl Puzzle {
             .costs(settings, both.map(RunResult::answer), verdicts)
         {
             costs if costs.is_empty() => PuzzleState::Solved,
-            costs => PuzzleState::Costly(costs),
+            costs => PuzzleState::SolvedWithDrawbacks(costs),
         }
     }
 
@@ -70,7 +70,7 @@ impl Puzzle {
         match state {
             PuzzleState::Untouched => say!(text, PuzzleTask, records),
             PuzzleState::StillLost => say!(text, PuzzleStillLost, records),
-            PuzzleState::Costly(costs) => text.sentences([
+            PuzzleState::SolvedWithDrawbacks(costs) => text.sentences([
                 prevention::describe_prevented_harm(text, &self.loss, costs),
                 say!(text, PuzzleAgain, records),
             ]),

@@ -125,7 +125,7 @@ impl Embed {
 
     /// Checks that the figure's URL is within the length limit. A figure that exceeds it can still be saved as a
     /// picture.
-    pub fn check_length(&self) -> Result<(), UrlTooLong> {
+    pub fn validate_url_length(&self) -> Result<(), UrlTooLong> {
         match self.frame_url().len() {
             length if length > link::LONGEST => Err(UrlTooLong { length }),
             _ => Ok(()),
@@ -168,7 +168,7 @@ impl Embed {
         let url = self.widget_url(self.form.attributes());
         let view = format!(
             "{} {}",
-            &url[self.addresses.files_url().len()..],
+            &url[self.addresses.widget_base_url().len()..],
             self.picture_width()
         );
         format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
@@ -320,7 +320,7 @@ impl Embed {
     fn widget_url(&self, attributes: Vec<(&str, String)>) -> String {
         // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
         let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
-        let mut url = format!("{}embed.html{view}", self.addresses.files_url());
+        let mut url = format!("{}embed.html{view}", self.addresses.widget_base_url());
         for (name, value) in attributes {
             url.extend(["&", name, "="]);
             query::encode(&mut url, &value);

@@ -57,7 +57,7 @@ pub fn draw(
     }];
     if parts.has(FigurePart::Cluster) {
         // Label the cluster view with its time only if the picture also shows the run's outcome, timelines or messages.
-        let moment = match !options.figure.answer && !options.figure.has_diagram() {
+        let moment = match !options.figure.answer && !options.figure.has_timelines_or_messages() {
             true => String::new(),
             false => say!(text, ClusterAt, time = millis(session.playhead().at)),
         };
@@ -87,7 +87,7 @@ pub fn draw(
         false => parts,
     };
     match query::style(session) {
-        _ if !options.figure.has_diagram() => {}
+        _ if !options.figure.has_timelines_or_messages() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
             let (figure, description) = messages::draw(text, session, side, parts, run_width);
             descriptions[side].push(description);

@@ -30,7 +30,7 @@ pub struct ExportOptions<'a> {
 impl ExportOptions<'_> {
     pub(super) fn width_for(&self, compared: bool) -> u32 {
         self.width
-            .unwrap_or(match (self.figure.has_diagram(), compared) {
+            .unwrap_or(match (self.figure.has_timelines_or_messages(), compared) {
                 (true, false) => WIDTH,
                 (true, true) => WIDTH_OF_TWO,
                 (false, false) => CLUSTER_WIDTH,

@@ -70,7 +70,7 @@ pub fn partition_table(cluster: &Cluster) -> InspectorTable {
     )
 }
 
-pub fn sessions_table(cluster: &Cluster) -> InspectorTable {
+pub fn broker_sessions_table(cluster: &Cluster) -> InspectorTable {
     let columns = [
         ("broker", Key::FieldBrokerId),
         ("state", Key::MeansState),

@@ -74,7 +74,7 @@ impl Vocabulary {
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
                 // Most Chinese words have two characters. Do not pair this character with the next if the next starts a
                 // synonym or an ignored word.
-                WritingSystem::Han if self.starts_with_listed_phrase(&join(&words[at + 1..])) => 0,
+                WritingSystem::Han if self.starts_with_synonym_or_stop_word(&join(&words[at + 1..])) => 0,
                 _ if self.text.contains(&join(&words[at..at + 2])) => 2,
                 _ => 0,
             }
@@ -110,14 +110,14 @@ impl Vocabulary {
     fn split_chunk(&self, chunk: &str) -> Vec<(WritingSystem, String)> {
         let words = split(chunk);
         let joined = join(&words);
-        if self.text.contains(&joined) || self.starts_with_listed_phrase(&joined) {
+        if self.text.contains(&joined) || self.starts_with_synonym_or_stop_word(&joined) {
             words
         } else {
             split_camel_case(chunk)
         }
     }
 
-    fn starts_with_listed_phrase(&self, text: &str) -> bool {
+    fn starts_with_synonym_or_stop_word(&self, text: &str) -> bool {
         longest_prefix_word_count(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 

@@ -94,7 +94,7 @@ impl Session {
 
     /// Explains why run B has the same [answer](RunResult::answer) as the run `before`. Returns `None` unless the answers
     /// are equal and exactly one setting differs, which must be a [`Toggle`].
-    fn remark_on_b(&self, before: &RunResult) -> Option<Remark> {
+    fn remark_on_run_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {
             [(name, ..)] => unchanged_answer_remark(Toggle::from_name(name)?, before, &b.result),
@@ -161,7 +161,7 @@ impl Session {
             self.begin_edit();
             let before = self.compared().map_or(&self.result, |b| &b.result).clone();
             self.set_compared(Some(Arc::new(next)));
-            self.remark = self.remark_on_b(&before);
+            self.remark = self.remark_on_run_b(&before);
             if self.first_difference_instant().is_some() {
                 self.seek(self.default_focus().1);
                 self.player.reset(false);

@@ -146,12 +146,12 @@ impl Session {
             let mut read = link::read(&opened.original);
             self.apply_link_settings(&mut read);
             self.apply_link_view(&mut read);
-            self.finish_opening(&opened, read);
+            self.store_link_errors(&opened, read);
         }
     }
 
     /// Stores a link's errors and clears [`Session::wanted_recording`].
-    fn finish_opening(&mut self, opened: &Opened, read: Link) {
+    fn store_link_errors(&mut self, opened: &Opened, read: Link) {
         self.opened = Some(Arc::new(Opened {
             original: opened.original.clone(),
             mistakes: read.mistakes,
@@ -168,7 +168,7 @@ impl Session {
         let mut read = link::read(&opened.original);
         let instead = nearest(id, known.iter().copied()).map(str::to_owned);
         read.refuse("recording", id, Expected::Name, instead);
-        self.finish_opening(&opened, read);
+        self.store_link_errors(&opened, read);
     }
 
     /// Applies the link's settings to the recording that the link opened.

@@ -47,7 +47,7 @@ impl Outcomes {
     /// Returns `None` if no row is valid.
     pub fn new(base: &Session, options: &mut WidgetOptions) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
-        let columns = run_variants(
+        let columns = run_rows_or_columns(
             base,
             "columns",
             &options.figure.columns,
@@ -55,7 +55,7 @@ impl Outcomes {
             mistakes,
         );
         let max_rows = MAX_RUNS / columns.len().max(1);
-        let mut rows = run_variants(base, "rows", &options.figure.rows, max_rows, mistakes);
+        let mut rows = run_rows_or_columns(base, "rows", &options.figure.rows, max_rows, mistakes);
         let mut runs = Vec::new();
         rows.retain(|row| {
             let sessions = match columns.is_empty() {
@@ -96,7 +96,7 @@ impl Outcomes {
 
 /// Validates and runs one row that the author typed. Returns the row's entry, with any pasted link converted to
 /// parameters, and the row's label. `place` names the row in an error.
-pub fn check_row(
+pub fn validate_table_row(
     text: &Text,
     base: &Session,
     place: &str,
@@ -109,7 +109,7 @@ pub fn check_row(
 }
 
 /// Parses and runs up to `max` rows or columns from the value of an attribute. Errors are added to `mistakes`.
-fn run_variants(
+fn run_rows_or_columns(
     base: &Session,
     attribute: &str,
     written: &str,

@@ -81,7 +81,7 @@ impl Session {
     }
 
     /// Whether the user or a link has placed the playhead.
-    pub fn is_positioned(&self) -> bool {
+    pub fn is_playhead_placed(&self) -> bool {
         self.player.positioned
     }
 
@@ -100,7 +100,7 @@ impl Session {
     }
 
     /// Where the Next button moves the playhead.
-    pub fn next_stop(&self) -> Instant {
+    pub fn next_button_target(&self) -> Instant {
         if self.plays_scenes() {
             self.scene_ends()
                 .1
@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// Where the Previous button moves the playhead.
-    pub fn previous_stop(&self) -> Instant {
+    pub fn previous_button_target(&self) -> Instant {
         if !self.plays_scenes() {
             return self.previous_hop();
         }
@@ -134,7 +134,7 @@ impl Session {
     /// The next instant that playback shows, called a frame: the next hop or scene end, or the end of playback.
     fn next_frame(&self) -> Instant {
         self.next_hop()
-            .min(self.next_stop())
+            .min(self.next_button_target())
             .min(self.playback_end())
     }
 
@@ -182,7 +182,7 @@ impl Session {
     }
 
     /// The importance of the hop at the playhead's time, if there is one.
-    fn current_weight(&self) -> Option<Weight> {
+    fn current_hop_weight(&self) -> Option<Weight> {
         let hops = self.runs().filter_map(|run| self.current_hop(run));
         hops.filter(|hop| hop.instant.at == self.playhead.at)
             .map(|hop| hop.weight)
@@ -232,8 +232,8 @@ impl Session {
                     .filter(|(at, _)| Some(*at) == newest)
                     .map(|(_, event)| event)
             }),
-            explained: !self.player.playing || self.current_weight() == Some(Weight::Major),
-            skipped: (gap >= LONG_PAUSE && self.current_weight().is_some()).then_some(gap),
+            explained: !self.player.playing || self.current_hop_weight() == Some(Weight::Major),
+            skipped: (gap >= LONG_PAUSE && self.current_hop_weight().is_some()).then_some(gap),
         }
     }
 
@@ -260,15 +260,15 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. One call never passes [`Session::next_stop`], unless
+    /// Advances playback by `elapsed` ms of real time. One call never passes [`Session::next_button_target`], unless
     /// [`Session::speed_up_to_fit`] has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
         }
-        let (stop, mut left) = (self.next_stop(), elapsed * self.player.speed);
+        let (stop, mut left) = (self.next_button_target(), elapsed * self.player.speed);
         while self.player.playing && left > 0.0 {
-            let duration = self.usual_frame_ms().max(self.min_frame_ms());
+            let duration = self.base_frame_ms().max(self.min_frame_ms());
             let progress = self.player.progress.unwrap_or(0.0);
             if progress + left / duration < 1.0 && self.playhead < self.playback_end() {
                 return self.player.progress = Some(progress + left / duration);
@@ -286,7 +286,7 @@ impl Session {
     pub fn remaining_playback_ms(&self) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
-            total += copy.usual_frame_ms() * (1.0 - copy.player.progress.unwrap_or(0.0));
+            total += copy.base_frame_ms() * (1.0 - copy.player.progress.unwrap_or(0.0));
             copy.show_next_frame();
         }
         total / self.player.speed
@@ -319,7 +319,7 @@ impl Session {
     }
 
     /// The real time in ms until the next frame, before [`Session::min_frame_ms`] and the user's speed are applied.
-    fn usual_frame_ms(&self) -> f64 {
+    fn base_frame_ms(&self) -> f64 {
         let time = if self.plays_scenes() {
             self.scene_frame_ms()
         } else {
@@ -329,7 +329,7 @@ impl Session {
     }
 
     fn hop_frame_ms(&self) -> f64 {
-        let reading = match self.current_weight() {
+        let reading = match self.current_hop_weight() {
             None => return 300.0,
             Some(Weight::Routine) => 250.0,
             Some(Weight::Minor) => 800.0,

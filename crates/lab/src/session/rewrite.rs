@@ -139,7 +139,7 @@ fn push_steps(out: &mut String, steps: &[Step]) {
     push_lines(out, &Vec::from_iter(steps.iter().map(print_step)));
 }
 
-/// Appends step lines. [`MIN_REPEAT`] or more consecutive equal lines become one `repeat` line.
+/// Appends step lines. `MIN_REPEAT` or more consecutive equal lines become one `repeat` line.
 pub fn push_lines(out: &mut String, lines: &[String]) {
     for equal in lines.chunk_by(|a, b| a == b) {
         let line = format!("{}\n", equal[0]);

@@ -85,7 +85,7 @@ impl Session {
     }
 
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.
-    pub fn accepts_requests(&self, requests: &[HostRequest]) -> bool {
+    pub fn accepts_host_requests(&self, requests: &[HostRequest]) -> bool {
         let mut settings = self.scenario.settings.clone();
         requests.iter().all(|request| match request {
             HostRequest::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
@@ -95,7 +95,7 @@ impl Session {
 
     /// Applies a request from the page that embeds the widget. Ignores theme and language requests, which the caller must
     /// apply.
-    pub fn apply_request(&mut self, request: HostRequest) {
+    pub fn apply_host_request(&mut self, request: HostRequest) {
         self.apply(match request {
             HostRequest::At(Playhead::End) => Command::Last,
             HostRequest::At(Playhead::At(at, position)) => Command::Seek(Instant {

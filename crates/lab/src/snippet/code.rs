@@ -13,7 +13,7 @@ impl Addresses {
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
   {{ replace .Inner `="/highwater/` (printf `="%s` (relURL "highwater/")) | safeHTML }}
 </highwater-lab>"#;
-        let script = match self.files_url() {
+        let script = match self.widget_base_url() {
             DEFAULT_FOLDER_URL => {
                 format!(r#"<script async src="{{{{ relURL `{FOLDER}/embed.js` }}}}"></script>"#)
             }
@@ -28,13 +28,13 @@ impl Addresses {
     }
 
     fn script_tag(&self, platform: Platform) -> String {
-        let source = self.file_url(platform, "embed.js");
+        let source = self.widget_file_url(platform, "embed.js");
         format!(r#"<script async src="{source}"></script>"#)
     }
 
     /// Returns the URL of the widget file at `path`, escaped for use in an HTML attribute.
-    pub(super) fn file_url(&self, platform: Platform, path: &str) -> String {
-        match self.files_url() {
+    pub(super) fn widget_file_url(&self, platform: Platform, path: &str) -> String {
+        match self.widget_base_url() {
             DEFAULT_FOLDER_URL => platform.author_site_url(&format!("{DEFAULT_FOLDER_URL}{path}")),
             files => platform.escape_attribute(&format!("{files}{path}")),
         }

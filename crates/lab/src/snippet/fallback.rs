@@ -109,7 +109,7 @@ impl Embed {
         let id = self.gallery_id.as_deref()?;
         let [wide, narrow] = [false, true].map(|narrow| {
             let path = gallery_picture_path(id, self.form.locale, narrow);
-            self.addresses.file_url(platform, &path)
+            self.addresses.widget_file_url(platform, &path)
         });
         let srcset = if platform == Platform::Mdx {
             "srcSet"
@@ -135,7 +135,7 @@ impl Embed {
     fn run_url(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {
-            addresses.file_url(platform, "embed.html") + &platform.escape_attribute(&self.query)
+            addresses.widget_file_url(platform, "embed.html") + &platform.escape_attribute(&self.query)
         } else {
             platform.escape_attribute(&self.page_url())
         }

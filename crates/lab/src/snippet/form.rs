@@ -140,7 +140,7 @@ impl EmbedForm {
                 kind::rows_for_toggle(kind::default_table_toggle(session), session)
             });
         }
-        self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_positioned())
+        self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_playhead_placed())
             .then(|| kind::playhead_at(session, kind::initial_instant(session)));
         if !self.has_diagram_options() {
             (self.figure.question, self.start, self.end) = Default::default();

@@ -34,7 +34,7 @@ pub struct Addresses {
 
 impl Addresses {
     /// The URL of the folder that serves `embed.js` and `embed.html`.
-    pub(super) fn files_url(&self) -> &str {
+    pub(super) fn widget_base_url(&self) -> &str {
         self.folder.as_ref().unwrap_or(&self.site)
     }
 }
@@ -66,7 +66,7 @@ impl Hosting {
         let public = self.public_site(site).unwrap_or_default();
         Addresses {
             site: public.unwrap_or_else(|| site.to_owned()),
-            folder: self.own_folder().unwrap_or_default(),
+            folder: self.self_hosted_url().unwrap_or_default(),
         }
     }
 
@@ -76,16 +76,16 @@ impl Hosting {
         match self.address.trim() {
             _ if !is_loopback(site) => Ok(Some(site.to_owned())),
             "" => Ok(None),
-            typed => folder_url(typed, false).map(Some),
+            typed => parse_folder_url(typed, false).map(Some),
         }
     }
 
     /// The validated URL of the widget files on the author's site, or `None` if the author does not host them.
-    pub fn own_folder(&self) -> Result<Option<String>, AddressError> {
+    pub fn self_hosted_url(&self) -> Result<Option<String>, AddressError> {
         match self.folder.trim() {
             _ if !self.own_files => Ok(None),
             "" => Ok(Some(DEFAULT_FOLDER_URL.to_owned())),
-            typed => folder_url(typed, true).map(Some),
+            typed => parse_folder_url(typed, true).map(Some),
         }
     }
 }
@@ -125,7 +125,7 @@ pub(super) fn host(url: &str) -> Option<&str> {
 
 /// Validates a folder's URL and adds a trailing slash. A link to `index.html`, `embed.html` or `embed.js` is reduced to
 /// its folder. `may_be_path` also allows a URL without a host.
-fn folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
+fn parse_folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let url = typed.split(['?', '#']).next().unwrap_or_default();
     let files = ["/index.html", "/embed.html", "/embed.js"];
     let url = (files.iter().find_map(|file| url.strip_suffix(file))).unwrap_or(url);
@@ -209,7 +209,7 @@ mod tests {
             let hosting = typed(&format!("https://a.example:8443/카프카{end}"));
             let expected = Ok(Some("https://a.example:8443/카프카/".to_owned()));
             assert_eq!(hosting.public_site(LOCAL), expected);
-            assert_eq!(hosting.own_folder(), expected);
+            assert_eq!(hosting.self_hosted_url(), expected);
         }
         for (folder, url) in [
             ("", DEFAULT_FOLDER_URL),
@@ -217,7 +217,7 @@ mod tests {
             ("../hw/", "../hw/"),
             ("/embed.js", "/"),
         ] {
-            assert_eq!(typed(folder).own_folder(), Ok(Some(url.to_owned())));
+            assert_eq!(typed(folder).self_hosted_url(), Ok(Some(url.to_owned())));
         }
     }
 
@@ -238,7 +238,7 @@ mod tests {
         ] {
             let error = |example| Err(AddressError::Malformed(address.to_owned(), example));
             assert_eq!(typed(address).public_site(LOCAL), error(EXAMPLE_ADDRESS));
-            assert_eq!(typed(address).own_folder(), error(DEFAULT_FOLDER_URL));
+            assert_eq!(typed(address).self_hosted_url(), error(DEFAULT_FOLDER_URL));
         }
         let error = typed("/lab/").public_site(LOCAL).expect_err("a path");
         let message = error.message(&Text::english());

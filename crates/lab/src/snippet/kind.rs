@@ -152,7 +152,7 @@ pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)>
 /// `check` step if it has one.
 pub(super) fn initial_instant(session: &Session) -> Instant {
     let marked = session.result().marked_instant();
-    let marked = marked.filter(|_| !session.is_positioned());
+    let marked = marked.filter(|_| !session.is_playhead_placed());
     marked.unwrap_or(session.playhead())
 }
 

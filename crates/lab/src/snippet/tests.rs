@@ -258,7 +258,7 @@ fn a_script_that_does_not_fit_in_a_url_is_rejected() {
     let embed = Embed::new(&session, &Text::english(), SITE, EmbedForm::new(Locale::En));
     assert!(
         embed
-            .check_length()
+            .validate_url_length()
             .is_err_and(|error| error.length > 10_000)
     );
 }

@@ -49,7 +49,7 @@ impl Outcomes {
                 settings: String::new(),
                 isr: describe_isr(text, session),
             };
-            let cell = |part: &Part| part_cell(text, run, session.result.answer(), *part);
+            let cell = |part: &Part| result_cell(text, run, session.result.answer(), *part);
             (heading, parts.iter().map(cell).collect())
         };
         let column = |part: &Part| {
@@ -111,7 +111,7 @@ impl Outcomes {
 }
 
 /// Builds the cell that shows a run's result for `part`: data, copies, writes or reads.
-fn part_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
+fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
     let words = answer::format_table_cell(text, answer, part);
     OutcomeCell {
         run,
@@ -130,7 +130,7 @@ fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Outcom
     let lead = parts[0];
     let line =
         |part, value: &str| say!(text, AnswerLine, name = column_of(part).label(text), value);
-    let mut cell = part_cell(text, run, answer, lead);
+    let mut cell = result_cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())
         .filter(|part| *part != lead && (*part != Part::Copies || answer.copies.is_some()));

@@ -68,7 +68,7 @@ fn play_starts_from_the_beginning_unless_the_playhead_was_moved() {
     session.apply(Command::PlayPause);
     assert_eq!(session.playhead(), Instant::default());
 
-    moved.apply(Command::Seek(moved.previous_stop()));
+    moved.apply(Command::Seek(moved.previous_button_target()));
     let chosen = moved.playhead();
     moved.apply(Command::PlayPause);
     assert_eq!(moved.playhead(), chosen);
@@ -145,9 +145,9 @@ fn stepping_back_retraces_the_hops_of_one_run_or_two() {
         session.apply(Command::First);
         for _ in 0..20 {
             let from = session.playhead();
-            session.apply(Command::Seek(session.next_stop()));
+            session.apply(Command::Seek(session.next_button_target()));
             assert!(session.playhead() > from);
-            assert_eq!(session.previous_stop(), from);
+            assert_eq!(session.previous_button_target(), from);
         }
     }
 }
@@ -159,16 +159,16 @@ fn the_step_buttons_move_by_scene_unless_one_is_opened() {
     session.apply(Command::First);
     for scene in scenes.all() {
         let from = session.playhead();
-        session.apply(Command::Seek(session.next_stop()));
+        session.apply(Command::Seek(session.next_button_target()));
         assert_eq!(
-            (session.playhead(), session.previous_stop()),
+            (session.playhead(), session.previous_button_target()),
             (scene.end, from)
         );
     }
     assert_eq!(session.progress(), Progress::Finished);
     session.apply(Command::First);
     session.apply(Command::ShowHops(true));
-    assert!(session.next_stop() < scenes.all()[0].end);
+    assert!(session.next_button_target() < scenes.all()[0].end);
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn a_link_that_points_inside_a_scene_and_names_no_view_keeps_steps() {
         assert_eq!(query::style(&session), style, "{query}");
     }
     let mut moved = Session::new("state-e");
-    moved.apply(Command::Seek(moved.previous_stop()));
+    moved.apply(Command::Seek(moved.previous_button_target()));
     assert_eq!(
         query::style(&Session::from_link(&moved.link(None))),
         Style::Story

@@ -124,7 +124,7 @@ fn host_requests_change_the_session() {
         "highwater:1?play=off",
     ] {
         for asked in message(text).expect("a message") {
-            session.apply_request(asked);
+            session.apply_host_request(asked);
         }
     }
     assert_eq!(session.playhead(), at(10));
@@ -163,7 +163,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
             }
             set += u64::from(is_setting);
             let mut session = session.clone();
-            session.apply_request(asked);
+            session.apply_host_request(asked);
             moved += u64::from(session.playhead() != before);
             let (from, to) = (Millis(5), session.result().end().at);
             assert!((from..=to).contains(&session.playhead().at), "{text:?}");
@@ -176,7 +176,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
 #[test]
 fn one_invalid_setting_rejects_the_message() {
     let session = Session::default();
-    let accepts = |text: &str| session.accepts_requests(&message(text).expect(text));
+    let accepts = |text: &str| session.accepts_host_requests(&message(text).expect(text));
     assert!(accepts("highwater:1?acks=0&at=0"));
     for wrong in ["highwater:1?acks=9&at=0", "highwater:1?at=10&acks=9"] {
         assert!(!accepts(wrong), "{wrong}");
