@@ -6,11 +6,11 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-/// Holds the text that was pasted, dropped or opened in the lab.
+/// The storage key for the text that was pasted, dropped or opened in the lab, on its way to "My cluster".
 const PASTED_TEXT_STORAGE_KEY: &str = "highwater.import";
-/// Holds the input of the "My cluster" page across a reload.
+/// The storage key that keeps the input of the "My cluster" page across a reload.
 const DRAFT_STORAGE_KEY: &str = "highwater.import.draft";
-/// Appended to the URL of "My cluster" when the text could not be stored, because storage was blocked or full.
+/// Appended to the URL of "My cluster" when the lab could not store the pasted text, because storage was blocked or full.
 const STORAGE_FAILED_FRAGMENT: &str = "#paste-again";
 
 /// If `text` is Kafka tool output or a config file, opens it in "My cluster" and returns true.
@@ -43,7 +43,7 @@ pub fn take_draft() -> Option<String> {
     remove(DRAFT_STORAGE_KEY)
 }
 
-/// Whether the lab redirected to the current page but could not store the text for it.
+/// Whether the lab redirected to the current page but could not store the pasted text for it.
 pub fn has_storage_failed() -> bool {
     location()
         .hash()

@@ -37,7 +37,7 @@ pub struct Lab {
     pub playing: Memo<bool>,
     /// The record under the pointer or the keyboard focus.
     pub hovered: RwSignal<Option<u64>>,
-    /// The legend entries of each view on screen. The first view shows them all.
+    /// The legend entries of each view on screen. The first view in this list renders one legend with every view's entries.
     pub legends: RwSignal<Vec<Memo<Vec<LegendEntry>>>>,
 }
 
@@ -165,7 +165,7 @@ impl Lab {
     }
 }
 
-/// The script and the runs of a session before a change. Comparing pointers shows whether the change replaced any.
+/// The script and the runs of a session, kept so that a pointer comparison can detect whether an update replaced any.
 struct ContentSnapshot {
     script: Arc<str>,
     a: Arc<RunResult>,

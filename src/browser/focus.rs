@@ -27,7 +27,7 @@ pub fn without_scrolling(id: &str) {
     }
 }
 
-/// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns whether `key` was one of them.
+/// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns false for any other key.
 pub fn move_among_buttons(menu: &Element, key: &str) -> bool {
     let selectors = match key {
         "ArrowDown" | "ArrowRight" => ["button:focus + button", "button"],

@@ -31,7 +31,7 @@ pub fn frame_height() -> Option<u32> {
 }
 
 /// Passes each valid message from the parent window to `handle`. A message over the rate limit is delayed, and is
-/// dropped if another valid message arrives first.
+/// dropped if another valid message arrives first. Does nothing outside a frame.
 pub fn listen(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;

@@ -38,9 +38,9 @@ const HALF_WIDTH_COLUMNS: u64 = 5;
 /// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.
 #[derive(Clone, Default)]
 pub struct ClusterOverrides {
-    /// Replaces the names of runs A and B.
+    /// Labels to show instead of the default names of runs A and B.
     pub run_names: Option<[String; 2]>,
-    /// Replaces the producer's name.
+    /// A label to show instead of the producer's default name.
     pub producer_name: Option<String>,
     /// Extra buttons, each shown on the card of its node.
     pub buttons: Vec<(Node, ViewFn)>,

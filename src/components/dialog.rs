@@ -14,7 +14,7 @@ pub fn Dialog(
     title: String,
     /// Selects the dialog's CSS class: "share" gives `lab-share`.
     kind: &'static str,
-    /// Runs when the dialog should be removed.
+    /// Runs when the user closes the dialog. The parent must then unmount it.
     on_close: Callback<()>,
     /// The body of the dialog, below its heading.
     children: Children,

@@ -17,7 +17,7 @@ use state::InternalState;
 
 const REFRESH_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Shows the internal state or the operator's tools for run A or B, at the playhead.
+/// Shows run A or B at the playhead: either the nodes' internal state, or what an operator's tools would report.
 #[component]
 pub fn Inspector() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

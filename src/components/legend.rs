@@ -8,8 +8,8 @@ use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Explains the symbols and colours of a view. When several views show one session, one legend lists the entries of
-/// all.
+/// Explains the symbols and colours of a view. When several views show one session, only one legend is rendered, and it
+/// lists the entries of every view.
 #[component]
 pub fn Legend(
     /// An entry for each symbol or colour that the view draws.

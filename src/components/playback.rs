@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The element id of the Play button. Only a player with `space_key` set uses it, so a page may have one such player.
+/// The element id of the Play button. Only a player with `space_key` set uses it, so a page may have at most one such player.
 pub const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 pub(crate) const PLAY_ICON: &str = "M3 1l10 6-10 6z";
@@ -22,7 +22,7 @@ const PAUSE_ICON: &str = "M2 1h4v12H2zM8 1h4v12H8z";
 const PREVIOUS_ICON: &str = "M2 2h2v10H2zM12 2v10L5 7z";
 const NEXT_ICON: &str = "M10 2h2v10h-2zM2 2v10l7-5z";
 
-/// Advances playback on every animation frame while it is playing. [`Playback`] already calls this.
+/// Advances the playhead on every animation frame during playback. [`Playback`] already calls this.
 pub fn use_frame_loop() {
     let lab = use_lab();
     let frame = Trigger::new();
@@ -69,7 +69,7 @@ pub fn Playback(
 /// The Previous, Play and Next buttons, the slider and the speed menu, without the caption.
 #[component]
 pub fn PlaybackControls(
-    /// Whether the Play button shows Space as its shortcut.
+    /// Whether the Play button declares Space as its shortcut and gets [`PLAY_BUTTON_ID`].
     space_key: bool,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

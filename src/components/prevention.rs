@@ -12,8 +12,8 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The "Prevented by" line. Its space is reserved at once and filled in when the search ends, so that the layout does
-/// not shift. It is hidden while a question is open, and during a comparison.
+/// The "Prevented by" line. Its space is reserved during the search, so that the layout does not shift. It is hidden if
+/// the run has no bad outcome, while a prediction question is open, and during a comparison.
 #[component]
 pub fn PreventedBy() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -43,8 +43,8 @@ pub fn PreventedBy() -> impl IntoView {
     }
 }
 
-/// Searches for settings that prevent the run's [`Harm`]. The search starts after the run is painted, and tries one
-/// change per task to keep the page responsive. The result is `None` until it ends.
+/// Searches for settings that prevent the run's bad outcome, and returns `None` until the search ends. It tries one
+/// setting change per browser task, and only while `is_wanted` is set and playback is paused.
 fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     let search = RwSignal::new(None::<PreventionSearch>);
     let is_painted = RwSignal::new(false);
@@ -63,7 +63,7 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
         }
     };
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
-    // Each step changes `search`, which schedules the next one. Dropping the timeout cancels it.
+    // Each step changes `search`, which reruns this effect to schedule the next step. Dropping the timeout cancels it.
     Effect::new(move |_: Option<Option<Timeout>>| {
         search.track();
         let is_due = is_painted.get() && is_wanted.get() && !lab.playing.get();
@@ -72,7 +72,7 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
     found
 }
 
-/// Shows a button that applies a suggested setting change, followed by the cost of that change.
+/// Shows a button that applies a suggested setting change, followed by the drawbacks of that change.
 #[component]
 fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

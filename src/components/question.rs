@@ -13,7 +13,7 @@ const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 /// The playback that shows the run's outcome after the reader answers. The feedback appears when it ends.
 #[derive(Clone, Copy)]
 pub struct OutcomePlayback {
-    /// Whether the outcome is being played, which delays the feedback.
+    /// Whether the run's outcome is still playing. The question's feedback is hidden until this is false.
     pub playing: Signal<bool>,
     /// Moves the playhead to the end of the outcome.
     pub skip: Callback<()>,
@@ -82,13 +82,14 @@ pub fn Question(
     prompt: ViewFn,
     /// `None` until the reader answers.
     response: RwSignal<Option<Response>>,
-    /// The indexes of the selected choices. A parent passes this if it can also change the selection.
+    /// The indexes of the selected choices, or of all choices in the reader's order for an ordering question. A parent
+    /// passes this if it can also change the selection.
     #[prop(optional)]
     picks: Option<RwSignal<Vec<usize>>>,
     /// Replaces the default instruction.
     #[prop(optional_no_strip)]
     hint: Option<String>,
-    /// Delays the feedback until this playback ends.
+    /// The playback of the run's outcome, if any. The feedback is hidden until it ends.
     #[prop(optional)]
     outcome: Option<OutcomePlayback>,
     /// Replaces the label of the button that submits the answer.

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::route::{PLAY_FRAGMENT, Route, use_route};
 
-/// The length to which a title is cut. It may contain a topic name, which can exceed a script's limit for titles.
+/// The length to which a title is cut, because a title with a long topic name could exceed a script's limit for titles.
 const MAX_TITLE_CHARS: usize = 100;
 
 /// A link to the lab, with `script` encoded in its URL.
@@ -22,7 +22,7 @@ pub fn ScriptLink(
     /// Opens at the end of the run, where a counterexample shows its violation.
     #[prop(optional)]
     at_end: bool,
-    /// Plays the run from its start.
+    /// Makes the lab play the run from its start when the link is opened.
     #[prop(optional)]
     plays: bool,
 ) -> impl IntoView {

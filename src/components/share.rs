@@ -1,4 +1,4 @@
-//! The Share dialog: a link, and a figure for a post as a snippet or a picture.
+//! The Share dialog: it offers a link, and builds a figure for a blog post as an embed snippet or a picture.
 
 pub mod destination;
 mod fields;
@@ -37,11 +37,11 @@ struct ShareState {
     form: RwSignal<EmbedForm>,
     /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
-    /// The figure with the current options. The measured `heights` are not applied yet.
+    /// The figure with the current options, but without the widget heights that the preview measures.
     embed: Memo<Embed>,
     /// The widget's heights in px as `[blog column, phone]`. Each is `None` until the preview has measured it.
     heights: RwSignal<[Option<u32>; 2]>,
-    /// Whether the preview is still measuring those heights. The snippet cannot be copied until it is done.
+    /// Whether the preview is still measuring the widget's heights. The snippet cannot be copied until it is done.
     measuring: RwSignal<bool>,
     /// The error messages for the author's current options.
     errors: RwSignal<Vec<String>>,
@@ -65,7 +65,7 @@ pub fn ShareDialog(
     /// The id of the gallery figure that `form` was built from, if any.
     #[prop(optional)]
     gallery_id: Option<String>,
-    /// Runs when the dialog should be removed.
+    /// Runs when the user closes the dialog. The parent must then unmount it.
     on_close: Callback<()>,
     /// Extra controls to add at the end of the "More" section.
     #[prop(optional)]

@@ -43,13 +43,13 @@ pub fn use_timelines() -> RunTimelines {
 /// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the playhead.
 #[component]
 pub fn Timelines(
-    /// Selects which of the three timelines are shown. All are by default.
+    /// Selects which of the producer, broker and consumer timelines are shown. By default all three are.
     #[prop(into, default = Signal::stored(Parts::ALL))]
     panels: Signal<Parts>,
     /// Fits the view into a collapsed widget, by making the charts shorter and folding the scenes that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
-    /// Whether to offer the choice between Story, Steps and Charts.
+    /// Whether to show the switch between the Story, Steps and Charts views.
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
 ) -> impl IntoView {
@@ -68,7 +68,7 @@ pub fn Timelines(
     }
 }
 
-/// The choice between Story, Steps and Charts.
+/// Lets the user switch the timelines between the Story, Steps and Charts views.
 #[component]
 pub fn StyleSwitch() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -1,4 +1,4 @@
-//! Shows a run's answer as four tiles and a cause, with the full verdict in a collapsed section below.
+//! Shows a run's outcome as four tiles (data, copies, writes, reads) and a cause, with the full verdict collapsed below.
 
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::say;
@@ -54,7 +54,8 @@ pub fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-/// Shows one [`Part`] of the run's outcome. During a comparison it shows a value for each run, unless they are equal.
+/// Shows the data, copies, writes or reads result of the run. During a comparison it shows a value for each run, unless
+/// they are equal.
 #[component]
 pub fn AnswerTile(
     /// Whether the tile shows data, copies, writes or reads.

@@ -16,11 +16,12 @@ use super::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
-/// Simulates each failure in a worker and shows the results. The durations appear first, and each Data cell is filled
-/// in when its search for a loss ends.
+/// Simulates each failure in a worker and shows the results. The effects on writes and reads appear first, and each
+/// Data cell is filled in when its search for data loss ends.
 #[component]
 pub fn WhatIfTable(
-    /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and `client`.
+    /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and `client` (the client
+    /// library).
     #[prop(into)]
     settings: Signal<Query>,
     /// Receives the settings to change when the user applies a suggestion or adds zones.

@@ -122,7 +122,7 @@ fn Content(widget: Widget) -> impl IntoView {
     }
 }
 
-/// Names the Kafka release, unless it is the newest.
+/// Shows the name of the simulated Kafka release, unless it is the newest.
 #[component]
 fn OlderReleaseLabel() -> impl IntoView {
     let lab = use_lab();

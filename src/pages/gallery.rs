@@ -18,17 +18,18 @@ use crate::i18n::use_text;
 /// The id of the element that holds [`DestinationForm`].
 pub const DESTINATION_FORM_ID: &str = "destination";
 
-/// The id of the element that holds the buttons of a figure. Its `data-figure` and `data-query` describe the figure.
+/// The id of the element that holds the buttons of the figure at `index`. That element's `data-figure` and `data-query`
+/// attributes describe the figure.
 pub fn figure_buttons_id(index: usize) -> String {
     format!("actions-{index}")
 }
 
-/// Lets the user choose the platform and the addresses for every snippet of the page.
+/// Lets the user choose the publishing platform and the hosting URLs for every snippet in the gallery.
 #[component]
 pub fn DestinationForm() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
-    // Platforms that need a picture get their instructions in the Share dialog instead, because those name the
-    // picture's file.
+    // Platforms that need a picture get their instructions in the Share dialog instead, because the instructions name
+    // the picture's file.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
@@ -51,7 +52,7 @@ pub fn DestinationForm() -> impl IntoView {
 pub fn FigureButtons(
     /// The figure's id in `gallery/figures.toml`.
     id: String,
-    /// The query of the figure's `embed.html`.
+    /// The query string that makes `embed.html` show the figure.
     query: String,
 ) -> impl IntoView {
     let figure = widget::read(&query).figure;
@@ -89,7 +90,7 @@ pub fn FigureButtons(
     });
     let dialog = move || {
         let (session, mut form) = is_open.get().then(open)?;
-        // The dialog measures the height that the author's changes need.
+        // Drop the gallery's preset height, so that the dialog measures the height of the customized figure.
         form.height.clear();
         Some(view! { <ShareDialog session form gallery_id=id.get_value() on_close /> })
     };

@@ -89,7 +89,7 @@ pub fn ImportPage() -> impl IntoView {
         Some(view! { <AnswerLabel answer label /> })
     };
     let on_answer = Callback::new(move |edit| {
-        // The answered question's buttons are about to disappear, so the focus moves to the answer.
+        // Move the focus to the report's headline, because the answered question's buttons are about to disappear.
         if let Some(answer) = answer.get() {
             let _ = answer.focus();
         }
@@ -109,7 +109,7 @@ pub fn ImportPage() -> impl IntoView {
                     {label}
                     <div class="import-answer" role="status" tabindex="-1" node_ref=answer>{headline}</div>
                     <Show when=is_idle><p class="import-empty">{say!(text, ImportFormats)}</p></Show>
-                    // The key is the report's address, so that a new report resets the sections' open state.
+                    // Keyed by the report's pointer, so that a new report resets which sections are open.
                     <For each=move || report.get() key=|report| Arc::as_ptr(report).addr() let:report>
                         <Findings report on_answer />
                     </For>
@@ -122,7 +122,7 @@ pub fn ImportPage() -> impl IntoView {
     }
 }
 
-/// Scrolls the answer into view, because on a phone it is below the input.
+/// Scrolls the report's headline into view, because on a phone it is below the input.
 fn scroll_to_answer(answer: NodeRef<html::Div>) {
     if let Some(answer) = answer.get_untracked() {
         let options = web_sys::ScrollIntoViewOptions::new();

@@ -16,7 +16,7 @@ use crate::store::use_lab;
 
 const MENU_WIDTH: f64 = 290.0;
 
-/// The buttons and the menu of the node or zone called `name`.
+/// The action buttons, such as Crash, and the "⋯" menu of the node or zone called `name`.
 #[component]
 pub fn ActionBar(
     offer: Memo<ControlSet>,

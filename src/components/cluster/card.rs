@@ -65,7 +65,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
 #[component]
 pub fn Badges(
     labels: Memo<Vec<Label>>,
-    /// Lets the keyboard reach the glossary terms.
+    /// Makes each badge that names a glossary term a tab stop.
     #[prop(optional, into)]
     focusable: Signal<bool>,
 ) -> impl IntoView {

@@ -10,7 +10,7 @@ use super::board::Board;
 use super::card::{Badges, Card};
 use crate::i18n::use_text;
 
-/// Renders the zone at `index`: its dedicated controllers, the buttons that make it fail, and its brokers.
+/// Renders the zone at `index`: its dedicated controllers, the buttons that simulate a zone failure, and its brokers.
 #[component]
 pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
     let text = use_text();

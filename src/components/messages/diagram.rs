@@ -15,7 +15,8 @@ use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
-/// The rendered range of rows moves in steps of this many px. It also extends at least this far above the viewport.
+/// The scroll distance in px after which the range of rendered rows shifts. That range also extends at least this far
+/// above the viewport.
 const REDRAW_SCROLL_DISTANCE: u32 = 600;
 /// The greatest height of the scrolling area, in px.
 const MAX_HEIGHT: u32 = 4_000;

@@ -38,7 +38,7 @@ thread_local! {
 pub struct Destination {
     /// The blog or site generator that the snippet is written for.
     pub platform: RwSignal<Platform>,
-    /// The addresses from which the post's readers load the widget.
+    /// The lab's public URL and the URL of any self-hosted widget files, as the author typed them.
     pub hosting: RwSignal<Hosting>,
 }
 
@@ -59,12 +59,14 @@ impl Destination {
         storage::write(FOLDER_URL_STORAGE_KEY, Some(&hosting.folder));
     }
 
-    /// The URL at which readers can open the lab, if there is one.
+    /// The URL at which readers can open the lab. `None` if this copy runs on a loopback address and the author has
+    /// entered no public URL.
     pub fn public_site(self) -> Result<Option<String>, AddressError> {
         self.hosting.read().public_site(&site_url())
     }
 
-    /// Whether the public address is valid. If `can_self_host` is set, the URL of the self-hosted widget files must be too.
+    /// Whether the lab's public URL is valid or unset. If `can_self_host` is set, also checks the URL of the
+    /// self-hosted widget files.
     pub fn is_valid(self, can_self_host: bool) -> bool {
         self.public_site().is_ok() && (!can_self_host || self.hosting.read().own_folder().is_ok())
     }
@@ -91,7 +93,7 @@ pub fn PlatformField() -> impl IntoView {
 /// Asks for Highwater's public address, if this copy runs on a loopback address such as `localhost`.
 #[component]
 pub fn AddressField(
-    /// Whether links and snippets work for readers even without an address.
+    /// Whether links and snippets work for readers even if no public address is entered.
     #[prop(optional, into)]
     is_optional: Signal<bool>,
 ) -> impl IntoView {

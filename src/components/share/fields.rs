@@ -1,4 +1,4 @@
-//! Labelled controls for the fields of the form.
+//! Labelled form controls for the Share dialog.
 
 use highwater_lab::snippet::EmbedForm;
 use leptos::prelude::*;

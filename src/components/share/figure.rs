@@ -12,7 +12,7 @@ use super::use_share;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
-/// The SVG path data of a kind's icon, for a 24×18 view box.
+/// The SVG path data of a figure kind's icon, for a 24×18 view box.
 fn icon_path(kind: FigureKind) -> &'static str {
     match kind {
         FigureKind::Step => "M2 4h8M2 9h8M2 14h5M14 3h8v12h-8z",

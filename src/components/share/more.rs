@@ -1,4 +1,4 @@
-//! The options under "More".
+//! The figure options in the "More" section of the Share dialog.
 
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;

@@ -1,4 +1,4 @@
-//! The snippet for the chosen platform, with its instructions and picture.
+//! The embed snippet for the chosen publishing platform, with its instructions and picture.
 
 use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
@@ -69,7 +69,7 @@ pub fn SnippetPanel() -> impl IntoView {
 /// Shows the path and content of a file that the author must add to their site once before snippets work.
 #[component]
 pub fn SetupFileView(
-    /// The file's path and content, if the platform needs one.
+    /// The setup file's path and content. `None` if the publishing platform needs no such file.
     setup: Signal<Option<(&'static str, String)>>,
 ) -> impl IntoView {
     move || {

@@ -84,8 +84,8 @@ pub fn Preview() -> impl IntoView {
     }
 }
 
-/// Lists the errors in the author's options. A URL that is too long is reported elsewhere, because its picture can
-/// still be saved.
+/// Lists the errors in the author's figure options. It lists none while the widget's URL is too long, which the snippet
+/// panel reports instead.
 #[component]
 fn OptionErrors() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
@@ -125,7 +125,7 @@ fn WidgetPreview(
         let url = url.get()?;
         Some(Timeout::new(DEBOUNCE_MS, move || {
             is_current.set_value(true);
-            // Setting `src` would add an entry to the page's history.
+            // Use `replace`, because setting `src` would add an entry to the page's history.
             let _ = frame_window().map(|frame| frame.location().replace(&url));
         }))
     });

@@ -24,7 +24,7 @@ struct TableDraft {
     shown: RwSignal<Vec<TableEntry>>,
     /// The rows that the author has added or edited. They are kept here while a suggested table is shown.
     own: StoredValue<Vec<TableEntry>>,
-    /// The run that the dialog was opened with.
+    /// The table row for the run that the Share dialog was opened with.
     this_run: StoredValue<TableEntry>,
 }
 

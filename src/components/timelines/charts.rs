@@ -1,4 +1,5 @@
-//! The Charts view. The playhead and the pointer's line lie behind the SVG, so moving them redraws nothing.
+//! The Charts view. The lines for the playhead and the pointer are elements behind the SVG, so moving them does not
+//! redraw it.
 
 use std::sync::Arc;
 

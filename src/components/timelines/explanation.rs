@@ -1,4 +1,4 @@
-//! The panel that opens under a row of Steps and explains why its changes happen.
+//! The panel that opens under a row of the Steps view and explains the state changes in that row.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Scrolls a diagram to one of its rows. `scrollIntoView` would also move the blog around a widget.
+//! Scrolls a diagram to one of its rows. It avoids `scrollIntoView`, which would also scroll the page that embeds a widget.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -47,7 +47,7 @@ pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str)
     });
 }
 
-/// Scrolls the first match of a selector to the same position as [`reveal`], even if it is already in view.
+/// Scrolls the first match of a selector to about 70% of the way down `scroller`, even if it is already in view.
 pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, distance_to_align);
 }

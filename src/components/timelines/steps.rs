@@ -19,7 +19,7 @@ use crate::i18n::use_text;
 pub fn StepsView(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
-    /// Whether the view is inside a scene of the story, whose legend then explains its marks.
+    /// Whether this Steps view is inside a scene of the Story view, which then provides the legend.
     #[prop(optional)]
     is_nested: bool,
 ) -> impl IntoView {
@@ -80,7 +80,8 @@ pub fn StepsView(
     }
 }
 
-/// Renders one section of Steps: the rows common to both runs (`sides` is 1), or those that differ (`sides` is 2).
+/// Renders one section of the Steps view: the rows of a single run or common to both runs (`sides` is 1), or the rows
+/// from the runs' first difference on (`sides` is 2).
 #[component]
 fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();

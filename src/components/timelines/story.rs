@@ -30,7 +30,7 @@ struct StoryState {
     options: Memo<TimelineOptions>,
     story: Memo<Arc<Story>>,
     panels: Memo<Parts>,
-    /// The brokers' column names, which each cell repeats on a phone.
+    /// The names of the broker columns. On a phone, each broker's cell shows the name of its column.
     log_names: Memo<Vec<String>>,
     /// The number of the scene at the playhead. `None` while the whole story is shown, with no scene highlighted.
     current: Memo<Option<usize>>,
@@ -54,7 +54,7 @@ fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Ar
 pub fn StoryView(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
-    /// Folds rows until the rest fits the height that CSS allows.
+    /// Whether to hide the less important rows until the story fits the height that CSS allows.
     compact: Signal<bool>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
@@ -135,7 +135,7 @@ pub fn StoryView(
                     {log_headings}
                     {client_heading(Panel::Visibility)}
                 </div>
-                // Rows are keyed by position, so a toggle updates their cells in place.
+                // Rows are keyed by position, so that changing a setting updates their cells in place.
                 <For each=move || 0..count.get() key=|index| *index let:index><SceneRow state index /></For>
             </div>
         </div>
@@ -143,7 +143,7 @@ pub fn StoryView(
     }
 }
 
-/// Keeps the current scene in view, and the last one when playback ends.
+/// Keeps the current scene in view, and the last one when playback ends. Does not scroll while a row is expanded.
 fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
     Effect::new(move |was_playing: Option<bool>| {
         let playing = state.lab.playing.get();

@@ -1,4 +1,4 @@
-//! The changes that the What if table suggests.
+//! The setting changes that the What if table suggests.
 
 use highwater_checker::Query;
 use highwater_checker::what_if::WhatIfReport;

@@ -1,4 +1,4 @@
-//! The controls for the zones, the controllers and the client.
+//! The controls for the brokers' zones, the controller quorum and the client library.
 
 use highwater_checker::Query;
 use highwater_checker::layout::{self, RACKS};
@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::form::{LabelledOptions, SelectField};
 use crate::i18n::use_text;
 
-/// The settings that these controls edit.
+/// The names of the settings that [`PlacementControls`] edits.
 pub const SETTING_NAMES: [&str; 3] = [RACKS, VOTERS, CLIENT];
 const UNSET_OPTION: &str = "none";
 
@@ -45,7 +45,7 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         }
         options
     });
-    // If no client is set, the producer uses the Java client's defaults, or the lab's if the URL has `defaults=lab`.
+    // If no client library is set, the producer uses the Java client's defaults, or the lab's if the URL has `defaults=lab`.
     let clients = Signal::derive(move || {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
         let needs_java_id = is_lab || cluster.read().client() == Some(Client::Java);

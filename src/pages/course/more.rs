@@ -10,7 +10,7 @@ use crate::store::use_lab;
 /// Describes the scene at the playhead.
 #[component]
 pub fn SceneCaption(
-    /// Replaces the description while it is set.
+    /// A message to show instead of the scene's description, if set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
 ) -> impl IntoView {
@@ -24,7 +24,7 @@ pub fn SceneCaption(
     }
 }
 
-/// A collapsible section with the playback controls and `children`. It runs the frame loop even while it is closed.
+/// A collapsible section with the playback controls and `children`. It advances playback even while it is closed.
 #[component]
 pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
     let text = use_text();

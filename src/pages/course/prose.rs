@@ -36,7 +36,7 @@ pub fn Title(chapter: String, title: String) -> impl IntoView {
     }
 }
 
-/// The `target` of a link to another page. An embedded page opens it outside its frame.
+/// The `target` attribute for a link to another page: `_blank` if this page is embedded in a frame, otherwise `None`.
 pub fn link_target() -> Option<&'static str> {
     let embedded =
         cfg!(target_arch = "wasm32") && crate::browser::root::attribute("data-embed").is_some();

@@ -1,4 +1,5 @@
-//! The end of the core path or of the course: the score, the questions to retry, the takeaways and the settings card.
+//! The recap page after the core lessons or the whole course: the score, the missed questions, the takeaways and the
+//! printable settings summary.
 
 use highwater_i18n::say;
 use highwater_lessons::address::{ReturnPage, query_for_step};

@@ -25,9 +25,9 @@ pub struct Widget {
     pub(super) response: RwSignal<Option<Response>>,
     /// Whether the reader has chosen "Show all".
     pub(super) expanded: RwSignal<bool>,
-    /// The runs of a table of outcomes. `None` for other widgets.
+    /// The runs that the widget shows as a table of outcomes. `None` if the widget is not a table.
     pub(super) outcomes: StoredValue<Option<Outcomes>>,
-    /// The index of the table's run that is expanded to show its story.
+    /// The index of the run that is expanded in the table of outcomes, if any.
     pub(super) open_run: RwSignal<Option<usize>>,
 }
 
@@ -99,7 +99,7 @@ impl Widget {
                     session.reveal_outcome();
                     session.apply(Command::Play { from, to: None });
                 }
-                // The reader cleared the answer to try again, so restore the session from before it.
+                // The reader cleared the answer to try again, so restore the session to its state before the answer.
                 None if !answered => {
                     if let Some(before) = unanswered.write_value().take() {
                         *session = before;

@@ -1,4 +1,4 @@
-//! The summary of a report, with a question for each unknown setting that it depends on.
+//! The summary of an import report, with a question for each unknown setting that the result depends on.
 
 use std::sync::Arc;
 

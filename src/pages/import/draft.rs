@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::import_handover;
 
-/// Longer texts become attachments, because laying them out in a `<textarea>` would freeze the page.
+/// Added text becomes an attachment if the text box would exceed this size, because laying out a longer `<textarea>`
+/// would freeze the page.
 pub const MAX_BOX_BYTES: usize = 100_000;
 
 #[derive(Clone, Copy)]
@@ -159,7 +160,7 @@ impl Draft {
         self.edits.set(edits);
     }
 
-    /// Returns whether `bytes` more fit within the size limit. If not, it also sets `error`.
+    /// Returns whether an addition of `bytes` to the attachments stays within the size limit. If not, it also sets `error`.
     fn check_size_limit(self, bytes: u64) -> bool {
         let used: usize = self
             .attachments

@@ -20,8 +20,8 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // If the input lists no partitions, the report has only an example one. List it only if the input has a leader
-    // epoch checkpoint file, which gives it a log.
+    // If the input lists no partitions, the report has only an example partition. List that partition only if the input
+    // has a leader epoch checkpoint file, from which its log is built.
     let lists_partitions = has_partitions || report.epochs.is_some();
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);
@@ -57,7 +57,7 @@ fn ProblemList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
 #[component]
 fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
-    // The riskiest settings come first: unclean election, then the fewest required copies.
+    // The riskiest settings come first: unclean leader election, then the lowest effective `min.insync.replicas`.
     let mut profiles = report.get_value().profiles.clone();
     profiles.sort_by_cached_key(|profile| {
         let is_clean = profile.query.value("unclean.leader.election.enable") == "false";

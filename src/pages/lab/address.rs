@@ -29,8 +29,8 @@ pub fn link(page: Page) -> String {
             .peek(|session| session.link(Some(page.text().locale().tag())))
 }
 
-/// When this key changes, the URL is pushed as a new history entry. Otherwise it replaces the current entry. Returns
-/// `None` while a recording loads, so that opening it adds no entry.
+/// The session state whose change pushes a new history entry instead of replacing the current one. `None` while a
+/// recording loads, so that opening it adds no entry.
 fn history_key(session: &Session) -> Option<(u64, bool)> {
     session
         .wanted_recording()

@@ -19,7 +19,7 @@ use crate::i18n::use_text;
 use crate::route::Route;
 use crate::store::use_lab;
 
-/// The puzzle needs neither log end offsets nor epochs.
+/// Hidden on the front page, whose puzzle needs neither log end offsets nor leader epochs.
 const HIDDEN_PARTS: [FigurePart; 2] = [FigurePart::Leo, FigurePart::Epochs];
 
 #[component]
@@ -64,7 +64,7 @@ pub fn FrontPage() -> impl IntoView {
     }
 }
 
-/// Shows the answer tiles without the cause, because the cause would reveal the puzzle's solution.
+/// Shows the Data, Writes and Reads tiles without the cause, because the cause would reveal the puzzle's solution.
 #[component]
 fn FrontAnswer() -> impl IntoView {
     let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });

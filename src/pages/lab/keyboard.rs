@@ -9,7 +9,7 @@ use web_sys::{Element, Event};
 use super::state::Page;
 use crate::browser::observe::on_window;
 
-/// Matches a popover menu, or the button before a menu that is open.
+/// Matches a popover menu, or the button of an open popover menu.
 const OPEN_MENU_SELECTOR: &str = "[popover], [popovertarget]:has(+ :popover-open)";
 
 fn is_within(event: &Event, selector: &str) -> bool {

@@ -32,7 +32,7 @@ pub fn Notices() -> impl IntoView {
     let loading = lab.select(|session| session.wanted_recording().is_some());
     let command_error = lab.select(|session| session.error().cloned());
     let rejected = move || {
-        // A field of the settings dialog shows its own error.
+        // Skip a setting error while the settings dialog is open, because the dialog's field shows that error.
         let error = command_error.get().filter(|error| match error {
             CommandError::Setting { .. } => page.modal.get() != Some(Modal::Settings),
             _ => true,

@@ -1,4 +1,4 @@
-//! The scenario picker: featured scenarios first; the others, the lessons and the recordings by search.
+//! The scenario picker. It lists the featured scenarios, and searches all scenarios, lessons and recordings.
 
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ pub fn PickerDialog() -> impl IntoView {
     let is_blank = move || query.read().trim().is_empty();
     let expanded = move || show_all.get() || !is_blank();
 
-    // The index is requested once, when it is first needed.
+    // The search index is requested once, when it is first needed.
     let index = RwSignal::new(None::<Result<Arc<SearchIndex>, String>>);
     Effect::new(move |requested: Option<bool>| {
         if requested != Some(true) && expanded() {
@@ -45,7 +45,7 @@ pub fn PickerDialog() -> impl IntoView {
         }
         requested == Some(true) || expanded()
     });
-    // The items to show, and whether they match every word.
+    // The items to show, and whether they match every word of the query.
     let found = Memo::new(move |_| {
         let search = index.get()?.ok().filter(|_| expanded())?;
         let (documents, exact) = if is_blank() {

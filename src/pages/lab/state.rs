@@ -76,7 +76,8 @@ pub struct Page {
     /// The name of the scenario.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
-    /// An error or warning about a file, paste or recording, with the script at that time. A change of script hides it.
+    /// An error or warning about a file, paste or recording, and the script that was open when it occurred. It is shown
+    /// only while that script is open.
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,

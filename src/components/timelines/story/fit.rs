@@ -1,4 +1,4 @@
-//! Folds the less important rows of a story until the rest fits a collapsed widget.
+//! Hides ("folds") the less important rows of a story until the remaining rows fit a collapsed widget.
 
 use std::sync::Arc;
 
@@ -85,7 +85,7 @@ impl Folding {
         self.0.read().get(index) == Some(&true)
     }
 
-    /// The number of folded rows directly before a row.
+    /// The number of consecutive folded rows directly before the row at `index`.
     pub fn count_folded_before(self, index: usize) -> usize {
         let folded = self.0.read();
         folded

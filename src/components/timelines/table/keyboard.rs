@@ -1,4 +1,4 @@
-//! Moves through the rows of Steps with the keyboard.
+//! Moves through the rows of the Steps view with the keyboard.
 
 use std::sync::Arc;
 

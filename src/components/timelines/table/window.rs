@@ -1,4 +1,4 @@
-//! Renders only the rows of a long run that are near the viewport, and follows the playhead.
+//! Renders only those rows of a long Steps view that are near the viewport, and scrolls to the playhead's row.
 
 use highwater_core::kafka::ids::Millis;
 use leptos::prelude::*;

@@ -1,4 +1,4 @@
-//! The settings that a challenge allows, and the moves made so far.
+//! The controls for the settings that a challenge lets the reader change, and the list of moves made so far.
 
 use highwater_i18n::say;
 use highwater_lab::toggle::{Toggle, value_label};
@@ -46,7 +46,7 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     view! { <div><span class="quiet">{label.clone()}</span><Segmented label options value on_change /></div> }
 }
 
-/// The moves so far, with Undo and Reset.
+/// Lists the reader's moves in a challenge, with Undo and Reset buttons.
 #[component]
 pub fn MoveHistory(game: Game) -> impl IntoView {
     let (text, rules) = (use_text(), &game.challenge.read_value().rules);

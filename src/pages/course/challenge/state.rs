@@ -129,7 +129,7 @@ impl Game {
         );
     }
 
-    /// Jumps to the result of the move that is playing.
+    /// Jumps to the result of the move that is playing, if any.
     pub fn skip_playback(self) {
         if self.is_playing_move.get_untracked() {
             self.lab.dispatch(Command::Last);

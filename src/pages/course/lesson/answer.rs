@@ -1,4 +1,4 @@
-//! The reader's answer to the question of a step.
+//! The reader's answer to the question of a lesson step.
 
 use highwater_core::kafka::ids::Offset;
 use highwater_lab::question::{Question, Response};

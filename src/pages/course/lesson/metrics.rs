@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows metrics such as `IsrShrinksPerSec of 1`.
+/// Shows the value of each metric at the playhead. A metric is written as `IsrShrinksPerSec of 1`, where 1 is a broker id.
 #[component]
 pub fn MetricTiles(metrics: Vec<String>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

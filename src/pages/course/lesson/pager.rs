@@ -16,7 +16,7 @@ use crate::pages::course::prose::{inline, link_target};
 pub fn Pager(
     navigator: Navigator,
     current: usize,
-    /// Whether the step has nothing more to show.
+    /// Whether the step's playback has reached its outcome.
     finished: Signal<bool>,
     /// Whether Next is shown before the step is finished.
     can_skip: bool,

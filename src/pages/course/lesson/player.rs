@@ -13,9 +13,9 @@ pub struct StepPlayer {
     pub lab: Lab,
     /// Whether playback is waiting for the reader to answer or to press the button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether the wait is over and the playhead has not reached the step's outcome yet.
+    /// Whether playback is not waiting for the reader and has not reached the step's outcome yet.
     pub playing_outcome: Signal<bool>,
-    /// Whether playback has reached the step's outcome.
+    /// Whether playback has reached the step's outcome. It stays true if the reader rewinds.
     pub finished: Signal<bool>,
     outcome: Instant,
 }

@@ -39,10 +39,10 @@ impl CueTarget {
 /// A button that scrolls to `target`, then focuses the choices or Next. CSS shows it only in the one-column layout.
 #[component]
 pub fn ScrollCue(
-    /// `None` if the step has a start button, or if its question has been answered.
+    /// The content to scroll to. `None` if the step has a start button, or if its question has been answered.
     target: Signal<Option<CueTarget>>,
     pager: NodeRef<html::Div>,
-    /// The number of the step.
+    /// The number of the lesson step, counted from 1.
     number: usize,
 ) -> impl IntoView {
     let (text, is_below, was_read) = (use_text(), RwSignal::new(false), StoredValue::new(false));

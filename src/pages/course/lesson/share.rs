@@ -1,4 +1,4 @@
-//! Shares or embeds a step.
+//! The button that opens the Share dialog for a lesson step.
 
 use highwater_i18n::say;
 use highwater_lab::snippet::{EmbedForm, FigureKind, LessonStep};

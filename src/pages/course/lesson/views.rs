@@ -15,7 +15,7 @@ use crate::pages::course::prose::Fold;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
-/// The clip of a step and the state of its question.
+/// The inputs of a lesson step's figure: the excerpt of the run to show, and the state of the step's question.
 #[derive(Clone, Copy)]
 pub struct StepFigure {
     pub clip: StoredValue<LessonClip>,

@@ -1,4 +1,4 @@
-//! A step that plays without asking a question: its button, and the explanation that follows.
+//! The start button and the closing explanation of a lesson step that plays without asking a question.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
