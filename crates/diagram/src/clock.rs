@@ -20,15 +20,15 @@ use crate::svg::{Tenths, px};
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_HEIGHT: Tenths = px(12_000);
 /// An idle period of up to this many ms is never collapsed.
-const MAX_UNFOLDED_PAUSE_MS: u64 = 20;
+const MAX_UNCOLLAPSED_IDLE_MS: u64 = 20;
 /// The margin before the first event of an uncollapsed part of the time axis, in ms.
 const MARGIN_BEFORE_MS: u64 = 2;
 /// The margin after the last event of an uncollapsed part of the time axis, in ms.
 const MARGIN_AFTER_MS: u64 = 3;
 /// The height of a collapsed idle period on the time axis.
-const FOLDED_PAUSE_HEIGHT: Tenths = px(30);
+const COLLAPSED_IDLE_HEIGHT: Tenths = px(30);
 /// The height on the time axis of an idle period that the user has expanded.
-const EXPANDED_PAUSE_HEIGHT: Tenths = px(240);
+const EXPANDED_IDLE_HEIGHT: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
@@ -145,8 +145,8 @@ impl Segment {
 }
 
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let longest = MAX_UNFOLDED_PAUSE_MS.max(u64::from(
-        (2 * FOLDED_PAUSE_HEIGHT / rate.max(1)).unsigned_abs(),
+    let longest = MAX_UNCOLLAPSED_IDLE_MS.max(u64::from(
+        (2 * COLLAPSED_IDLE_HEIGHT / rate.max(1)).unsigned_abs(),
     ));
     let mut list: Vec<Segment> = Vec::new();
     let mut y = 0_i64;
@@ -177,9 +177,9 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
         add(&mut list, start, rest, span, SegmentKind::Span);
         let open = unfolded.contains(&Millis(rest));
         let (height, kind) = if open {
-            (EXPANDED_PAUSE_HEIGHT, SegmentKind::Opened)
+            (EXPANDED_IDLE_HEIGHT, SegmentKind::Opened)
         } else {
-            (FOLDED_PAUSE_HEIGHT, SegmentKind::Folded)
+            (COLLAPSED_IDLE_HEIGHT, SegmentKind::Folded)
         };
         add(&mut list, rest, lead, i64::from(height), kind);
         start = lead;

@@ -109,7 +109,7 @@ pub struct SceneHeading {
     /// Whether the scene is highlighted as a cause of the run's result.
     pub is_cause: bool,
     /// Whether records are lost in this scene, or a broker drops records here and the scene is a cause of the run's loss.
-    pub is_harmful: bool,
+    pub shows_data_loss: bool,
 }
 
 /// The producer's or the consumer's cell in a row of the Story view.
@@ -209,7 +209,7 @@ impl Story {
     }
 
     /// Returns the row indexes from least to most important, which is the order in which a small widget hides rows.
-    pub fn folding_order(&self) -> Vec<usize> {
+    pub fn rows_by_ascending_importance(&self) -> Vec<usize> {
         let last = self.rows.last().map(|row| row.heading.number);
         let loss = self
             .rows

@@ -35,7 +35,7 @@ fn expanding_a_pause_moves_everything_below_it() {
     unfolded.insert(closed.folds().next().expect("a pause").from);
     assert_eq!(
         clock(LOSS, &unfolded).bottom() - closed.bottom(),
-        EXPANDED_PAUSE_HEIGHT - FOLDED_PAUSE_HEIGHT
+        EXPANDED_IDLE_HEIGHT - COLLAPSED_IDLE_HEIGHT
     );
 }
 

@@ -7,11 +7,11 @@ use super::{Figure, TextStyle};
 const GAP: u32 = 6;
 const PADDING: u32 = 8;
 /// The minimum picture width in px at which the answer's four tiles fit in one row.
-const MIN_WIDTH_FOR_ONE_LINE: u32 = 560;
+const MIN_WIDTH_FOR_ONE_ROW: u32 = 560;
 
 /// Draws a run's four-part result summary as tiles: four in a row, or two if `width` is small.
 pub fn draw_answer(parts: &[PartText], width: u32) -> Figure {
-    let columns = if width >= MIN_WIDTH_FOR_ONE_LINE {
+    let columns = if width >= MIN_WIDTH_FOR_ONE_ROW {
         4
     } else {
         2

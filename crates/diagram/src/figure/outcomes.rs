@@ -8,16 +8,16 @@ use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
 /// The minimum table width in px at which a row's heading is beside its cells instead of above them.
-const MIN_WIDTH_FOR_LABEL_COLUMN: u32 = 560;
+const MIN_WIDTH_FOR_HEADING_COLUMN: u32 = 560;
 /// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
-const LABEL_WIDTH_SHARE: u32 = 38;
+const ROW_HEADING_WIDTH_SHARE: u32 = 38;
 
 /// Draws a table of outcomes, with its column headings, at `width` px.
 pub fn draw_outcomes(table: &OutcomeTable, width: u32) -> Figure {
     let shares = || table.columns.iter().map(|(_, share)| share);
     let total: u32 = shares().sum();
-    let label_percent = (100 * LABEL_WIDTH_SHARE / (LABEL_WIDTH_SHARE + total)).max(30);
-    let left = if width >= MIN_WIDTH_FOR_LABEL_COLUMN {
+    let label_percent = (100 * ROW_HEADING_WIDTH_SHARE / (ROW_HEADING_WIDTH_SHARE + total)).max(30);
+    let left = if width >= MIN_WIDTH_FOR_HEADING_COLUMN {
         width * label_percent / 100
     } else {
         0

@@ -243,7 +243,7 @@ fn scene_number_style(heading: &SceneHeading) -> TextStyle {
 
 fn draw_scene_heading(row: &StoryRow, width: u32) -> Figure {
     let heading = &row.heading;
-    let effect = if heading.is_harmful {
+    let effect = if heading.shows_data_loss {
         TextStyle::new("x-bad", 12, false)
     } else {
         TextStyle::BODY

@@ -39,8 +39,8 @@ impl MessageIndex {
                 .collect(),
         };
         index.classify_by_effects(run);
-        index.classify_losses(run);
-        index.pair_with_responses(run);
+        index.classify_lost_messages(run);
+        index.share_significance_with_responses(run);
         index.mark_repeated_errors_idle(run);
         index
     }
@@ -90,7 +90,7 @@ impl MessageIndex {
                     leo,
                     ..
                 } => followers.insert((*leader, *follower), *leo) != Some(*leo),
-                _ => Prominence::Activity.includes(event) || is_failed_fetch(event),
+                _ => Prominence::Activity.includes(event) || is_failed_or_diverging_fetch(event),
             };
             if let Some(id) = root.filter(|_| has_effect) {
                 self.is_significant[id.0 as usize] = true;
@@ -100,7 +100,7 @@ impl MessageIndex {
 
     /// Decides which lost messages are significant: those that the script drops, and the first in a series of similar
     /// losses on a link, except for heartbeats.
-    fn classify_losses(&mut self, run: &Run) {
+    fn classify_lost_messages(&mut self, run: &Run) {
         let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
         for message in &run.messages {
             let loss = loss(run, message);
@@ -115,7 +115,7 @@ impl MessageIndex {
 
     /// Makes a request and its response both significant if either is. Skips a lost response, and an insignificant
     /// response to a fetch that waited at the broker.
-    fn pair_with_responses(&mut self, run: &Run) {
+    fn share_significance_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
@@ -172,7 +172,7 @@ fn rejection_error(body: &Body) -> Option<KafkaError> {
 
 /// Whether the event is a fetch served with an error or a diverging epoch. The timelines omit such an event, but it makes
 /// the message that caused it significant.
-fn is_failed_fetch(event: &Event) -> bool {
+fn is_failed_or_diverging_fetch(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error, diverging, .. } if error.is_some() || diverging)
 }
 

@@ -22,7 +22,7 @@ use crate::view::Source;
 
 /// A message that travels longer than this shows when it was sent. A pause longer than this gets a row if it hides idle
 /// messages.
-const MIN_SHOWN_DELAY: Millis = Millis(20);
+const MAX_UNLABELLED_DELAY: Millis = Millis(20);
 /// A pause longer than this gets a row even if it hides no messages.
 const LONG_PAUSE: Millis = Millis(300);
 
@@ -244,7 +244,7 @@ fn arrow_and_label(
     if end != ArrowEnd::Arrived {
         label.text = say!(text, ClusterDropped, message = label.text);
     }
-    if at.since(record.sent_at) > MIN_SHOWN_DELAY {
+    if at.since(record.sent_at) > MAX_UNLABELLED_DELAY {
         label.text = say!(
             text,
             MessagesDelayed,
@@ -280,7 +280,7 @@ struct RowCollector<'a> {
 }
 
 impl RowCollector<'_> {
-    fn fold_at(&self, at: Millis) -> Option<&Segment> {
+    fn idle_period_at(&self, at: Millis) -> Option<&Segment> {
         let fold = self
             .folds
             .get(self.folds.partition_point(|fold| fold.to < at))?;
@@ -290,8 +290,8 @@ impl RowCollector<'_> {
     /// Whether the user has expanded the idle period at `at`. The check has a tolerance, because an idle period is
     /// slightly shorter than the pause between two rows.
     fn is_expanded(&self, at: Millis) -> bool {
-        let near = [at.since(MIN_SHOWN_DELAY), at, at.plus(MIN_SHOWN_DELAY)];
-        let mut folds = near.into_iter().filter_map(|at| self.fold_at(at));
+        let near = [at.since(MAX_UNLABELLED_DELAY), at, at.plus(MAX_UNLABELLED_DELAY)];
+        let mut folds = near.into_iter().filter_map(|at| self.idle_period_at(at));
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
@@ -299,18 +299,18 @@ impl RowCollector<'_> {
     fn add_pause_before(&mut self, next: &MessageRow) {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));
-        let fold = self.fold_at(middle).copied().filter(|_| n > 0);
+        let fold = self.idle_period_at(middle).copied().filter(|_| n > 0);
         let is_folded = fold.is_some_and(|fold| fold.kind != SegmentKind::Opened);
         let shown = Vec::from_iter(self.idle.drain(..).flatten().filter(|_| !is_folded));
         self.omits_idle |= shown.len() < n;
         if let Some(first) = shown.first() {
-            if wait > MIN_SHOWN_DELAY {
+            if wait > MAX_UNLABELLED_DELAY {
                 self.push_pause(fold, say!(self.text, FoldOpened, n), first);
             }
             shown.into_iter().for_each(|row| self.push(row));
             return self.add_pause_before(next);
         }
-        if wait > LONG_PAUSE || (wait > MIN_SHOWN_DELAY && n > 0) {
+        if wait > LONG_PAUSE || (wait > MAX_UNLABELLED_DELAY && n > 0) {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));
             if let Some(reason) =

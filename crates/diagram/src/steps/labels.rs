@@ -51,7 +51,7 @@ pub fn is_in_duration(text: &str, index: usize) -> bool {
 }
 
 /// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends round to the same.
-fn format_waits((shortest, longest): Waits) -> String {
+fn format_latency_range((shortest, longest): Waits) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
         (a, b) => format!("{a}–{b}"),
@@ -181,7 +181,7 @@ impl<'a> Labeller<'a> {
             .records
             .map(|records| record_range(records.first, records.count));
         let (named, records) = (names.is_some(), names.unwrap_or_default());
-        let within = |wait| say!(text, TimelineIn, wait = format_waits(wait));
+        let within = |wait| say!(text, TimelineIn, wait = format_latency_range(wait));
         let offsets = |from, end| say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
         Some(match mark.kind {
             MarkKind::Event => self.event(self.event_of(mark)?, &records),
@@ -203,7 +203,7 @@ impl<'a> Labeller<'a> {
                 _ => label(
                     Tone::Warning,
                     say!(text, TimelineUnknown, records),
-                    say!(text, TimelineAfter, wait = format_waits(wait)),
+                    say!(text, TimelineAfter, wait = format_latency_range(wait)),
                 ),
             },
             MarkKind::Duplicated => {
@@ -255,7 +255,7 @@ impl<'a> Labeller<'a> {
             MarkKind::Readable(wait) => label(
                 Tone::Hw,
                 say!(text, TimelineReadable, records),
-                say!(text, TimelineHiddenFor, wait = format_waits(wait)),
+                say!(text, TimelineHiddenFor, wait = format_latency_range(wait)),
             ),
             MarkKind::Discarded(Blocker::Aborted) => {
                 label(Tone::Warning, records, say!(text, TimelineAborted))

@@ -34,7 +34,7 @@ pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCel
         let outage_labels = outages::outage_labels(context, service, repeats, &mut offline);
         let offline = offline.filter(|_| !was_offline || context.is_last);
         labels.extend(outage_labels.into_iter().chain(offline.map(plain_label)));
-        let line = outages::overlapping_row(context, service)
+        let line = outages::outages_overlapping_row(context, service)
             .next()
             .map(|_| Line::Stopped);
         ClientCell {

@@ -18,7 +18,7 @@ use super::{clients, outages, partition};
 use crate::steps::labels::{duration, keep_durations_whole};
 
 /// The most effects that are listed under a scene's title.
-const MAX_PHRASES: usize = 3;
+const MAX_LISTED_EFFECTS: usize = 3;
 
 /// Describes a scene's effects, such as an election or a truncation, in one line. Empty if it has none.
 pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
@@ -34,7 +34,7 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all = Vec::from_iter(
-        describe_script_wait(context, scene).or_else(|| outages::describe_cause(context, scene)),
+        describe_script_wait(context, scene).or_else(|| outages::describe_outage_cause(context, scene)),
     );
     all.extend(consequence_phrases(
         context.text,
@@ -57,7 +57,7 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
 }
 
 fn join_phrases(text: &Text, phrases: Vec<String>) -> String {
-    let first = phrases.into_iter().take(MAX_PHRASES);
+    let first = phrases.into_iter().take(MAX_LISTED_EFFECTS);
     let joined = first.reduce(|a, b| say!(text, SceneAlso, a, b));
     joined.map_or(String::new(), |words| {
         say!(text, TimelineStep, step = words)

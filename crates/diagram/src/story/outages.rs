@@ -14,7 +14,7 @@ use crate::steps::{Label, Tone};
 
 /// Iterates over the long write or read outages (`service`) that overlap a row. If the rest of the run is hidden, omits
 /// outages that have not ended.
-pub fn overlapping_row<'a>(
+pub fn outages_overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
 ) -> impl Iterator<Item = &'a ServiceStop> {
@@ -80,13 +80,13 @@ pub fn outage_labels(
             _ => strong_label(Tone::Wait, words),
         })
     };
-    overlapping_row(context, service)
+    outages_overlapping_row(context, service)
         .filter_map(label)
         .collect()
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.
-pub fn describe_cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
+pub fn describe_outage_cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };

@@ -62,7 +62,7 @@ impl Story {
             build_rows(input, &brokers, extent, parts, text)
         });
         let rows = match (each.next().unwrap_or_default(), each.next()) {
-            (a, Some(b)) => merge_runs(a, b),
+            (a, Some(b)) => merge_compared_rows(a, b),
             (only, None) => only,
         };
         let log_name = |&broker: &BrokerId| {
@@ -178,7 +178,7 @@ fn build_rows(
             isr,
             role,
             is_cause: parts.has(FigurePart::Causes) && is_cause,
-            is_harmful: role == Role::Loss || drops_before_loss,
+            shows_data_loss: role == Role::Loss || drops_before_loss,
         };
         rows.push(StoryRow {
             heading,
@@ -221,7 +221,7 @@ fn pause_label(text: &Text, scene: &Scene, index: usize) -> String {
 }
 
 /// Merges the rows of runs A and B by scene number. A scene that looks the same in both appears once.
-fn merge_runs(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
+fn merge_compared_rows(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
     let (mut a, mut b) = (a.into_iter().peekable(), b.into_iter().peekable());
     let mut rows = Vec::new();
     let number = |row: &StoryRow| row.heading.number;
@@ -231,7 +231,7 @@ fn merge_runs(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
             (Some(mut in_a), Some(in_b)) if looks_same(&in_a, &in_b) => {
                 in_a.heading.role = in_a.heading.role.max(in_b.heading.role);
                 in_a.heading.is_cause |= in_b.heading.is_cause;
-                in_a.heading.is_harmful |= in_b.heading.is_harmful;
+                in_a.heading.shows_data_loss |= in_b.heading.shows_data_loss;
                 rows.push(in_a);
             }
             (in_a, in_b) => {

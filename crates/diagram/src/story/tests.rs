@@ -267,7 +267,7 @@ fn only_a_loss_and_the_truncations_behind_it_are_harmful() {
         let mut cells = rows.iter().flat_map(|row| &row.replicas);
         assert!(cells.any(ReplicaCell::drops_records), "{script}");
         let headings = rows.iter().map(|row| &row.heading);
-        Vec::from_iter(headings.filter_map(|h| h.is_harmful.then_some(h.number)))
+        Vec::from_iter(headings.filter_map(|h| h.shows_data_loss.then_some(h.number)))
     };
     assert_eq!(harmful(TRUNCATION), [3, 4]);
     let unacknowledged = "isolate 1 / after 1s produce to=1 / after 20s heal 1";
@@ -334,7 +334,7 @@ fn a_step_that_the_next_one_interrupts_has_not_failed() {
 fn the_causes_of_a_result_are_folded_last() {
     let kept = |run: &Run, count: usize| {
         let story = story_in(&Text::english(), &[run], None);
-        let mut kept = Vec::from_iter(story.folding_order().into_iter().rev().take(count));
+        let mut kept = Vec::from_iter(story.rows_by_ascending_importance().into_iter().rev().take(count));
         kept.sort();
         Vec::from_iter(kept.iter().map(|index| story.rows[*index].heading.clone()))
     };

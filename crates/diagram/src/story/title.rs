@@ -64,7 +64,7 @@ pub fn scene_title(
                 step == first || (has_begun(step) && is_alike)
             });
             title_of_sends(text, run, scene, &steps, until)
-                .or_else(|| title_of_cuts(text, run, &steps))
+                .or_else(|| title_of_link_cuts(text, run, &steps))
                 .or_else(|| title_of_broker_steps(text, run, index, &steps))
                 .unwrap_or_else(|| fallback_title(text, run, &steps))
         }
@@ -109,7 +109,7 @@ fn title_of_sends(
 
 /// Returns a title such as "Broker 3 is cut off from brokers 1 and 2" if every step cuts a link between one broker and
 /// others.
-fn title_of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
+fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let link = |step: &u32| match run.scenario.steps[*step as usize].action {
         Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),
         _ => None,

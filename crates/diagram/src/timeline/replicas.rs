@@ -10,7 +10,7 @@ use highwater_summary::{ClusterStatus, ReplicaRole};
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
 /// The number of intervals that can be open for one replica: role, controlled shutdown, fault, HW lag and LEO lag.
-const STATE_COUNT: usize = 5;
+const SPANS_PER_REPLICA: usize = 5;
 
 /// A replica's offsets and batches, updated as the run's events are applied in order.
 #[derive(Default)]
@@ -26,7 +26,7 @@ struct ReplicaLog {
 
 pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut replicas = add_initial_state(timeline, visible_run);
-    let mut open = vec![[None; STATE_COUNT]; replicas.len()];
+    let mut open = vec![[None; SPANS_PER_REPLICA]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
         update_spans(
@@ -67,7 +67,7 @@ fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> V
         };
         if visible_run.run.scenario.start.is_some() {
             let is_leader = visible_run.index.after(0).leaders.contains(id);
-            let kinds = [MarkKind::Loaded(leo), replica.hw_mark(is_leader)];
+            let kinds = [MarkKind::Loaded(leo), replica.hw_mark_kind(is_leader)];
             timeline
                 .marks
                 .extend(kinds.map(|kind| Mark::new(Lane::Broker(id), Millis(0), kind, None)));
@@ -104,7 +104,7 @@ fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
     spans: &mut Vec<Span>,
-    open: &mut [[Option<usize>; STATE_COUNT]],
+    open: &mut [[Option<usize>; SPANS_PER_REPLICA]],
     at: Millis,
 ) {
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
@@ -137,7 +137,7 @@ fn current_span_kinds(
     replica: &ReplicaLog,
     leader: Option<&ReplicaLog>,
     status: &ClusterStatus,
-) -> [Option<SpanKind>; STATE_COUNT] {
+) -> [Option<SpanKind>; SPANS_PER_REPLICA] {
     let role = match status.role_of(replica.id) {
         ReplicaRole::Leader | ReplicaRole::Deposed => Some(SpanKind::Leader),
         ReplicaRole::InSync => Some(SpanKind::Follower(true)),
@@ -188,7 +188,7 @@ impl ReplicaLog {
                     .pop()
                     .filter(|records| records.count == leo.0);
                 mark(MarkKind::Loaded(leo), whole_log);
-                mark(self.hw_mark(is_leader), None);
+                mark(self.hw_mark_kind(is_leader), None);
             }
             EventKind::Incident {
                 what: Incident::LogStartMoved(start),
@@ -201,7 +201,7 @@ impl ReplicaLog {
             _ => {}
         }
         if self.hw != hw_before {
-            mark(self.hw_mark(is_leader), None);
+            mark(self.hw_mark_kind(is_leader), None);
         }
     }
 
@@ -237,7 +237,7 @@ impl ReplicaLog {
         }
     }
 
-    fn hw_mark(&self, is_leader: bool) -> MarkKind {
+    fn hw_mark_kind(&self, is_leader: bool) -> MarkKind {
         if is_leader {
             MarkKind::LeaderHw(self.hw)
         } else {

@@ -8,7 +8,7 @@ use super::{CONNECTION_Y_OFFSET, Canvas, LINE_HEIGHT, PADDING, text_width};
 use crate::cluster::{TreeBox, labels, tree_levels};
 
 /// The height of the gap between two levels of the tree, in which the arrows are drawn.
-const ARROW_HEIGHT: i32 = 34;
+const LEVEL_GAP: i32 = 34;
 
 impl Canvas<'_> {
     /// Draws the tree's three levels and the arrows between them. Returns the bottom edge.
@@ -17,7 +17,7 @@ impl Canvas<'_> {
         let ends = self.draw_level(&above, top);
         let middle = ends
             .iter()
-            .map(|(_, y)| y + ARROW_HEIGHT)
+            .map(|(_, y)| y + LEVEL_GAP)
             .max()
             .unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
@@ -30,9 +30,9 @@ impl Canvas<'_> {
         let start = bottom;
         for (branch, (x, y)) in below
             .iter()
-            .zip(self.draw_level(&below, start + ARROW_HEIGHT))
+            .zip(self.draw_level(&below, start + LEVEL_GAP))
         {
-            self.draw_arrow(branch, x, start + ARROW_HEIGHT, start);
+            self.draw_arrow(branch, x, start + LEVEL_GAP, start);
             bottom = bottom.max(y);
         }
         bottom + PADDING
@@ -84,7 +84,7 @@ impl Canvas<'_> {
         self.write_text(
             "cl-flow",
             x + 8 + text_width(11, label) / 2,
-            to + head.signum() * ARROW_HEIGHT / 2 + 3,
+            to + head.signum() * LEVEL_GAP / 2 + 3,
             label,
         );
     }
