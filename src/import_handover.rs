@@ -29,7 +29,7 @@ pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
 }
 
 /// Removes and returns the text that the lab stored.
-pub fn take_text() -> Option<String> {
+pub fn take_pasted_text() -> Option<String> {
     remove(PASTED_TEXT_STORAGE_KEY)
 }
 

@@ -16,7 +16,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 use arrows::Arrows;
 use details::MessageDetails;
-pub use diagram::Diagrams;
+pub use diagram::SequenceDiagrams;
 use list::MessageList;
 use state::MessagesState;
 
@@ -45,7 +45,7 @@ pub fn MessagesView() -> impl IntoView {
                     {move || say!(text, IdleShow, n = state.active_run_messages().index.get().idle_count())}
                 </label>
             </div>
-            <Diagrams overlay />
+            <SequenceDiagrams overlay />
             <MessageList state />
             <Show when=move || state.selected.get().is_some()>
                 <MessageDetails state />

@@ -7,7 +7,7 @@ use highwater_lab::session::{Command, Session};
 use highwater_summary::prevention::{Harm, Prevention, PreventionSearch, Remedy};
 use leptos::prelude::*;
 
-use super::remark::UNDO_ID;
+use super::remark::UNDO_BUTTON_ID;
 use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
@@ -88,7 +88,7 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
     );
     let apply = move |_| {
         lab.dispatch(Command::ChangeSettings(change.clone()));
-        focus::after_render(UNDO_ID);
+        focus::after_render(UNDO_BUTTON_ID);
     };
     view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{costs}</span>" " }
 }

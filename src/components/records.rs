@@ -34,8 +34,8 @@ pub fn RecordsTable() -> impl IntoView {
             limit.get(),
         );
         view! {
-            <RunTable result=a.clone() other=b.clone() limit is_b=false />
-            {b.map(|b| view! { <RunTable result=b other=Some(a) limit is_b=true /> })}
+            <RunRecordsTable result=a.clone() other=b.clone() limit is_b=false />
+            {b.map(|b| view! { <RunRecordsTable result=b other=Some(a) limit is_b=true /> })}
         }
     };
     view! {
@@ -51,7 +51,7 @@ pub fn RecordsTable() -> impl IntoView {
 }
 
 #[component]
-fn RunTable(
+fn RunRecordsTable(
     result: Arc<RunResult>,
     other: Option<Arc<RunResult>>,
     limit: usize,

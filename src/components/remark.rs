@@ -12,19 +12,19 @@ use crate::route::{Route, use_route};
 use crate::store::use_lab;
 
 /// The element id of the Undo button in the remark, which gets the focus after a suggested change is applied.
-pub const UNDO_ID: &str = "undo-change";
+pub const UNDO_BUTTON_ID: &str = "undo-change";
 
 /// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a record's outcome,
 /// or why it changed nothing.
 #[component]
-pub fn ChangeRemark() -> impl IntoView {
+pub fn SettingChangeRemark() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let remark = lab.select(|session| session.remark().cloned());
     let words = move |remark| {
         match remark {
         Remark::Prevented(harm, costs) => view! {
             <b>{prevention::describe_prevented_harm(text, &harm, &costs)}</b>" "
-            <button type="button" class="link" id=UNDO_ID on:click=move |_| lab.dispatch(Command::Undo)>
+            <button type="button" class="link" id=UNDO_BUTTON_ID on:click=move |_| lab.dispatch(Command::Undo)>
                 {say!(text, Undo)}
             </button>
         }

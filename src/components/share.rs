@@ -21,14 +21,14 @@ use super::dialog::Dialog;
 use crate::browser::focus;
 use crate::i18n::{self, use_text};
 use crate::route::{Route, use_route};
-use destination::{AddressField, use_destination};
-use figure::{FigureOptions, KindPicker};
+use destination::{PublicAddressField, use_destination};
+use figure::{FigureOptions, FigureKindPicker};
 use link::LinkField;
 use more::MoreOptions;
 use output::SnippetPanel;
 use preview::Preview;
 
-const BUILDER_ID: &str = "share-builder";
+const FIGURE_BUILDER_ID: &str = "share-builder";
 
 /// The state of the figure builder, provided as context to its components.
 #[derive(Clone, Copy)]
@@ -77,7 +77,7 @@ pub fn ShareDialog(
     let is_building = RwSignal::new(link.is_none());
     let build = move |_| {
         is_building.set(true);
-        focus::after_render(BUILDER_ID);
+        focus::after_render(FIGURE_BUILDER_ID);
     };
     let mut props = Some((session, form, gallery_id, children));
     let builder = move || {
@@ -90,7 +90,7 @@ pub fn ShareDialog(
             {link.map(|url| view! { <LinkField url /> })}
             <Show when=move || !is_building.get()>
                 <div class="share-start">
-                    <AddressField />
+                    <PublicAddressField />
                     <div class="share-heading">
                         <button type="button" class="btn" on:click=build>{say!(text, EmbedStartFigure)}</button>
                         <a href=gallery.clone()>{say!(text, GalleryTitle)}</a>
@@ -135,8 +135,8 @@ fn FigureBuilder(
         errors: RwSignal::new(Vec::new()),
     });
     view! {
-        <div class="share-builder" id=BUILDER_ID tabindex="-1">
-            <KindPicker />
+        <div class="share-builder" id=FIGURE_BUILDER_ID tabindex="-1">
+            <FigureKindPicker />
             <div class="share-columns">
                 <div class="share-form">
                     <FigureOptions />

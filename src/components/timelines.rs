@@ -58,7 +58,7 @@ pub fn Timelines(
     let style = lab.select(query::style);
     view! {
         <div class="timelines">
-            <Show when=move || has_switch.get()><div class="timelines-bar"><StyleSwitch /></div></Show>
+            <Show when=move || has_switch.get()><div class="timelines-bar"><TimelineStyleSwitch /></div></Show>
             {move || match style.get() {
                 Style::Story => view! { <StoryView timelines options compact /> }.into_any(),
                 Style::Steps => view! { <StepsView timelines options /> }.into_any(),
@@ -70,7 +70,7 @@ pub fn Timelines(
 
 /// Lets the user switch the timelines between the Story, Steps and Charts views.
 #[component]
-pub fn StyleSwitch() -> impl IntoView {
+pub fn TimelineStyleSwitch() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let style = lab.select(query::style);
     let styles = Signal::stored(Style::ALL.map(|style| (style, style.label(text))).to_vec());

@@ -6,7 +6,7 @@ use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
 use leptos::prelude::*;
 
-use super::remark::ChangeRemark;
+use super::remark::SettingChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -27,7 +27,7 @@ pub fn Verdict() -> impl IntoView {
                 <Show when=move || is_comparing.get()><CauseLine is_b=true is_comparing /></Show>
                 <FullVerdict />
             </div>
-            <ChangeRemark />
+            <SettingChangeRemark />
         }
     };
     view! {

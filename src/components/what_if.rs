@@ -52,7 +52,7 @@ pub fn WhatIfTable(
             if update.done {
                 let finished = (settings.get_untracked(), (*update).clone());
                 let last = last_finished.get_value();
-                change.set(last.and_then(|last| describe_change(text, &last, &finished)));
+                change.set(last.and_then(|last| describe_report_differences(text, &last, &finished)));
                 last_finished.set_value(Some(finished));
             }
             report.set(*update);
@@ -130,7 +130,7 @@ pub fn WhatIfTable(
 }
 
 /// Describes which settings differ between two finished reports, and how the results changed.
-fn describe_change(
+fn describe_report_differences(
     text: &Text,
     old: &(Query, WhatIfReport),
     new: &(Query, WhatIfReport),

@@ -16,7 +16,7 @@ use leptos::prelude::*;
 
 use crate::browser::assets;
 use crate::components::cluster::ClusterView;
-use crate::components::messages::Diagrams;
+use crate::components::messages::SequenceDiagrams;
 use crate::components::playback::Playback;
 use crate::components::prevention::PreventedBy;
 use crate::components::question::Question;
@@ -105,7 +105,7 @@ fn Content(widget: Widget) -> impl IntoView {
         {figure.answer.then(|| view! { <Verdict /><PreventedBy /> })}
         <div class="widget-diagrams">
             {figure.parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts /> })}
-            {figure.parts.has(FigurePart::Requests).then(|| view! { <Diagrams /> })}
+            {figure.parts.has(FigurePart::Requests).then(|| view! { <SequenceDiagrams /> })}
             {figure.parts.has_any(&[PartView::Timelines]).then(|| view! { <Timelines panels=figure.parts compact has_switch=widget.expanded /> })}
         </div>
         <Playback note />

@@ -8,10 +8,10 @@ use leptos::prelude::*;
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::components::share::destination::{
-    AddressField, PlatformField, SelfHostingField, use_destination,
+    PublicAddressField, PlatformField, SelfHostingField, use_destination,
 };
 use crate::components::share::output::SetupFileView;
-use crate::components::share::picture::SaveButton;
+use crate::components::share::picture::SavePictureButton;
 use crate::components::share::{ShareDialog, site_url};
 use crate::i18n::use_text;
 
@@ -41,7 +41,7 @@ pub fn DestinationForm() -> impl IntoView {
             <PlatformField />
             <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().instructions_key(), &[])}</p>
             <div hidden=move || !is_live.get()><SelfHostingField /></div>
-            <AddressField is_optional />
+            <PublicAddressField is_optional />
             <SetupFileView setup />
         </div>
     }
@@ -104,12 +104,12 @@ pub fn FigureButtons(
         }
     };
     view! {
-        <fieldset class="contents" role="none" disabled=move || !destination.is_valid(!needs_picture())>
+        <fieldset class="contents" role="none" disabled=move || !destination.has_valid_urls(!needs_picture())>
             <Show when=move || !needs_picture() fallback=copy_in_dialog>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </Show>
-            <SaveButton export=export(false) label=say!(text, EmbedSavePicture) />
-            <SaveButton export=export(true) label=say!(text, GallerySaveNarrow) />
+            <SavePictureButton export=export(false) label=say!(text, EmbedSavePicture) />
+            <SavePictureButton export=export(true) label=say!(text, GallerySaveNarrow) />
         </fieldset>
         <button type="button" class="link" id=button() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, GalleryCustomize)}

@@ -22,7 +22,7 @@ use crate::browser::worker;
 use crate::components::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::import_handover;
-use answer::AnswerLabel;
+use answer::OverallResultLabel;
 use draft::Draft;
 use findings::Findings;
 use input::InputPanel;
@@ -38,7 +38,7 @@ pub fn ImportPage() -> impl IntoView {
     Effect::new(move || {
         // The worker starts early, so that it has loaded by the time the user pastes.
         worker::start();
-        match import_handover::take_text() {
+        match import_handover::take_pasted_text() {
             Some(content) => draft.add(say!(text, ImportPasted), &content),
             None => {
                 draft.load_saved();
@@ -73,7 +73,7 @@ pub fn ImportPage() -> impl IntoView {
             if let Err(error) = &result {
                 draft.error.set(Some(words::error(text, error)));
             } else if draft.take_scroll_request() {
-                request_animation_frame(move || scroll_to_answer(answer));
+                request_animation_frame(move || scroll_to_headline(answer));
             }
             report.set(result.ok().map(Arc::from));
         },
@@ -86,7 +86,7 @@ pub fn ImportPage() -> impl IntoView {
         let report = report.get()?;
         let answer = report.assessment.answer();
         let label = words::answer_label(text, &report, answer)?;
-        Some(view! { <AnswerLabel answer label /> })
+        Some(view! { <OverallResultLabel answer label /> })
     };
     let on_answer = Callback::new(move |edit| {
         // Move the focus to the report's headline, because the answered question's buttons are about to disappear.
@@ -123,7 +123,7 @@ pub fn ImportPage() -> impl IntoView {
 }
 
 /// Scrolls the report's headline into view, because on a phone it is below the input.
-fn scroll_to_answer(answer: NodeRef<html::Div>) {
+fn scroll_to_headline(answer: NodeRef<html::Div>) {
     if let Some(answer) = answer.get_untracked() {
         let options = web_sys::ScrollIntoViewOptions::new();
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);

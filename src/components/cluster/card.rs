@@ -10,7 +10,7 @@ use super::ClusterOverrides;
 use super::actions::ActionBar;
 use super::board::Board;
 use super::log::ReplicaLog;
-use super::timer::Countdown;
+use super::timer::TimeoutCountdown;
 use crate::i18n::use_text;
 
 #[component]
@@ -52,10 +52,10 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles focusable />
             </div>
-            {is_broker.then(|| view! { <div class="cl-body"><ReplicaLog board node is_leader /><Countdown board node /></div> })}
+            {is_broker.then(|| view! { <div class="cl-body"><ReplicaLog board node is_leader /><TimeoutCountdown board node /></div> })}
             <div class="cl-status">
                 <Badges labels=status focusable=is_broker />
-                {(node == Node::Controller).then(|| view! { <Countdown board node /> })}
+                {(node == Node::Controller).then(|| view! { <TimeoutCountdown board node /> })}
             </div>
             <ActionBar offer name=labels::name(text, node) node />
         </div>

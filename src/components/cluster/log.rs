@@ -13,7 +13,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// Renders the HW, LSO and LEO lines and their labels. Each line reuses its element, so that CSS can animate its move.
-fn marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
+fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     let line = |term| {
         let style = format!(
             "--at:{}",
@@ -81,7 +81,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
                 >
                     {row}
                 </div>
-                {move || marks.get().map(|marks| marks_view(marks, is_leader.get()))}
+                {move || marks.get().map(|marks| offset_marks_view(marks, is_leader.get()))}
             </div>
             {board.hw_guess.map(|on_guess| view! { <Show when=move || is_leader.get()><HwGuess board node on_guess /></Show> })}
         </div>

@@ -15,15 +15,15 @@ pub fn Network(board: Board) -> impl IntoView {
     let links = board.select(|snapshot, _| snapshot.links.clone());
     let flights = board.select(|snapshot, _| snapshot.flights.clone());
     let wire = move |link: Link| {
-        let style = wire_style(board, link.from, link.to)?;
+        let style = connection_style(board, link.from, link.to)?;
         let class = format!("cl-wire cl-link {}", labels::link_class(link.state));
         Some(
             view! { <div class=class style=style aria-hidden="true"><span>{labels::link_label(text, &link)}</span></div> },
         )
     };
     let message = move |flight: Flight| {
-        let wire_style = wire_style(board, flight.message.from, flight.message.to)?;
-        Some(view! { <MessageInFlight board flight wire_style /> })
+        let connection_style = connection_style(board, flight.message.from, flight.message.to)?;
+        Some(view! { <MessageInFlight board flight connection_style /> })
     };
     (
         move || flights.get().into_iter().filter_map(message).collect_view(),
@@ -32,7 +32,7 @@ pub fn Network(board: Board) -> impl IntoView {
 }
 
 /// The inline style that stretches a connection from one node's grid row to the other's. `None` if either is hidden.
-fn wire_style(board: Board, from: Node, to: Node) -> Option<String> {
+fn connection_style(board: Board, from: Node, to: Node) -> Option<String> {
     let (from, to) = (
         board.grid_row(Row::Node(from))?,
         board.grid_row(Row::Node(to))?,
@@ -42,7 +42,7 @@ fn wire_style(board: Board, from: Node, to: Node) -> Option<String> {
 }
 
 #[component]
-fn MessageInFlight(board: Board, flight: Flight, wire_style: String) -> impl IntoView {
+fn MessageInFlight(board: Board, flight: Flight, connection_style: String) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let label = labels::flight_label(text, &flight, board.parts.get_untracked());
     let (from, to) = (flight.message.from, flight.message.to);
@@ -54,7 +54,7 @@ fn MessageInFlight(board: Board, flight: Flight, wire_style: String) -> impl Int
         );
         let visibility = if moving > 1.0 { "hidden" } else { "inherit" };
         format!(
-            "{wire_style};--moving:{:.3};--still:{still:.3};visibility:{visibility}",
+            "{connection_style};--moving:{:.3};--still:{still:.3};visibility:{visibility}",
             moving.min(1.0)
         )
     };

@@ -11,7 +11,7 @@ use crate::store::use_lab;
 
 /// Shows the time left on the broker session or replica lag timeout that belongs on the card of `node`, if there is one.
 #[component]
-pub fn Countdown(board: Board, node: Node) -> impl IntoView {
+pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let timer = board.select(move |snapshot, parts| snapshot.timer_on(node, parts));
     let now = move || {

@@ -32,7 +32,7 @@ pub struct DrawnDiagram {
 
 /// Draws the messages of the [`Lab`](crate::store::Lab) in context, and follows the playhead.
 #[component]
-pub fn Diagrams(
+pub fn SequenceDiagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
     #[prop(optional)]
     overlay: Option<Callback<DrawnDiagram, AnyView>>,

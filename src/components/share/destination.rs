@@ -67,7 +67,7 @@ impl Destination {
 
     /// Whether the lab's public URL is valid or unset. If `can_self_host` is set, also checks the URL of the
     /// self-hosted widget files.
-    pub fn is_valid(self, can_self_host: bool) -> bool {
+    pub fn has_valid_urls(self, can_self_host: bool) -> bool {
         self.public_site().is_ok() && (!can_self_host || self.hosting.read().own_folder().is_ok())
     }
 }
@@ -92,7 +92,7 @@ pub fn PlatformField() -> impl IntoView {
 
 /// Asks for Highwater's public address, if this copy runs on a loopback address such as `localhost`.
 #[component]
-pub fn AddressField(
+pub fn PublicAddressField(
     /// Whether links and snippets work for readers even if no public address is entered.
     #[prop(optional, into)]
     is_optional: Signal<bool>,

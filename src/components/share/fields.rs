@@ -21,14 +21,14 @@ pub fn Checkbox(
 
 /// A checkbox bound to the `bool` that `field` selects in the [`EmbedForm`].
 #[component]
-pub fn FormCheckbox(label: String, field: fn(&mut EmbedForm) -> &mut bool) -> impl IntoView {
+pub fn EmbedFormCheckbox(label: String, field: fn(&mut EmbedForm) -> &mut bool) -> impl IntoView {
     let form = use_share().form;
     let checked = Signal::derive(move || *field(&mut form.get()));
     view! { <Checkbox label checked on_change=move |on| *field(&mut form.write()) = on /> }
 }
 
 #[component]
-pub fn TextField(
+pub fn EmbedFormTextField(
     label: String,
     field: fn(&mut EmbedForm) -> &mut String,
     #[prop(optional, into)] placeholder: Signal<String>,

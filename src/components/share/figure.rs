@@ -6,8 +6,8 @@ use highwater_lab::session::{naming, query};
 use highwater_lab::snippet::{FigureKind, kind};
 use leptos::prelude::*;
 
-use super::fields::{Dropdown, FormCheckbox, TextField};
-use super::table::TableRows;
+use super::fields::{Dropdown, EmbedFormCheckbox, EmbedFormTextField};
+use super::table::TableRowsEditor;
 use super::use_share;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
@@ -27,7 +27,7 @@ fn icon_path(kind: FigureKind) -> &'static str {
 }
 
 #[component]
-pub fn KindPicker() -> impl IntoView {
+pub fn FigureKindPicker() -> impl IntoView {
     let (share, text, route) = (use_share(), use_text(), use_route());
     let card = move |kind: FigureKind| {
         let choose = move |_| {
@@ -61,21 +61,21 @@ pub fn FigureOptions() -> impl IntoView {
     let name = Signal::derive(move || naming::name(share.text.get(), &share.session.read_value()));
     view! {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
-            <TextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
+            <EmbedFormTextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
             {move || match kind.get() {
-                FigureKind::Cluster => Some(view! { <MomentPicker /> }.into_any()),
-                FigureKind::Table => Some(view! { <TableRows /> }.into_any()),
+                FigureKind::Cluster => Some(view! { <PlayheadPicker /> }.into_any()),
+                FigureKind::Table => Some(view! { <TableRowsEditor /> }.into_any()),
                 _ => None,
             }}
             <div hidden=move || kind.get() == FigureKind::Table>
-                <FormCheckbox label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
+                <EmbedFormCheckbox label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
             </div>
         </div>
     }
 }
 
 #[component]
-fn MomentPicker() -> impl IntoView {
+fn PlayheadPicker() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let (moments, options): (Vec<_>, _) = kind::playhead_choices(text, &share.session.read_value())
         .into_iter()
@@ -92,6 +92,6 @@ fn MomentPicker() -> impl IntoView {
     let can_be_tree = query::cluster_parts(&share.session.read_value(), parts).tree;
     view! {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
-        {can_be_tree.then(|| view! { <FormCheckbox label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
+        {can_be_tree.then(|| view! { <EmbedFormCheckbox label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
     }
 }

@@ -10,7 +10,7 @@ use highwater_lab::snippet::FigureKind;
 use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
-use super::fields::{Checkbox, Dropdown, FormCheckbox, TextField};
+use super::fields::{Checkbox, Dropdown, EmbedFormCheckbox, EmbedFormTextField};
 use super::use_share;
 use crate::i18n::use_text;
 
@@ -24,13 +24,13 @@ pub fn MoreOptions() -> impl IntoView {
     ];
     view! {
         <div class="share-fields" hidden=move || form.read().kind.is_lesson()>
-            <TextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
+            <EmbedFormTextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
         </div>
         <div class="share-fields" hidden=move || form.read().kind != FigureKind::Table>
-            <TextField label=say!(text, EmbedColumns) field=|form| &mut form.figure.columns />
+            <EmbedFormTextField label=say!(text, EmbedColumns) field=|form| &mut form.figure.columns />
         </div>
         <div class="share-fields" hidden=move || !form.read().has_diagram_options()><DiagramOptions /></div>
-        <OptionalParts />
+        <FigurePartCheckboxes />
         <div class="share-pair">
             <Dropdown
                 label=say!(text, Language)
@@ -45,31 +45,31 @@ pub fn MoreOptions() -> impl IntoView {
                 on_change=move |index: usize| form.write().figure.theme = Theme::ALL[index]
             />
         </div>
-        <TextField label=say!(text, EmbedHeightField) field=|form| &mut form.height placeholder=say!(text, EmbedHeightFits) />
+        <EmbedFormTextField label=say!(text, EmbedHeightField) field=|form| &mut form.height placeholder=say!(text, EmbedHeightFits) />
         <div hidden=move || !form.read().platform.accepts_svg()>
-            <FormCheckbox label=say!(text, EmbedSvg) field=|form| &mut form.svg />
+            <EmbedFormCheckbox label=say!(text, EmbedSvg) field=|form| &mut form.svg />
         </div>
         <div class="share-fields" hidden=move || !form.read().platform.runs_scripts()>
-            <FormCheckbox label=say!(text, EmbedPicture) field=|form| &mut form.picture />
-            <FormCheckbox label=say!(text, EmbedTouch) field=|form| &mut form.load_on_touch />
+            <EmbedFormCheckbox label=say!(text, EmbedPicture) field=|form| &mut form.picture />
+            <EmbedFormCheckbox label=say!(text, EmbedTouch) field=|form| &mut form.load_on_touch />
         </div>
     }
 }
 
 /// A checkbox that shows or hides a part of the figure.
-fn part_checkbox(part: FigurePart) -> impl IntoView {
+fn figure_part_checkbox(part: FigurePart) -> impl IntoView {
     let form = use_share().form;
     let checked = Signal::derive(move || form.read().figure.parts.has(part));
     view! { <Checkbox label=part.label(use_text()) checked on_change=move |on| form.write().figure.set_part(part, on) /> }
 }
 
 #[component]
-fn OptionalParts() -> impl IntoView {
+fn FigurePartCheckboxes() -> impl IntoView {
     let (form, text) = (use_share().form, use_text());
     let parts = Memo::new(move |_| form.read().optional_parts());
     view! {
         <div class="share-fields" hidden=move || parts.read().is_empty()>
-            <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(part_checkbox).collect_view()}</fieldset>
+            <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(figure_part_checkbox).collect_view()}</fieldset>
         </div>
     }
 }
@@ -77,7 +77,7 @@ fn OptionalParts() -> impl IntoView {
 #[component]
 fn DiagramOptions() -> impl IntoView {
     let (form, text) = (use_share().form, use_text());
-    let views = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).map(part_checkbox);
+    let views = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).map(figure_part_checkbox);
     let toggles = Toggle::ALL.map(|toggle| {
         let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
         let on_change = move |on: bool| {
@@ -109,8 +109,8 @@ fn DiagramOptions() -> impl IntoView {
         <fieldset><legend>{say!(text, EmbedToggles)}</legend>{toggles.collect_view()}</fieldset>
         <Dropdown label=say!(text, EmbedQuestion) options=questions selected=question on_change=ask />
         <div class="share-pair">
-            <TextField label=say!(text, EmbedStart) field=|form| &mut form.start placeholder=say!(text, EmbedExample, value = "500ms") />
-            <TextField label=say!(text, EmbedEnd) field=|form| &mut form.end placeholder=say!(text, EmbedExample, value = "1.5s") />
+            <EmbedFormTextField label=say!(text, EmbedStart) field=|form| &mut form.start placeholder=say!(text, EmbedExample, value = "500ms") />
+            <EmbedFormTextField label=say!(text, EmbedEnd) field=|form| &mut form.end placeholder=say!(text, EmbedExample, value = "1.5s") />
         </div>
     }
 }

@@ -4,9 +4,9 @@ use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
 use leptos::prelude::*;
 
-use super::destination::{AddressField, PlatformField, SelfHostingField, use_destination};
-use super::fields::TextField;
-use super::picture::SaveButton;
+use super::destination::{PublicAddressField, PlatformField, SelfHostingField, use_destination};
+use super::fields::EmbedFormTextField;
+use super::picture::SavePictureButton;
 use super::use_share;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
@@ -43,22 +43,22 @@ pub fn SnippetPanel() -> impl IntoView {
     let uses_files =
         Signal::derive(move || can_self_host.get() && destination.hosting.read().own_files);
     let is_invalid =
-        move || !share.errors.read().is_empty() || !destination.is_valid(can_self_host.get());
+        move || !share.errors.read().is_empty() || !destination.has_valid_urls(can_self_host.get());
     view! {
         <PlatformField />
         <div hidden=move || !can_self_host.get()><SelfHostingField /></div>
-        <AddressField is_optional=uses_files />
+        <PublicAddressField is_optional=uses_files />
         <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().is_live()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </fieldset>
-            <SaveButton export label=say!(text, EmbedSavePicture) />
+            <SavePictureButton export label=say!(text, EmbedSavePicture) />
         </fieldset>
         {move || too_long.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}
         <div class="share-fields share-snippet" hidden=move || !has_code()>
             <p class="quiet" aria-live="polite">{move || embed.read().instructions(text)}</p>
             <div hidden=move || !has_picture.get() || !form.read().platform.uses_picture_url()>
-                <TextField label=say!(text, EmbedPictureUrl) field=|form| &mut form.picture_url />
+                <EmbedFormTextField label=say!(text, EmbedPictureUrl) field=|form| &mut form.picture_url />
             </div>
             <SetupFileView setup=setup.into() />
             <CodeBox label=say!(text, EmbedSnippet) content=code.into() />

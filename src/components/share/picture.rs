@@ -32,7 +32,7 @@ pub(super) async fn encode_file(
 
 /// A button that downloads a picture as SVG or PNG, and shows any error below itself.
 #[component]
-pub fn SaveButton(
+pub fn SavePictureButton(
     /// Returns the file name and the picture.
     export: Callback<(), (String, Export)>,
     /// The text of the button.

@@ -59,7 +59,7 @@ impl TableDraft {
 }
 
 #[component]
-pub fn TableRows() -> impl IntoView {
+pub fn TableRowsEditor() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let this_run = TableEntry::of_session(&share.session.read_value());
     let (mut suggested, mut options) = (Vec::new(), vec![say!(text, TableOwnRows)]);

@@ -13,7 +13,7 @@ use super::explanation::RowExplanation;
 use super::table::StepsState;
 
 #[component]
-pub fn RowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
+pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let (at, time) = (row.at, row.time());
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {

@@ -7,7 +7,7 @@ use web_sys::DomRect;
 /// The height in px of the sticky headings, which may cover the top of the scrolling area.
 const HEADINGS_HEIGHT: f64 = 80.0;
 /// The gap in px to keep between the current row and the playback bar.
-const BAR_MARGIN: f64 = 8.0;
+const PLAYBACK_BAR_MARGIN: f64 = 8.0;
 
 /// Scrolls the first match of a selector to the top, once pending changes have been rendered.
 pub fn to_top(scroller: NodeRef<Div>, selector: &'static str) {
@@ -38,7 +38,7 @@ pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str)
             let target = target.get_bounding_client_rect();
             let covered = target.bottom() - bar.get_bounding_client_rect().top();
             let down = if covered > 0.0 {
-                covered + BAR_MARGIN
+                covered + PLAYBACK_BAR_MARGIN
             } else {
                 0.0
             };

@@ -9,7 +9,7 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use super::RunTimelines;
-use super::row::RowView;
+use super::row::StepsRowView;
 use super::run_choice::RunChoice;
 use super::table::{ROW_HEIGHT, StepsState};
 use crate::components::legend::Legend;
@@ -70,7 +70,7 @@ pub fn StepsView(
             on:scroll=move |_| { table.fill_viewport(); }
         >
             <p class="unseen">{say!(text, TimelineKeys)}</p>
-            <For each=sections key=|sides| *sides let:sides><SectionView table sides /></For>
+            <For each=sections key=|sides| *sides let:sides><StepsSectionView table sides /></For>
             <Show when=move || timelines.read().iter().all(|timeline| timeline.sends.is_empty())>
                 <p class="tl-note">{say!(text, TimelineNoSends)}</p>
             </Show>
@@ -83,7 +83,7 @@ pub fn StepsView(
 /// Renders one section of the Steps view: the rows of a single run or common to both runs (`sides` is 1), or the rows
 /// from the runs' first difference on (`sides` is 2).
 #[component]
-fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
+fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();
     let is_own = move |section: &&StepsSection| section.headings.len() == sides;
     let headings = Memo::new(move |_| {
@@ -123,7 +123,7 @@ fn SectionView(table: StepsState, sides: usize) -> impl IntoView {
                 {move || headings.get().into_iter().map(|heading| view! { <ColumnHeadings heading /> }).collect_view()}
             </div>
             <div class="tl-spacer" style:height=move || height(parts.read().0) />
-            <For each=move || parts.read().1.clone() key=Arc::clone let:row><RowView table row /></For>
+            <For each=move || parts.read().1.clone() key=Arc::clone let:row><StepsRowView table row /></For>
             <div class="tl-spacer" style:height=move || height(parts.read().2) />
         </div>
     }

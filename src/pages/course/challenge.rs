@@ -16,7 +16,7 @@ use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::copy_button::CopyButton;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
-use actions::{ActionButtons, AllowedMove};
+use actions::{MoveButtons, AllowedMove};
 use controls::{ChallengeSettings, MoveHistory};
 use goals::{AttemptReport, Goals};
 use state::Game;
@@ -37,10 +37,10 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     let explanation = sections.pop().unwrap_or_default();
     let mut moves = AllowedMove::group_by_node(game, parts);
     let buttons_without_node = moves.remove(&None).map(|moves| {
-        view! { <div class="lesson-buttons"><ActionButtons game moves /></div> }
+        view! { <div class="lesson-buttons"><MoveButtons game moves /></div> }
     });
     let buttons = moves.into_iter().filter_map(|(node, moves)| {
-        let buttons = move || view! { <ActionButtons game moves=moves.clone() /> };
+        let buttons = move || view! { <MoveButtons game moves=moves.clone() /> };
         Some((node?, ViewFn::from(buttons)))
     });
     let overrides = ClusterOverrides {

@@ -28,7 +28,7 @@ pub struct Widget {
     /// The runs that the widget shows as a table of outcomes. `None` if the widget is not a table.
     pub(super) outcomes: StoredValue<Option<Outcomes>>,
     /// The index of the run that is expanded in the table of outcomes, if any.
-    pub(super) open_run: RwSignal<Option<usize>>,
+    pub(super) open_run_index: RwSignal<Option<usize>>,
 }
 
 impl Widget {
@@ -48,7 +48,7 @@ impl Widget {
         Widget {
             lab,
             outcomes: StoredValue::new(outcomes),
-            open_run: RwSignal::new(None),
+            open_run_index: RwSignal::new(None),
             options: StoredValue::new(options),
             load_error: StoredValue::new(load_error),
             prompt: RwSignal::new(lab.peek(|session| session.question().cloned())),
@@ -80,12 +80,12 @@ impl Widget {
 
     /// Expands or collapses the table's run at `index`. Expanding it replaces the widget's session with that run.
     pub(super) fn toggle_run(self, index: usize) {
-        let opens = self.open_run.get_untracked() != Some(index);
+        let opens = self.open_run_index.get_untracked() != Some(index);
         if opens && let Some(outcomes) = &*self.outcomes.read_value() {
             self.lab
                 .update(|session| session.clone_from(&outcomes.runs[index]));
         }
-        self.open_run.set(opens.then_some(index));
+        self.open_run_index.set(opens.then_some(index));
     }
 
     fn play_outcome_on_answer(self) {

@@ -55,7 +55,7 @@ fn OutcomeRowView(
     let run = (!is_grid).then_some(*runs.start());
     let is_open = move || {
         widget
-            .open_run
+            .open_run_index
             .get()
             .is_some_and(|open| runs.contains(&open))
     };
@@ -70,7 +70,7 @@ fn OutcomeRowView(
         let note =
             |note: String| view! { " "<small>{arg::with_break_opportunities(&note)}</small> };
         view! {
-            <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run.get() == Some(run) on:click=move |_| widget.toggle_run(run)>
+            <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run_index.get() == Some(run) on:click=move |_| widget.toggle_run(run)>
                 <LabelOrRunButton widget words=value run=is_grid.then_some(run) />
                 {notes.into_iter().map(note).collect_view()}
             </div>
@@ -105,7 +105,7 @@ fn OutcomeHeadingView(
 /// Shows the main text of a cell or heading. If it has a `run`, the text is a button whose clicks the parent handles.
 #[component]
 fn LabelOrRunButton(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
-    let is_open = move || (widget.open_run.get() == run).to_string();
+    let is_open = move || (widget.open_run_index.get() == run).to_string();
     match run {
         Some(_) => {
             view! { <button type="button" aria-expanded=is_open>{words}</button> }.into_any()

@@ -13,7 +13,7 @@ use crate::i18n::use_text;
 
 /// Shows the overall result: "Safe", "At risk" or "Unknown".
 #[component]
-pub fn AnswerLabel(answer: ImportAnswer, label: String) -> impl IntoView {
+pub fn OverallResultLabel(answer: ImportAnswer, label: String) -> impl IntoView {
     let severity = match answer {
         ImportAnswer::Risk => "bad",
         ImportAnswer::Unknown => "warning",

@@ -28,7 +28,7 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
     view! {
         <AnswerReasons report=report.get_value() causes on_answer />
         <WorstPartitions report indexes=examples />
-        {has_problems.then(|| view! { <ProblemList report /> })}
+        {has_problems.then(|| view! { <InputWarningList report /> })}
         {has_partitions.then(|| view! { <BrokerOutageTable report /> })}
         {lists_partitions.then(|| view! { <PartitionGroups report /> })}
         <WhatIfLinks report />
@@ -36,7 +36,7 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
 }
 
 #[component]
-fn ProblemList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
+fn InputWarningList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let report = report.get_value();
     let warnings = Vec::from_iter(words::warnings(&report, &report.assessment).cloned());
@@ -64,7 +64,7 @@ fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
         (is_clean, profile.replicas.min(profile.min_isr as usize))
     });
     let total = profiles.len();
-    let item = move |index: usize| view! { <ProfileLink profile=profiles[index].clone() /> };
+    let item = move |index: usize| view! { <TopicSettingsLink profile=profiles[index].clone() /> };
     (total > 0).then(|| {
         view! {
             <h2>{say!(text, CheckerTitle)}</h2>
@@ -75,7 +75,7 @@ fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
 }
 
 #[component]
-fn ProfileLink(profile: Profile) -> impl IntoView {
+fn TopicSettingsLink(profile: Profile) -> impl IntoView {
     let text = use_text();
     let topics = words::some_names(text, profile.topics.iter().cloned());
     let settings = words::describe_profile(text, &profile);

@@ -49,14 +49,14 @@ pub fn CompareDialog() -> impl IntoView {
         <Dialog title=say!(text, CompareButton) kind="compare">
             <p class="quiet">{say!(text, CompareAbout)}</p>
             {rows}
-            <TimeoutRows />
+            <TimeoutComparisonRows />
         </Dialog>
     }
 }
 
 /// Offers to compare with half and with double the value of each configurable timeout that affects the result.
 #[component]
-fn TimeoutRows() -> impl IntoView {
+fn TimeoutComparisonRows() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let run = page.lab.run.get_untracked();
     let limits = run

@@ -146,7 +146,7 @@ pub fn OpenButton() -> impl IntoView {
 }
 
 #[component]
-pub fn SaveButton() -> impl IntoView {
+pub fn SaveScriptButton() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());
     let save = move |_| {
         let name = lab.peek(|session| naming::file_name(text, session, "hw"));

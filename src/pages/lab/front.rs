@@ -20,7 +20,7 @@ use crate::route::Route;
 use crate::store::use_lab;
 
 /// Hidden on the front page, whose puzzle needs neither log end offsets nor leader epochs.
-const HIDDEN_PARTS: [FigurePart; 2] = [FigurePart::Leo, FigurePart::Epochs];
+const HIDDEN_FIGURE_PARTS: [FigurePart; 2] = [FigurePart::Leo, FigurePart::Epochs];
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
@@ -54,10 +54,10 @@ pub fn FrontPage() -> impl IntoView {
             <PuzzleStatus has_watched />
             <div class="front-stage">
                 <div class="front-side">
-                    <Show when=move || is_watching.get() fallback=FrontAnswer><ClusterView parts=Parts::ALL.without(HIDDEN_PARTS) /></Show>
+                    <Show when=move || is_watching.get() fallback=FrontAnswer><ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) /></Show>
                 </div>
                 <Timelines has_switch=false />
-                <NextSteps />
+                <NextPageLinks />
             </div>
             <Show when=move || is_watching.get()><div class="lab-playback"><Playback space_key=true /></div></Show>
         </main>
@@ -92,7 +92,7 @@ fn first_lesson_href(locale: Locale) -> String {
 }
 
 #[component]
-fn NextSteps() -> impl IntoView {
+fn NextPageLinks() -> impl IntoView {
     let text = use_text();
     let locale = text.locale();
     view! {

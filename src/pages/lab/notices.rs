@@ -9,7 +9,7 @@ use highwater_lab::session::{Command, library, naming};
 use leptos::prelude::*;
 
 use super::address;
-use super::files::SaveButton;
+use super::files::SaveScriptButton;
 use super::script::ScriptErrors;
 use super::state::{Modal, Tab, use_page};
 use crate::components::copy_button::CopyButton;
@@ -59,7 +59,7 @@ pub fn Notices() -> impl IntoView {
             view! {
                 <div class="lab-warning lab-row" role="alert">
                     <span>{say!(text, LinkTooLong, n = n, max = LONGEST)}</span>
-                    <SaveButton />
+                    <SaveScriptButton />
                 </div>
             }
         })

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 
-use super::files::{OpenButton, SaveButton};
+use super::files::{OpenButton, SaveScriptButton};
 use super::state::{Tab, use_page};
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
@@ -40,7 +40,7 @@ pub fn ScriptView() -> impl IntoView {
             />
             <ScriptErrors />
             <p class="quiet">{say!(text, ScriptHint)}</p>
-            <div class="lab-row"><CopyButton content=script /><SaveButton /><OpenButton /></div>
+            <div class="lab-row"><CopyButton content=script /><SaveScriptButton /><OpenButton /></div>
         </div>
     }
 }

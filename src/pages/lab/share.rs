@@ -7,7 +7,7 @@ use highwater_lab::snippet::{EmbedForm, FigureKind};
 use leptos::prelude::*;
 
 use super::address;
-use super::files::SaveButton;
+use super::files::SaveScriptButton;
 use super::state::{DetailView, Tab, use_page};
 use crate::components::share::ShareDialog;
 use crate::i18n::use_text;
@@ -32,7 +32,7 @@ pub fn LabShareDialog() -> impl IntoView {
     let corrections = CORRECTIONS.lines().filter(|line| !line.starts_with('#'));
     view! {
         <ShareDialog session form link=address::link(page) on_close>
-            <div class="share-heading"><h3>{say!(text, Script)}</h3><SaveButton /></div>
+            <div class="share-heading"><h3>{say!(text, Script)}</h3><SaveScriptButton /></div>
             <details class="quiet">
                 <summary>{say!(text, LinkChanges)}</summary>
                 <p>{say!(text, LinkChangesAbout)}</p>

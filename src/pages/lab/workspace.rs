@@ -12,7 +12,7 @@ use super::state::{Tab, use_page};
 use crate::browser::{focus, scroll};
 use crate::components::cluster::ClusterView;
 use crate::components::messages::MessagesView;
-use crate::components::timelines::{StyleSwitch, Timelines};
+use crate::components::timelines::{TimelineStyleSwitch, Timelines};
 use crate::i18n::use_text;
 
 const TABS: [(Tab, Key); 5] = [
@@ -40,7 +40,7 @@ pub fn Workspace() -> impl IntoView {
             <div class="lab-views">
                 <div class="lab-tabbar">
                     <Tabs />
-                    <Show when=move || page.tab.get() == Tab::Timelines><StyleSwitch /></Show>
+                    <Show when=move || page.tab.get() == Tab::Timelines><TimelineStyleSwitch /></Show>
                     <UndoButtons />
                 </div>
                 <For each=move || [page.tab.get()] key=|tab| *tab let:tab><TabPanel tab /></For>

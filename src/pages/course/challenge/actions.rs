@@ -86,7 +86,7 @@ fn lab_button_node_and_label(action: &Action) -> Option<(Node, Key)> {
 
 /// Shows a button for each of `moves`, except those that would have no effect on the cluster in its current state.
 #[component]
-pub fn ActionButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
+pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
     let offered = Memo::new(move |_| {
         let result = game.lab.run.get();
         let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);

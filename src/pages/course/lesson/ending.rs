@@ -20,7 +20,7 @@ pub fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoVi
         say!(text, LessonScore, n = n, all = entry.questions.len())
     };
     let questions = lesson.read_value().entry.questions.clone().into_iter();
-    let rows = questions.map(|solution| view! { <ResultRow navigator solution /> });
+    let rows = questions.map(|solution| view! { <QuestionResultRow navigator solution /> });
     view! {
         <div class="lesson-ending lesson-score lesson-live" hidden=move || !finished.get()>
             <h3>{score}</h3>
@@ -30,7 +30,7 @@ pub fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoVi
 }
 
 #[component]
-fn ResultRow(navigator: Navigator, solution: QuestionSolution) -> impl IntoView {
+fn QuestionResultRow(navigator: Navigator, solution: QuestionSolution) -> impl IntoView {
     let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
     let QuestionSolution {
         step,

@@ -7,7 +7,7 @@ use leptos::ev;
 use leptos::prelude::*;
 
 use super::navigation::Navigator;
-use super::scroll_cue::{CueTarget, ScrollCue};
+use super::scroll_cue::{ScrollCueTarget, ScrollCue};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target};
 
@@ -21,7 +21,7 @@ pub fn Pager(
     /// Whether Next is shown before the step is finished.
     can_skip: bool,
     /// The part of the step that the reader should see before Next. A button scrolls to it if it is below the screen.
-    cue: Signal<Option<CueTarget>>,
+    cue: Signal<Option<ScrollCueTarget>>,
     /// The button that starts the step's playback, if it has one.
     children: Children,
 ) -> impl IntoView {

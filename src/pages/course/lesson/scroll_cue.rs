@@ -10,23 +10,23 @@ use crate::i18n::use_text;
 
 /// The part of a step that the reader must see before going on.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum CueTarget {
+pub enum ScrollCueTarget {
     /// The question, down to its buttons.
     Question,
     /// The text, the figure and the score of a step that has neither a question nor a start button.
     Content,
 }
 
-impl CueTarget {
+impl ScrollCueTarget {
     /// The distance in px that the page must scroll down to show the whole target.
     fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
         Some(match self {
             // Measure to the bottom of the screen, not to the pager, which no longer overlaps the question once its
             // buttons are in view.
-            CueTarget::Question => {
+            ScrollCueTarget::Question => {
                 scroll::lowest_bottom_edge(".question-actions") - scroll::window_height()
             }
-            CueTarget::Content => {
+            ScrollCueTarget::Content => {
                 let parts = ".lesson-text .lesson-prose > *, .lesson-ending, \
                     .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view)";
                 let pager = pager.try_get_untracked()??.get_bounding_client_rect();
@@ -40,7 +40,7 @@ impl CueTarget {
 #[component]
 pub fn ScrollCue(
     /// The content to scroll to. `None` if the step has a start button, or if its question has been answered.
-    target: Signal<Option<CueTarget>>,
+    target: Signal<Option<ScrollCueTarget>>,
     pager: NodeRef<html::Div>,
     /// The number of the lesson step, counted from 1.
     number: usize,
@@ -54,7 +54,7 @@ pub fn ScrollCue(
     let on_scroll = move || {
         measure();
         // Remember that the content was read, so that scrolling back up does not replace Next with this button.
-        if target.get_untracked() == Some(CueTarget::Content) && !is_below.get_untracked() {
+        if target.get_untracked() == Some(ScrollCueTarget::Content) && !is_below.get_untracked() {
             was_read.set_value(true);
         }
     };
@@ -65,7 +65,7 @@ pub fn ScrollCue(
     on_window(ev::resize, move |_| measure());
     on_window(ev::scroll, move |_| on_scroll());
 
-    let targets_question = move || target.get() == Some(CueTarget::Question);
+    let targets_question = move || target.get() == Some(ScrollCueTarget::Question);
     let press = move |_| {
         scroll::down_by(distance().unwrap_or_default());
         let successor = match untrack(targets_question) {

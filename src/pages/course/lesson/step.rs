@@ -10,7 +10,7 @@ use super::navigation::{Navigator, StepList};
 use super::pager::Pager;
 use super::player::StepPlayer;
 use super::reference::ReferenceSection;
-use super::scroll_cue::CueTarget;
+use super::scroll_cue::ScrollCueTarget;
 use super::share::ShareStepButton;
 use super::stage::SimulationColumn;
 use super::views::StepFigure;
@@ -71,8 +71,8 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             .as_ref()
             .is_some_and(|(prediction, _)| prediction.optional);
     let cue = Signal::derive(move || match answer {
-        Some(_) => unanswered.get().then_some(CueTarget::Question),
-        None => (!has_watch_button).then_some(CueTarget::Content),
+        Some(_) => unanswered.get().then_some(ScrollCueTarget::Question),
+        None => (!has_watch_button).then_some(ScrollCueTarget::Content),
     });
     let ending =
         (number == lesson.steps.len()).then(|| view! { <ScoreSummary navigator finished /> });
