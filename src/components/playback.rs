@@ -84,7 +84,7 @@ pub fn PlaybackControls(
     };
     view! {
         <div class="player-controls">
-            <StepButton label=say!(text, PlayerPrevious) icon=PREVIOUS_ICON target=Session::previous_stop />
+            <StepButton label=say!(text, PlayerPrevious) icon=PREVIOUS_ICON target=Session::previous_button_target />
             <button
                 type="button"
                 class="btn main player-toggle"
@@ -98,7 +98,7 @@ pub fn PlaybackControls(
                 {move || if lab.playing.get() { say!(text, PlayerPause) } else { say!(text, PlayerPlay) }}
                 {space_key.then(|| view! { <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd> })}
             </button>
-            <StepButton label=say!(text, PlayerNext) icon=NEXT_ICON target=Session::next_stop />
+            <StepButton label=say!(text, PlayerNext) icon=NEXT_ICON target=Session::next_button_target />
             <Scrubber />
             <select class="field" aria-label=say!(text, PlayerSpeed) on:change=set_speed>
                 {SPEEDS.into_iter().map(option).collect_view()}
@@ -121,7 +121,7 @@ fn StepButton(label: String, icon: &'static str, target: fn(&Session) -> Instant
 #[component]
 fn Scrubber() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let position = lab.select(|session| match session.next_stop() {
+    let position = lab.select(|session| match session.next_button_target() {
         next if next <= session.playhead() => SCRUBBER_STEPS,
         _ => session.slider_position(session.playhead().at, SCRUBBER_STEPS),
     });

@@ -78,7 +78,7 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let (label, costs) = (
         prevention::describe_remedy_settings(text, &remedy),
-        prevention::costs_note(text, &remedy),
+        prevention::side_effects_note(text, &remedy),
     );
     let change = remedy.change;
     let title = say!(

@@ -22,7 +22,7 @@ use crate::browser::focus;
 use crate::i18n::{self, use_text};
 use crate::route::{Route, use_route};
 use destination::{PublicAddressField, use_destination};
-use figure::{FigureOptions, FigureKindPicker};
+use figure::{FigureKindPicker, FigureOptions};
 use link::LinkField;
 use more::MoreOptions;
 use output::SnippetPanel;

@@ -52,7 +52,8 @@ pub fn WhatIfTable(
             if update.done {
                 let finished = (settings.get_untracked(), (*update).clone());
                 let last = last_finished.get_value();
-                change.set(last.and_then(|last| describe_report_differences(text, &last, &finished)));
+                change
+                    .set(last.and_then(|last| describe_report_differences(text, &last, &finished)));
                 last_finished.set_value(Some(finished));
             }
             report.set(*update);

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::components::share::destination::{
-    PublicAddressField, PlatformField, SelfHostingField, use_destination,
+    PlatformField, PublicAddressField, SelfHostingField, use_destination,
 };
 use crate::components::share::output::SetupFileView;
 use crate::components::share::picture::SavePictureButton;

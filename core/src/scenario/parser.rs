@@ -166,7 +166,10 @@ fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
 }
 
 /// Parses a valid script again, with `setup` in place of its own settings. Does not validate the result.
-pub(super) fn reparse_with_setup(source: &Arc<str>, setup: Setup) -> Result<Script, Vec<ScriptError>> {
+pub(super) fn reparse_with_setup(
+    source: &Arc<str>,
+    setup: Setup,
+) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
     parser.parsed.scenario.settings = setup.settings.clone();
     parser.setup = setup;

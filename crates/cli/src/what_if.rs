@@ -2,7 +2,7 @@
 
 use highwater_checker::what_if::text::{self as words, CellText, RowText};
 use highwater_checker::what_if::{
-    self, Advice, Lagging, Simulated, WhatIf, WhatIfReport, WhatIfRow,
+    self, Advice, LaggingOutcome, Simulated, WhatIf, WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
 use highwater_core::scenario::Script;
@@ -154,7 +154,7 @@ impl FinishedTable {
     fn failure_json(&self, row: &WhatIfRow, words: &RowText) -> Value {
         let ladder = &self.report.ladder;
         let search = row.incident.deciding_search(ladder).map(|rung| {
-            let (result, scenario) = match &ladder.rung(rung).outcome {
+            let (result, scenario) = match &ladder.search_for(rung).outcome {
                 Some(Outcome::Safe) => ("holds", None),
                 Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
                 Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
@@ -165,9 +165,9 @@ impl FinishedTable {
         });
         let lagging = row.lagging.as_ref().map(|lagging| {
             let result = match lagging {
-                Lagging::Spread => "two_zones",
-                Lagging::Offline(_) => "offline",
-                Lagging::Lost(_) => "lost",
+                LaggingOutcome::Spread => "two_zones",
+                LaggingOutcome::Offline(_) => "offline",
+                LaggingOutcome::Lost(_) => "lost",
             };
             json!({ "result": result, "scenario": lagging.script() })
         });

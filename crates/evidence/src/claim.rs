@@ -83,7 +83,10 @@ impl ConfirmedClaim<'_> {
 
 fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     let mut recordings = Vec::new();
-    for replay in all.iter().filter(|replay| claim.is_supported_by(&replay.trace.id)) {
+    for replay in all
+        .iter()
+        .filter(|replay| claim.is_supported_by(&replay.trace.id))
+    {
         recordings.push(SupportingRecording {
             facts: verified_facts(replay)?,
             replay,

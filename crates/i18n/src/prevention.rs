@@ -35,7 +35,10 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
 
 /// Formats a remedy's side effects in brackets, to follow the text of [`describe_remedy_settings`].
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
-    let costs = remedy.costs.iter().map(|each| describe_side_effect(text, each));
+    let costs = remedy
+        .costs
+        .iter()
+        .map(|each| describe_side_effect(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
     let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
     say!(text, AnswerWithNote, value = "", note)
@@ -55,8 +58,8 @@ pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
 /// Formats the "Prevented by" line: each remedy with its side effects, then any note about the search.
 pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
     let remedies = prevention.remedies.iter();
-    let remedies =
-        remedies.map(|remedy| describe_remedy_settings(text, remedy) + &side_effects_note(text, remedy));
+    let remedies = remedies
+        .map(|remedy| describe_remedy_settings(text, remedy) + &side_effects_note(text, remedy));
     let items = Vec::from_iter(remedies.chain(search_note(text, prevention)));
     say!(text, PreventedBy, list = items.join(" · "))
 }

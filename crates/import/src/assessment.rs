@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::answer::{Assessment, ImportAnswer, Reason, QuorumTrigger};
+use crate::answer::{Assessment, ImportAnswer, QuorumTrigger, Reason};
 
 use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described_partitions};
 use crate::impacts::impacts;
@@ -27,7 +27,10 @@ impl Assessment {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
-        self.add_quorum_reason(QuorumTrigger::Now, report.cluster.quorum.majority_without(&[]));
+        self.add_quorum_reason(
+            QuorumTrigger::Now,
+            report.cluster.quorum.majority_without(&[]),
+        );
         for status in [Status::Offline, Status::BelowMinIsr] {
             self.add_partitions_with_status(report, status);
         }
@@ -121,7 +124,11 @@ pub struct PlannedShutdown {
 }
 
 /// Answers "can these zones and brokers be stopped now?".
-pub fn assess_zone_shutdown(report: &ImportReport, zones: &[String], brokers: &[u32]) -> PlannedShutdown {
+pub fn assess_zone_shutdown(
+    report: &ImportReport,
+    zones: &[String],
+    brokers: &[u32],
+) -> PlannedShutdown {
     let (racks, without_rack) = (&report.cluster.racks, &report.cluster.without_rack);
     let in_zones = racks.iter().filter(|(_, rack)| zones.contains(rack));
     let others = in_zones

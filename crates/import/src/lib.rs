@@ -36,7 +36,7 @@ mod summary;
 pub mod text;
 mod zone;
 
-pub use answer::{Assessment, ImportAnswer, Reason, QuorumTrigger};
+pub use answer::{Assessment, ImportAnswer, QuorumTrigger, Reason};
 pub use assessment::{PlannedShutdown, assess_shutdown, assess_zone_shutdown};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;

@@ -31,7 +31,8 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText 
     let changed = b.changed_settings(&a.script).into_iter();
     let settings = changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a, b));
     let Some(first) = b.comparison.first() else {
-        let differing = AnswerDiff::new(a.answer(), b.result.answer()).most_serious_change();
+        let differing =
+            AnswerDiff::new(a.answer(), b.result.answer()).most_serious_differing_part();
         let title = match (differing, differences.len()) {
             _ if b.comparison.cut_off => say!(text, ComparisonIncomplete),
             (Some(part), _) => {

@@ -40,7 +40,7 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
         return None;
     }
     let both = [before, after];
-    let costs = harm.costs(
+    let costs = harm.prevention_costs(
         both.map(|result| result.script.settings()),
         both.map(RunResult::answer),
         both.map(|result| &result.verdict),
@@ -62,7 +62,7 @@ pub fn unchanged_answer_remark(
     if old == new
         || both.iter().any(|result| result.run.cut_off)
         || AnswerDiff::new(before.answer(), after.answer())
-            .most_serious_change()
+            .most_serious_differing_part()
             .is_some()
     {
         return None;

@@ -57,7 +57,7 @@ impl Puzzle {
         let verdicts = both.map(|result| &result.verdict);
         match self
             .loss
-            .costs(settings, both.map(RunResult::answer), verdicts)
+            .prevention_costs(settings, both.map(RunResult::answer), verdicts)
         {
             costs if costs.is_empty() => PuzzleState::Solved,
             costs => PuzzleState::SolvedWithDrawbacks(costs),

@@ -102,7 +102,11 @@ impl RelativeOutcome {
 
     /// Returns `next` if this comparison found no difference, like [`Ordering::then`].
     fn then(self, next: RelativeOutcome) -> RelativeOutcome {
-        if self == RelativeOutcome::Same { next } else { self }
+        if self == RelativeOutcome::Same {
+            next
+        } else {
+            self
+        }
     }
 }
 

@@ -68,7 +68,8 @@ impl Destination {
     /// Whether the lab's public URL is valid or unset. If `can_self_host` is set, also checks the URL of the
     /// self-hosted widget files.
     pub fn has_valid_urls(self, can_self_host: bool) -> bool {
-        self.public_site().is_ok() && (!can_self_host || self.hosting.read().own_folder().is_ok())
+        self.public_site().is_ok()
+            && (!can_self_host || self.hosting.read().self_hosted_url().is_ok())
     }
 }
 
@@ -117,7 +118,7 @@ pub fn SelfHostingField() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
     let checked = Signal::derive(move || destination.hosting.read().own_files);
     let choose = move |on| destination.edit_hosting(|hosting| hosting.own_files = on);
-    let error = Signal::derive(move || destination.hosting.read().own_folder().err());
+    let error = Signal::derive(move || destination.hosting.read().self_hosted_url().err());
     let archive = format!("{}{ARCHIVE_FILE_NAME}", use_route().root());
     view! {
         <div class="share-files">

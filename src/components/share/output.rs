@@ -4,7 +4,7 @@ use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
 use leptos::prelude::*;
 
-use super::destination::{PublicAddressField, PlatformField, SelfHostingField, use_destination};
+use super::destination::{PlatformField, PublicAddressField, SelfHostingField, use_destination};
 use super::fields::EmbedFormTextField;
 use super::picture::SavePictureButton;
 use super::use_share;
@@ -33,7 +33,7 @@ pub fn SnippetPanel() -> impl IntoView {
     });
     let export = Callback::new(move |()| untrack(|| (embed.read().picture_file_name(), draw())));
     let too_long = Memo::new(move |_| {
-        let error = embed.read().check_length().err()?;
+        let error = embed.read().validate_url_length().err()?;
         Some(say!(text, LinkTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();

@@ -25,7 +25,7 @@ pub fn Preview() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let is_live = Memo::new(move |_| {
         let embed = share.embed.read();
-        embed.is_live() && embed.check_length().is_ok()
+        embed.is_live() && embed.validate_url_length().is_ok()
     });
     let wants_picture = RwSignal::new(false);
     let shows_picture = Memo::new(move |_| wants_picture.get() || !is_live.get());
@@ -92,7 +92,7 @@ fn OptionErrors() -> impl IntoView {
     Effect::new(move |_| {
         let embed = share.embed.get();
         Timeout::new(DEBOUNCE_MS, move || {
-            share.errors.set(match embed.check_length() {
+            share.errors.set(match embed.validate_url_length() {
                 Ok(()) => embed.errors(&share.session.read_value(), text),
                 Err(_) => Vec::new(),
             })

@@ -4,7 +4,7 @@
 use highwater_i18n::say;
 use highwater_lab::figure::TableEntry;
 use highwater_lab::link::widget;
-use highwater_lab::session::outcomes::check_row;
+use highwater_lab::session::outcomes::validate_table_row;
 use highwater_lab::snippet::kind;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
@@ -123,7 +123,7 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
     let row = move || draft.shown.read().get(index).cloned().unwrap_or_default();
     let run = Memo::new(move |_| row().run);
     let default_label = Memo::new(move |_| {
-        let checked = check_row(
+        let checked = validate_table_row(
             share.text.get(),
             &share.session.read_value(),
             "",
@@ -163,7 +163,7 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
     let (typed, error) = (RwSignal::new(String::new()), RwSignal::new(None::<String>));
     let add = move |written: &str| {
         let place = say!(text, TableNewRow);
-        let check = |one| check_row(text, &share.session.read_value(), &place, one);
+        let check = |one| validate_table_row(text, &share.session.read_value(), &place, one);
         let written = written.split('|').filter(|one| !one.trim().is_empty());
         match written.map(check).collect::<Result<Vec<_>, _>>() {
             Ok(rows) => {

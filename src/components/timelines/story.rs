@@ -60,7 +60,7 @@ pub fn StoryView(
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
     let story = use_story(timelines, options);
     let is_midway = lab.select(|session| {
-        session.is_positioned()
+        session.is_playhead_placed()
             && session.progress() != Progress::Finished
             && session.until() != Some(session.playhead())
     });

@@ -16,7 +16,7 @@ use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::copy_button::CopyButton;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
-use actions::{MoveButtons, AllowedMove};
+use actions::{AllowedMove, MoveButtons};
 use controls::{ChallengeSettings, MoveHistory};
 use goals::{AttemptReport, Goals};
 use state::Game;

@@ -18,7 +18,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
     let has_all_toggles = options.figure.controls.len() == Toggle::ALL.len();
     let has_timelines = !is_table && parts.has_any(&[PartView::Timelines]);
     let has_cluster = !is_table && parts.has(FigurePart::Cluster);
-    let has_two_diagrams = has_cluster && options.figure.has_diagram();
+    let has_two_diagrams = has_cluster && options.figure.has_timelines_or_messages();
     let style = lab.select(move |session| has_timelines.then(|| query::style(session)));
     let is_tree =
         lab.select(move |session| has_cluster && query::cluster_parts(session, parts).tree);

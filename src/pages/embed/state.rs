@@ -118,7 +118,10 @@ impl Widget {
     }
 
     fn apply_host_requests(self, requests: Vec<HostRequest>, language: Language) {
-        if !self.lab.peek(|session| session.accepts_requests(&requests)) {
+        if !self
+            .lab
+            .peek(|session| session.accepts_host_requests(&requests))
+        {
             return;
         }
         for request in requests {
@@ -127,7 +130,7 @@ impl Widget {
                 HostRequest::Language(tag) => {
                     spawn_local(language.switch(Locale::of_tag(&tag).unwrap_or_default()))
                 }
-                other => self.lab.update(|session| session.apply_request(other)),
+                other => self.lab.update(|session| session.apply_host_request(other)),
             }
         }
     }

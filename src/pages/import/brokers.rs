@@ -21,7 +21,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
         .get_value()
         .brokers
         .iter()
-        .all(BrokerReport::stop_and_crash_agree);
+        .all(BrokerReport::is_shutdown_same_as_crash);
     let headings = if all_outages_agree {
         vec![say!(text, ImportIfDown)]
     } else {
@@ -33,7 +33,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
     let shown = RwSignal::new(9_usize);
     let row = move |index: usize| {
         let broker = report.get_value().brokers[index].clone();
-        let agree = broker.stop_and_crash_agree();
+        let agree = broker.is_shutdown_same_as_crash();
         let BrokerReport { id, stop, crash } = broker;
         let cell = |outage, impacts: Vec<OutageImpact>| {
             let list = |impact| view! { <ImpactList report broker=id outage impact /> };

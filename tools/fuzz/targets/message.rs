@@ -23,7 +23,7 @@ fuzz_target!(|bytes: &[u8]| {
             continue;
         };
         assert!(text.len() <= MAX_LENGTH && !requests.is_empty());
-        if !SESSION.with(|session| session.accepts_requests(&requests)) {
+        if !SESSION.with(|session| session.accepts_host_requests(&requests)) {
             continue;
         }
         for request in requests {
@@ -32,7 +32,7 @@ fuzz_target!(|bytes: &[u8]| {
                 continue;
             }
             let mut session = SESSION.with(Session::clone);
-            session.apply_request(request);
+            session.apply_host_request(request);
             assert!(session.playhead().at >= Millis(5));
             assert!(session.playhead().at <= session.result().end().at);
         }

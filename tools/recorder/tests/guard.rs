@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use highwater_import::{ImportAnswer, Source, import, stop_together};
+use highwater_import::{ImportAnswer, Source, assess_shutdown, import};
 use serde_json::Value;
 
 const SCRIPT: &str = "
@@ -42,7 +42,7 @@ fn the_guard_passes_the_first_stop_and_refuses_the_second() {
             name: name.to_owned(),
             text: read(name).into(),
         };
-        stop_together(&import(&[source], &[]).unwrap(), &[broker])
+        assess_shutdown(&import(&[source], &[]).unwrap(), &[broker])
             .assessment
             .answer()
     };

@@ -39,7 +39,11 @@ impl Controller {
         self.fence_now(step, broker, true, cause);
     }
 
-    pub(super) fn oldest_expired_broker(&self, settings: &Settings, now: Millis) -> Option<BrokerId> {
+    pub(super) fn oldest_expired_broker(
+        &self,
+        settings: &Settings,
+        now: Millis,
+    ) -> Option<BrokerId> {
         self.brokers
             .iter()
             .filter(|(_, r)| !r.fenced && now.since(r.last_contact) > settings.session_timeout)

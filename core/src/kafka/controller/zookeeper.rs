@@ -110,7 +110,8 @@ impl Controller {
         if self.partition.leader.is_some_and(leader_lives) {
             return;
         }
-        let (isr, winner, how) = self.elect_for_offline_partition(step.rules, self.partition.isr.clone());
+        let (isr, winner, how) =
+            self.elect_for_offline_partition(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
             // No replica can be elected. In this release ZooKeeper keeps listing the dead leader, although clients see
             // no leader.

@@ -102,7 +102,11 @@ pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query
 
 /// Every combination of the changes of settings that may prevent the outage, each with the resulting cluster. The smallest
 /// come first, and those that drop replicas last.
-fn outage_fix_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Query, Script)> {
+fn outage_fix_candidates(
+    query: &Query,
+    cluster: &Script,
+    incident: Incident,
+) -> Vec<(Query, Script)> {
     let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
     let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
     let mut all = vec![(Query::default(), cluster.clone())];

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::Part;
-use highwater_summary::trial::PartChange;
+use highwater_summary::trial::RelativeOutcome;
 use serde::{Deserialize, Serialize};
 
 use super::{Incident, LaggingOutcome, Simulated, WhatIfReport, WhatIfRow};
@@ -85,17 +85,17 @@ fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
         return Vec::new();
     };
     let is_endless = |delay: Millis| delay.0 == u64::MAX;
-    let of_writes = match PartChange::of_durations(old_writes, writes) {
-        PartChange::Same => None,
-        PartChange::Better if is_endless(old_writes) => Some(RowChange::WritesResume),
-        PartChange::Better => Some(RowChange::WritesFaster),
-        PartChange::Worse if is_endless(writes) => Some(RowChange::WritesStayStopped),
-        PartChange::Worse => Some(RowChange::WritesSlower),
+    let of_writes = match RelativeOutcome::of_durations(old_writes, writes) {
+        RelativeOutcome::Same => None,
+        RelativeOutcome::Better if is_endless(old_writes) => Some(RowChange::WritesResume),
+        RelativeOutcome::Better => Some(RowChange::WritesFaster),
+        RelativeOutcome::Worse if is_endless(writes) => Some(RowChange::WritesStayStopped),
+        RelativeOutcome::Worse => Some(RowChange::WritesSlower),
     };
-    let of_reads = match PartChange::of_durations(old_reads, reads) {
-        PartChange::Same => None,
-        PartChange::Better => Some(RowChange::ReadsFaster),
-        PartChange::Worse => Some(RowChange::ReadsSlower),
+    let of_reads = match RelativeOutcome::of_durations(old_reads, reads) {
+        RelativeOutcome::Same => None,
+        RelativeOutcome::Better => Some(RowChange::ReadsFaster),
+        RelativeOutcome::Worse => Some(RowChange::ReadsSlower),
     };
     of_writes.into_iter().chain(of_reads).collect()
 }

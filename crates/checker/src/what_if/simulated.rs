@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, Run};
-use highwater_summary::trial::PartChange;
+use highwater_summary::trial::RelativeOutcome;
 use highwater_summary::{Answer, Part};
 
 /// The delay used to rank records that never become readable: longer than any outage that ends, and shorter than one that
@@ -97,8 +97,8 @@ pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<Str
         (runs.iter()).max_by_key(|(loses, delays, _)| (*loses, delays.map(tenths)))?;
     let worse = [0, 1].map(|part| {
         let (_, most, script) = runs.iter().max_by_key(|run| tenths(run.1[part]))?;
-        let change = PartChange::of_durations(own[part], most[part]);
-        (change == PartChange::Worse).then(|| script.clone())
+        let change = RelativeOutcome::of_durations(own[part], most[part]);
+        (change == RelativeOutcome::Worse).then(|| script.clone())
     });
     Some((script.clone(), worse))
 }

@@ -5,7 +5,8 @@ mod words;
 
 use highwater_checker::what_if::text::RowText;
 use highwater_checker::what_if::{
-    self, AdviceGoal, Incident, LaggingOutcome, RowChange, Simulated, WhatIf, WhatIfReport, WhatIfRow,
+    self, AdviceGoal, Incident, LaggingOutcome, RowChange, Simulated, WhatIf, WhatIfReport,
+    WhatIfRow,
 };
 use highwater_checker::{LadderReport, Outcome, Query, layout};
 use highwater_core::scenario::Script;
@@ -117,7 +118,10 @@ fn the_worst_zone_need_not_hold_the_first_replica() {
 fn lagging_followers_lose_a_record_under_weak_settings() {
     for weak in ["unclean=true", "acks=1 min.isr=1 unclean=true"] {
         let (row, _) = row(Incident::Zone, &format!("{TWO_AND_ONE} {weak}"));
-        assert!(matches!(row.lagging, Some(LaggingOutcome::Lost(_))), "{weak}");
+        assert!(
+            matches!(row.lagging, Some(LaggingOutcome::Lost(_))),
+            "{weak}"
+        );
     }
 }
 

@@ -11,7 +11,7 @@ use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::answer::Severity;
 use highwater_i18n::{Text, every_language};
 use highwater_summary::Part;
-use highwater_summary::trial::PartChange;
+use highwater_summary::trial::RelativeOutcome;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed};
@@ -136,7 +136,8 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
         };
         let is_listed = |effect| advice.costs.contains(&(effect, old.incident));
         let is_worse = |part| {
-            PartChange::of_durations(delay(old, part), delay(new, part)) == PartChange::Worse
+            RelativeOutcome::of_durations(delay(old, part), delay(new, part))
+                == RelativeOutcome::Worse
         };
         let of_writes = match writes_stay_stopped(new) {
             true => RowChange::WritesStayStopped,
@@ -260,8 +261,8 @@ proptest! {
         for (zone, broker) in ZONE_AND_BROKER.into_iter().filter(|(zone, _)| possible.contains(zone)) {
             let [of_zone, of_broker] = [zone, broker].map(|of| WhatIfRow::new(of, &cluster).expect("a row"));
             for part in [Part::Writes, Part::Reads] {
-                let change = PartChange::of_durations(delay(&of_broker, part), delay(&of_zone, part));
-                prop_assert_ne!(change, PartChange::Better, "{:?} {:?}", zone, part);
+                let change = RelativeOutcome::of_durations(delay(&of_broker, part), delay(&of_zone, part));
+                prop_assert_ne!(change, RelativeOutcome::Better, "{:?} {:?}", zone, part);
             }
         }
     }

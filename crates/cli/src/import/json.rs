@@ -41,7 +41,11 @@ pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
     };
     ImportJson {
         report: ReportJson::new(report),
-        durability: results.profiles_by_mildest_loss().into_iter().map(durability).collect(),
+        durability: results
+            .profiles_by_mildest_loss()
+            .into_iter()
+            .map(durability)
+            .collect(),
         stop: results.stop.as_ref().map(|stop| StopJson {
             brokers: &stop.brokers,
             zones: &stop.zones,
@@ -58,7 +62,7 @@ fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
     let object = |query: &Query| json!(BTreeMap::from_iter(query.pairs()));
     let failures = Failure::ALL.map(|failure| {
         let (verdict, script) =
-            match ladder.and_then(|ladder| ladder.rung(failure).outcome.as_ref()) {
+            match ladder.and_then(|ladder| ladder.search_for(failure).outcome.as_ref()) {
                 Some(Outcome::Safe) => ("safe", None),
                 Some(Outcome::Violated { script, .. }) => ("loses_record", script.as_ref()),
                 Some(Outcome::NothingAcknowledged) => ("rejects_writes", None),

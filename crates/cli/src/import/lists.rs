@@ -64,7 +64,7 @@ impl ReportWriter<'_> {
     fn print_broker_outages(&mut self) {
         for broker in &self.report.brokers {
             let id = broker.id;
-            if broker.stop_and_crash_agree() {
+            if broker.is_shutdown_same_as_crash() {
                 self.print_heading(format!("If broker {id} is stopped or crashes"));
             } else {
                 self.print_heading(format!("If broker {id} is stopped"));
@@ -96,7 +96,7 @@ impl ReportWriter<'_> {
         };
         self.print_line(2, ladder_words::headline(text, ladder));
         for failure in Failure::ALL {
-            let outcome = ladder.rung(failure).outcome.as_ref();
+            let outcome = ladder.search_for(failure).outcome.as_ref();
             let name = ladder_words::failure(text, failure);
             let result = ladder_words::outcome(text, outcome);
             self.print_line(2, format!("{name:<28}{result}"));

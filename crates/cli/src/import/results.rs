@@ -1,13 +1,13 @@
 //! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
 
 use highwater_checker::{Failure, LadderReport, Outcome};
-use highwater_import::{Assessment, ImportReport, PlannedStop, Profile, Reason};
+use highwater_import::{Assessment, ImportReport, PlannedShutdown, Profile, Reason};
 
 use super::ladders;
 
 pub struct ImportResults {
     pub report: ImportReport,
-    pub stop: Option<PlannedStop>,
+    pub stop: Option<PlannedShutdown>,
     /// The searches for lost records, for each of `report.profiles` in the same order. Empty with `--no-ladders`.
     ladders: Vec<Option<LadderReport>>,
 }
@@ -15,7 +15,7 @@ pub struct ImportResults {
 impl ImportResults {
     pub fn new(
         mut report: ImportReport,
-        stop: Option<PlannedStop>,
+        stop: Option<PlannedShutdown>,
         with_ladders: bool,
     ) -> ImportResults {
         let ladders = if with_ladders {
@@ -26,7 +26,7 @@ impl ImportResults {
         // The search tries every order of events, so it can find a loss that the simulated crashes miss.
         for ladder in ladders.iter().flatten() {
             for failure in [Failure::OneCrash, Failure::NetworkPartition] {
-                match &ladder.rung(failure).outcome {
+                match &ladder.search_for(failure).outcome {
                     Some(Outcome::Violated { .. }) => report.assessment.add(Reason::LosesRecord),
                     Some(Outcome::DependsOn(names)) if report.assessment.reasons.is_empty() => {
                         for name in names {

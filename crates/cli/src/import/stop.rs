@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use highwater_i18n::Text;
-use highwater_import::{ImportReport, PlannedStop, text as words};
+use highwater_import::{ImportReport, PlannedShutdown, text as words};
 
 use crate::error::{Error, Result, reject};
 
@@ -29,7 +29,7 @@ impl FromStr for StopTarget {
 }
 
 /// Simulates `--stop`, if it was given. An unknown id or zone is an error, so that a typo cannot pass as safe to stop.
-pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<PlannedStop>> {
+pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<PlannedShutdown>> {
     let (mut brokers, mut zones) = (Vec::new(), Vec::new());
     for target in targets {
         match target {
@@ -50,8 +50,16 @@ pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<
     let unknown = brokers.iter().filter(|id| !known.contains(id));
     let unknown = unknown
         .map(|id| format!("--stop: found `{id}`, expected a broker in the input: {known:?}"));
-    reject(unknown.chain(zones.iter().filter_map(|name| unknown_zone_message(name, report))))?;
-    Ok(Some(highwater_import::stop_zones(report, &zones, &brokers)))
+    reject(
+        unknown.chain(
+            zones
+                .iter()
+                .filter_map(|name| unknown_zone_message(name, report)),
+        ),
+    )?;
+    Ok(Some(highwater_import::assess_zone_shutdown(
+        report, &zones, &brokers,
+    )))
 }
 
 fn unknown_zone_message(name: &str, report: &ImportReport) -> Option<String> {

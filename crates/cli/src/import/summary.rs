@@ -3,7 +3,7 @@
 use highwater_checker::{Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
 use highwater_import::{
-    ImportAnswer, ImportReport, ImportSummary, Outage, PlannedStop, Reason, text as words,
+    ImportAnswer, ImportReport, ImportSummary, Outage, PlannedShutdown, Reason, text as words,
 };
 
 use super::results::ImportResults;
@@ -46,7 +46,10 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
             format!("{effect}.")
         });
         let effects = text.sentences(effects.chain(describe_stopped_voters(results)));
-        writer.print_heading(format!("{}: {effects}", stopped_brokers_heading(text, stop)));
+        writer.print_heading(format!(
+            "{}: {effects}",
+            stopped_brokers_heading(text, stop)
+        ));
     } else if !summary.examples.is_empty() {
         writer.print_heading("For example:".to_owned());
     }
@@ -119,7 +122,11 @@ pub fn print_answer(
     summary
 }
 
-fn print_examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Option<&PlannedStop>) {
+fn print_examples(
+    writer: &mut ReportWriter,
+    summary: &ImportSummary,
+    stop: Option<&PlannedShutdown>,
+) {
     let (report, text) = (writer.report, writer.text);
     let mut previous = String::new();
     for finding in summary
@@ -142,7 +149,7 @@ fn print_examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Opti
     }
 }
 
-pub fn stopped_brokers_heading(text: &Text, stop: &PlannedStop) -> String {
+pub fn stopped_brokers_heading(text: &Text, stop: &PlannedShutdown) -> String {
     let ids = words::format_first_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),
@@ -207,7 +214,7 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
         ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
     ];
     writer.print_line(0, text.sentences(sentences.into_iter().flatten()));
-    if let Some(Outcome::Violated { script, .. }) = &ladder.rung(failure).outcome {
+    if let Some(Outcome::Violated { script, .. }) = &ladder.search_for(failure).outcome {
         writer.print_link(|| script.clone());
     }
 }

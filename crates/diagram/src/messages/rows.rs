@@ -290,7 +290,11 @@ impl RowCollector<'_> {
     /// Whether the user has expanded the idle period at `at`. The check has a tolerance, because an idle period is
     /// slightly shorter than the pause between two rows.
     fn is_expanded(&self, at: Millis) -> bool {
-        let near = [at.since(MAX_UNLABELLED_DELAY), at, at.plus(MAX_UNLABELLED_DELAY)];
+        let near = [
+            at.since(MAX_UNLABELLED_DELAY),
+            at,
+            at.plus(MAX_UNLABELLED_DELAY),
+        ];
         let mut folds = near.into_iter().filter_map(|at| self.idle_period_at(at));
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }

@@ -34,7 +34,8 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all = Vec::from_iter(
-        describe_script_wait(context, scene).or_else(|| outages::describe_outage_cause(context, scene)),
+        describe_script_wait(context, scene)
+            .or_else(|| outages::describe_outage_cause(context, scene)),
     );
     all.extend(consequence_phrases(
         context.text,

@@ -334,7 +334,13 @@ fn a_step_that_the_next_one_interrupts_has_not_failed() {
 fn the_causes_of_a_result_are_folded_last() {
     let kept = |run: &Run, count: usize| {
         let story = story_in(&Text::english(), &[run], None);
-        let mut kept = Vec::from_iter(story.rows_by_ascending_importance().into_iter().rev().take(count));
+        let mut kept = Vec::from_iter(
+            story
+                .rows_by_ascending_importance()
+                .into_iter()
+                .rev()
+                .take(count),
+        );
         kept.sort();
         Vec::from_iter(kept.iter().map(|index| story.rows[*index].heading.clone()))
     };

@@ -154,7 +154,8 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
 
 /// Confirms that only old releases leave ISR members with different records after a power loss and an unclean election.
 fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
-    let (old, new) = split_into_old_and_new_releases(recordings, |facts| facts.divergence.is_some())?;
+    let (old, new) =
+        split_into_old_and_new_releases(recordings, |facts| facts.divergence.is_some())?;
     for SupportingRecording { replay, .. } in old.iter().chain(&new) {
         let settings = &replay.trace.settings;
         ensure!(

@@ -24,13 +24,23 @@ impl Narrator<'_> {
                 outcome: Outcome::Refused(error),
                 ..
             } if event.cause.rule == Rule::ProducerRequestTimeout => {
-                say!(text, ProducerTimedOut, records = self.sent_records(send), error)
+                say!(
+                    text,
+                    ProducerTimedOut,
+                    records = self.sent_records(send),
+                    error
+                )
             }
             EventKind::ProduceAnswered { send, .. } if is_decided_by_client(event) => {
                 say!(text, ProducerDiscarded, records = self.sent_records(send))
             }
             EventKind::ProduceQueued { broker, send } => {
-                say!(text, ProduceQueued, records = self.sent_records(send), broker)
+                say!(
+                    text,
+                    ProduceQueued,
+                    records = self.sent_records(send),
+                    broker
+                )
             }
             EventKind::ClientDisconnected {
                 client: Node::Consumer,

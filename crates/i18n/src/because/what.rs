@@ -132,7 +132,12 @@ impl Narrator<'_> {
         let text = self.text;
         Some(match kind {
             EventKind::ProduceCalled { send, acks, .. } => {
-                say!(text, ProduceCalled, records = self.sent_records(*send), acks)
+                say!(
+                    text,
+                    ProduceCalled,
+                    records = self.sent_records(*send),
+                    acks
+                )
             }
             EventKind::ProduceSent { send, attempt, to } if *attempt > 1 => say!(
                 text,

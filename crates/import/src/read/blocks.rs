@@ -44,7 +44,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 (RACK, Scope::Static) => reading.racks.add_configured(line.section, value),
                 ("broker.id" | "node.id", Scope::Static) => {
                     if let Some(node) = id(value) {
-                        reading.racks.add_id(line.section, node);
+                        reading.racks.add_node_id(line.section, node);
                     }
                 }
                 _ => {}

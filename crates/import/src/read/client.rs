@@ -90,7 +90,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         // kcat's log lines contain "rdkafka#", but do not show that a producer uses that library.
         if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
             reading.has_client = true;
-            reading.add_software(&software::LIBRARIES);
+            reading.add_software(&software::CLIENT_LIBRARIES);
             reading.has_kafka_python_version |=
                 matches!(client, Client::KafkaPython | Client::KafkaPython2);
             if previous.replace((line.section, mark)) != Some((line.section, mark)) {

@@ -6,7 +6,8 @@ use crate::entry::Layer;
 use crate::keys;
 use crate::reading::Format;
 use crate::software::{
-    APPLICATIONS, InputKey, KAFKA, LIBRARIES, PLATFORM, Software, Usage, is_variable, join,
+    APPLICATIONS, CLIENT_LIBRARIES, InputKey, KAFKA, KeyUsage, PLATFORM, Software, is_variable,
+    join,
 };
 
 /// Facts from the surrounding text that affect the meaning of a key.
@@ -73,20 +74,20 @@ impl Context {
     }
 
     /// Whether a key is read or ignored, and by which software. Tries `software` first, then each of `applications`.
-    pub fn usage(&self, key: &InputKey) -> (Usage, Option<&'static Software>) {
+    pub fn usage(&self, key: &InputKey) -> (KeyUsage, Option<&'static Software>) {
         let own = self
             .software
             .map(|software| (software.usage(key), software));
         let applications = self.applications.iter().filter_map(|&application| {
             let parent = self.application_parent_path(key.parent, key.text)?;
             // Client libraries do not read environment variables.
-            let can_read = !is_variable(key.text) || application.name != LIBRARIES.name;
+            let can_read = !is_variable(key.text) || application.name != CLIENT_LIBRARIES.name;
             can_read.then(|| (application.usage(&InputKey { parent, ..*key }), application))
         });
         own.into_iter()
             .chain(applications)
-            .find(|(usage, _)| *usage != Usage::Unknown)
-            .map_or((Usage::Unknown, None), |(usage, software)| {
+            .find(|(usage, _)| *usage != KeyUsage::Unknown)
+            .map_or((KeyUsage::Unknown, None), |(usage, software)| {
                 (usage, Some(software))
             })
     }
@@ -99,7 +100,10 @@ impl Context {
 
     /// The known software for which the map at this path defines a topic.
     pub fn topic_software(&self, path: &str) -> Option<&'static Software> {
-        let applications = self.applications.iter().filter(|_| self.is_software(&KAFKA));
+        let applications = self
+            .applications
+            .iter()
+            .filter(|_| self.is_software(&KAFKA));
         let path = self.relative_path(path);
         self.software
             .iter()

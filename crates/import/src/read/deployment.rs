@@ -75,7 +75,9 @@ impl Deployment<'_> {
     /// Records the input format and the software of a map that configures Kafka nodes. Returns the software if it is known.
     fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
         self.reading.formats.insert(self.context.format);
-        let software = self.identified.filter(|_| !self.context.is_software(&PLATFORM));
+        let software = self
+            .identified
+            .filter(|_| !self.context.is_software(&PLATFORM));
         match software {
             Some(software) => self.reading.add_software(software),
             None => self.reading.add_unknown_software((self.locate)(node)),

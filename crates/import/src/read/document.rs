@@ -350,7 +350,8 @@ impl<'a> Visitor<'a> {
             context.layer.section = self.reading.new_section();
             context.layer.profile = client::profile_of_file(self.key(0));
             let parent = outer.parent_path(&self.path, self.key(0));
-            let is_data = outer.is_software(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
+            let is_data =
+                outer.is_software(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
             self.reading.has_config_map_properties |=
                 is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is_software(&KAFKA) && parent.is_empty()) {

@@ -68,7 +68,9 @@ pub fn identify_software(keys: &[&str], node: &Node) -> MapSoftware {
         }
         ["resource", "kafka_topic", _] => MapSoftware::Known(&known::TERRAFORM_TOPIC),
         ["resource", "aiven_kafka_topic", _] => MapSoftware::Known(&known::AIVEN_TOPIC),
-        ["resource", "confluent_kafka_topic", _] => MapSoftware::Known(&known::CONFLUENT_CLOUD_TOPIC),
+        ["resource", "confluent_kafka_topic", _] => {
+            MapSoftware::Known(&known::CONFLUENT_CLOUD_TOPIC)
+        }
         ["Resources", _, "Properties"]
             if node.has_any(&["NumberOfBrokerNodes", "ServerProperties"]) =>
         {
@@ -199,7 +201,8 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
 
-    let has_own_file = bitnami_node_groups(node).any(|group| group.text("config").is_some_and(is_set));
+    let has_own_file =
+        bitnami_node_groups(node).any(|group| group.text("config").is_some_and(is_set));
     let software = if release >= Some(Version::V4_0)
         || bitnami_node_groups(node)
             .any(|group| group.has_any(&["overrideConfiguration", "defaultInitContainers"]))

@@ -9,7 +9,7 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading, ShownConfigs};
 use crate::software::{
-    CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, STRIMZI_CONNECT, Usage, WURSTMEISTER_IMAGE,
+    CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage, STRIMZI_CONNECT, WURSTMEISTER_IMAGE,
     is_variable, join,
 };
 
@@ -66,7 +66,7 @@ impl Pair<'_> {
 
     /// Returns whether the surrounding software reads or ignores this key, which resembles `setting`, and records that
     /// software in `reading`.
-    fn record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
+    fn record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> KeyUsage {
         let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent_path(),
             text: self.bare_key(),
@@ -120,9 +120,12 @@ pub fn read(
             || context.is_software(&STRIMZI_CONNECT)
             || context.is_software(&CONNECT_IMAGE)
             || (key.ends_with("bootstrap.servers")
-                && pair.record_usage("bootstrap.servers", Owner::Producer, reading) == Usage::Read);
+                && pair.record_usage("bootstrap.servers", Owner::Producer, reading)
+                    == KeyUsage::Read);
     }
-    if key == "KAFKA_CREATE_TOPICS" || (key == "CREATE_TOPICS" && context.is_software(&DEBEZIUM_IMAGE)) {
+    if key == "KAFKA_CREATE_TOPICS"
+        || (key == "CREATE_TOPICS" && context.is_software(&DEBEZIUM_IMAGE))
+    {
         read_create_topics_variable(&pair, reading);
     }
 
@@ -148,10 +151,10 @@ pub fn read(
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
-    if is_misspelt || client::is_ignored_by_spring(path) || usage == Usage::Ignored {
+    if is_misspelt || client::is_ignored_by_spring(path) || usage == KeyUsage::Ignored {
         // An ignored client key other than `acks` gets no warning, because brokers have a few settings with the same
         // name as a client's, such as `retry.backoff.ms`.
-        if usage != Usage::Ignored || owner == Owner::Broker || name == keys::ACKS {
+        if usage != KeyUsage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             reading.formats.insert(context.format);
             reading.warn(at, Problem::IgnoredKey(name.to_owned()));
         }
@@ -166,7 +169,7 @@ pub fn read(
         && owner == Owner::Broker
         && layer.spring_rank.is_none()
         && (is_other_spelling || (name == REPLICATION_FACTOR && (is_variable || key == name)));
-    layer.is_unverified |= usage == Usage::Unknown;
+    layer.is_unverified |= usage == KeyUsage::Unknown;
     reading.has_client |= owner != Owner::Broker;
     reading.add_setting(context.format, at, layer, name, value);
     Some(name)
@@ -182,7 +185,8 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
     let is_passed_on = context
         .software
         .is_some_and(|software| software.holds_config(&pair.parent_path()));
-    if pair.key.starts_with("KAFKA_") && pair.record_usage(name, Owner::Broker, reading) == Usage::Ignored
+    if pair.key.starts_with("KAFKA_")
+        && pair.record_usage(name, Owner::Broker, reading) == KeyUsage::Ignored
     {
         reading.warn(at, Problem::IgnoredKey(name.to_owned()));
     } else if let Some(intended) = intended
@@ -224,9 +228,9 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let bare = key.trim_start_matches("kafka.").trim_start_matches("cfg.");
     if bare == RACK {
         let usage = pair.record_usage(RACK, Owner::Broker, reading);
-        if usage != Usage::Ignored {
+        if usage != KeyUsage::Ignored {
             reading.formats.insert(context.format);
-            if usage == Usage::Unknown {
+            if usage == KeyUsage::Unknown {
                 reading.unverified_rack.get_or_insert(at);
             }
             reading.racks.add_configured(section, value);
@@ -245,17 +249,17 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     reading.has_client |= client.is_some();
     if broker.is_some() {
         match pair.record_usage(signature, Owner::Broker, reading) {
-            Usage::Read if context.is_software(&KAFKA) => {
+            KeyUsage::Read if context.is_software(&KAFKA) => {
                 reading.has_broker_file = true;
                 reading.broker_sections.insert(section);
             }
             // Tools and old clients have `zookeeper.connect` too, so it does not imply an unknown broker.
-            Usage::Unknown if signature == "zookeeper.connect" => {}
+            KeyUsage::Unknown if signature == "zookeeper.connect" => {}
             // An empty or computed value suggests a startup script rather than a config.
-            Usage::Unknown if value.is_empty() || value.contains('$') => {}
+            KeyUsage::Unknown if value.is_empty() || value.contains('$') => {}
             // Other programs have a `NODE_ID` or a `brokerId`, so the key counts only with a Kafka prefix or Kafka's
             // exact spelling.
-            Usage::Unknown if bare != key || pair.key == signature => {
+            KeyUsage::Unknown if bare != key || pair.key == signature => {
                 reading.add_unknown_software(at);
             }
             _ => {}
@@ -269,8 +273,8 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     }
     if let Some(id) = id(value).filter(|_| signature.ends_with(".id")) {
         reading.add_broker(id);
-        reading.racks.add_id(section, id);
-        reading.quorum.roles.add_id(section, id);
+        reading.racks.add_node_id(section, id);
+        reading.quorum.roles.add_node_id(section, id);
     }
     if !reading.signatures.insert((section, signature)) {
         reading.concatenated_sections.insert(section);
@@ -286,7 +290,9 @@ fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
         ..
     } = *pair;
     let is_read = context.is_software(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
-    if !is_read && pair.record_usage(REPLICATION_FACTOR, Owner::Broker, reading) == Usage::Ignored {
+    if !is_read
+        && pair.record_usage(REPLICATION_FACTOR, Owner::Broker, reading) == KeyUsage::Ignored
+    {
         return reading.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }
     for topic in list

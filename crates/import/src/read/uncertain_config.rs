@@ -64,7 +64,10 @@ fn key_may_hold_config(key: &str) -> bool {
 }
 
 fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a Node> {
-    let mut entries = map.entries().iter().filter(|(key, _)| key_may_hold_config(key));
+    let mut entries = map
+        .entries()
+        .iter()
+        .filter(|(key, _)| key_may_hold_config(key));
     entries.find_map(|(key, value)| {
         let path = join(&context.relative_path(path), &keys::dotted(key));
         (context.software?.config_type(&path)? != value_type(value)?).then_some(value)

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::{Text, say};
 
 use super::answer::describe_unknown_setting;
-use crate::answer::{Assessment, Reason, QuorumTrigger};
+use crate::answer::{Assessment, QuorumTrigger, Reason};
 use crate::keys::{CONTROLLER, VOTERS};
 use crate::quorum::{Majority, Quorum};
 use crate::report::ImportReport;

@@ -1,7 +1,7 @@
 //! Tests of the statuses and effects that the simulator finds.
 
 use highwater_core::{scenario, sim};
-use highwater_import::{Edit, Outage, OutageEffect, Status, Target, samples, assess_shutdown};
+use highwater_import::{Edit, Outage, OutageEffect, Status, Target, assess_shutdown, samples};
 
 use crate::support::{import, try_import};
 

@@ -4,7 +4,7 @@ use std::fs;
 
 use highwater_i18n::Text;
 use highwater_import::text::premises;
-use highwater_import::{Edit, ImportReport, Source, Target, import_ignoring, assess_zone_shutdown};
+use highwater_import::{Edit, ImportReport, Source, Target, assess_zone_shutdown, import_ignoring};
 
 use crate::support::import;
 

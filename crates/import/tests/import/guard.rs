@@ -111,8 +111,9 @@ fn kcat_json(topics: &[Topic]) -> String {
 
 /// Whether stopping these brokers is reported as safe. kcat shows no min ISR, so the brokers' value is supplied.
 fn passes(output: &str, stop: &[u32]) -> bool {
-    try_import(&format!("min.insync.replicas=2\n{output}"), &[])
-        .is_ok_and(|report| assess_shutdown(&report, stop).assessment.answer() == ImportAnswer::Safe)
+    try_import(&format!("min.insync.replicas=2\n{output}"), &[]).is_ok_and(|report| {
+        assess_shutdown(&report, stop).assessment.answer() == ImportAnswer::Safe
+    })
 }
 
 proptest! {

@@ -1,7 +1,9 @@
 //! The headline, the zones and the restart guard agree about the controller quorum, on random clusters.
 
 use highwater_import::text::ids;
-use highwater_import::{ImportAnswer, Majority, Reason, Status, assess_shutdown, assess_zone_shutdown};
+use highwater_import::{
+    ImportAnswer, Majority, Reason, Status, assess_shutdown, assess_zone_shutdown,
+};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 

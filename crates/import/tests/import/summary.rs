@@ -2,7 +2,7 @@
 
 use highwater_i18n::Text;
 use highwater_import::{
-    Basis, CommonCause, ImportReport, ImportSummary, samples, assess_shutdown, text,
+    Basis, CommonCause, ImportReport, ImportSummary, assess_shutdown, samples, text,
 };
 
 use crate::support::import;

@@ -44,7 +44,8 @@ pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) 
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
     // Omit the scenes after an unanswered question, which would reveal its solution. If the picture shows only the
     // cluster view, without the run's outcome, omit the scenes after the playhead instead.
-    let moment = (!figure.answer && !figure.has_timelines_or_messages()).then(|| session.playhead());
+    let moment =
+        (!figure.answer && !figure.has_timelines_or_messages()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
     let describe = |scene: &Scene| {
         let title = story::scene_title(text, run, index, scene, scene.end);

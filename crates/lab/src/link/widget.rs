@@ -106,7 +106,8 @@ impl WidgetOptions {
     /// The widget's height in px in a wide and in a narrow page column, until the reader presses "Show all". It does
     /// not depend on the run, so the host page can reserve the space before the widget loads.
     pub fn collapsed_heights(&self) -> [u32; 2] {
-        let two_diagrams = self.figure.parts.has(FigurePart::Cluster) && self.figure.has_timelines_or_messages();
+        let two_diagrams =
+            self.figure.parts.has(FigurePart::Cluster) && self.figure.has_timelines_or_messages();
         let default = BASE_HEIGHT
             + u32::from(self.figure.question.is_some()) * QUESTION_HEIGHT
             + u32::from(two_diagrams) * SECOND_DIAGRAM_HEIGHT;

@@ -74,7 +74,11 @@ impl Vocabulary {
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
                 // Most Chinese words have two characters. Do not pair this character with the next if the next starts a
                 // synonym or an ignored word.
-                WritingSystem::Han if self.starts_with_synonym_or_stop_word(&join(&words[at + 1..])) => 0,
+                WritingSystem::Han
+                    if self.starts_with_synonym_or_stop_word(&join(&words[at + 1..])) =>
+                {
+                    0
+                }
                 _ if self.text.contains(&join(&words[at..at + 2])) => 2,
                 _ => 0,
             }

@@ -135,7 +135,8 @@ impl Embed {
     fn run_url(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {
-            addresses.widget_file_url(platform, "embed.html") + &platform.escape_attribute(&self.query)
+            addresses.widget_file_url(platform, "embed.html")
+                + &platform.escape_attribute(&self.query)
         } else {
             platform.escape_attribute(&self.page_url())
         }

@@ -90,7 +90,10 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
 
 /// Returns the findings for the longest service stop, then for the others of a second or more. Omits a stop if the
 /// overlapping stops in `reported` already have all of its causes.
-fn service_stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
+fn service_stop_findings(
+    service: &ServiceDelays<'_>,
+    reported: &[ServiceStop],
+) -> Vec<Vec<Finding>> {
     let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
     stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
     let is_reported = |stop: &ServiceStop| {

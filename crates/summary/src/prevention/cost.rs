@@ -72,7 +72,8 @@ impl Slowdown {
         if after.is_still_stopped() {
             return Some(Slowdown::Unfinished);
         }
-        let is_longer = |old, new| RelativeOutcome::of_durations(old, new) == RelativeOutcome::Worse;
+        let is_longer =
+            |old, new| RelativeOutcome::of_durations(old, new) == RelativeOutcome::Worse;
         let late = after.wait_longer_than_stop().and_then(Period::duration);
         if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
             return Some(Slowdown::Late(late));

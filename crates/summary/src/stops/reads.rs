@@ -10,7 +10,7 @@ use super::ServiceStop;
 use crate::cause::{Cause, HangingTransaction, explain_stopped_reads};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
-    FOREVER, Gap, Interval, Period, intervals_of_waits, subtract_intervals, remove_overlaps,
+    FOREVER, Gap, Interval, Period, intervals_of_waits, remove_overlaps, subtract_intervals,
 };
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.

@@ -57,7 +57,7 @@ impl Folding {
                     }
                     folded = match folded {
                         0 => count_rows_to_fold(
-                            &story.folding_order(),
+                            &story.rows_by_ascending_importance(),
                             &row_heights(&element),
                             excess,
                         ),
@@ -70,7 +70,7 @@ impl Folding {
         Folding(Memo::new(move |_| {
             let (story, count) = (story.get(), count.get());
             let mut folded = vec![false; story.rows.len()];
-            let order = story.folding_order().into_iter();
+            let order = story.rows_by_ascending_importance().into_iter();
             for index in order
                 .filter(|index| count > 0 && Some(*index) != opened.get())
                 .take(count)

@@ -60,7 +60,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
         view! {
             <span class="st-number">{heading.number}{heading.run}</span>
             <span>
-                <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.is_harmful>{heading.consequences}</small>
+                <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.shows_data_loss>{heading.consequences}</small>
                 {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr mark mark-info">{heading.isr}</small> })}
                 <span class="unseen">{heading.is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
             </span>

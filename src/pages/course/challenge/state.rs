@@ -56,8 +56,8 @@ impl Game {
             );
             let goals = shown.iter().zip(at_end.get()).enumerate();
             let goals = goals.map(|(index, (shown, at_end))| match (shown, at_end) {
-                (_, None) if rules.holds_at(index, &result, now) => None,
-                (None, Some(missed)) if !rules.holds_at(index, &result, now) => Some(missed),
+                (_, None) if rules.is_goal_met_at(index, &result, now) => None,
+                (None, Some(missed)) if !rules.is_goal_met_at(index, &result, now) => Some(missed),
                 _ => shown.clone(),
             });
             goals.collect()
@@ -171,7 +171,12 @@ impl Game {
     }
 
     fn simulate_attempt(self, attempt: Attempt) {
-        let script = match self.challenge.read_value().rules.script_of(&attempt) {
+        let script = match self
+            .challenge
+            .read_value()
+            .rules
+            .script_for_attempt(&attempt)
+        {
             Ok(script) => script,
             Err(error) => return self.errors.write().push(error),
         };

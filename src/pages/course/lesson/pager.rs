@@ -7,7 +7,7 @@ use leptos::ev;
 use leptos::prelude::*;
 
 use super::navigation::Navigator;
-use super::scroll_cue::{ScrollCueTarget, ScrollCue};
+use super::scroll_cue::{ScrollCue, ScrollCueTarget};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target};
 

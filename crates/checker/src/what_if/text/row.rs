@@ -8,7 +8,7 @@ use highwater_i18n::answer;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, headline, other_clients, say};
 use highwater_summary::answer::{Availability, Data};
-use highwater_summary::trial::PartChange;
+use highwater_summary::trial::RelativeOutcome;
 use highwater_summary::{LONG_WAIT, Limit, Part, Severity};
 
 use crate::ladder::LadderReport;
@@ -161,7 +161,9 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellTex
     };
     let (value, severity) = match (&run.answer.data, &row.lagging) {
         (Data::Lost { .. }, _) => return loss(String::new(), &run.script),
-        (_, Some(LaggingOutcome::Lost(script))) => return loss(say!(text, LossIfOtherZonesLag), script),
+        (_, Some(LaggingOutcome::Lost(script))) => {
+            return loss(say!(text, LossIfOtherZonesLag), script);
+        }
         (Data::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
         (Data::Duplicated(..), _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
         (Data::Reordered(_), _) => (say!(text, WhatIfCanReorder), Severity::Warning),
@@ -271,7 +273,8 @@ fn simulated_notes(
     if let Some(silent) = row.silent.as_deref().and_then(Simulated::of) {
         let parts = [Part::Writes, Part::Reads];
         let is_worse = |part| {
-            PartChange::of_durations(run.delay(part), silent.delay(part)) == PartChange::Worse
+            RelativeOutcome::of_durations(run.delay(part), silent.delay(part))
+                == RelativeOutcome::Worse
         };
         if parts.into_iter().any(is_worse) {
             let [writes, reads] = parts.map(|part| {
@@ -286,7 +289,9 @@ fn simulated_notes(
         }
     }
     match &row.lagging {
-        Some(LaggingOutcome::Offline(script)) => add(say!(text, WhatIfLaggingOffline), Some(script)),
+        Some(LaggingOutcome::Offline(script)) => {
+            add(say!(text, WhatIfLaggingOffline), Some(script))
+        }
         Some(LaggingOutcome::Lost(_)) => add(say!(text, WhatIfLaggingLost), None),
         _ => {}
     }

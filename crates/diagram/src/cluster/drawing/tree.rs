@@ -15,11 +15,7 @@ impl Canvas<'_> {
     pub(super) fn draw_tree(&mut self, top: i32) -> i32 {
         let [above, leader, below] = tree_levels(self.text, self.snapshot, self.parts);
         let ends = self.draw_level(&above, top);
-        let middle = ends
-            .iter()
-            .map(|(_, y)| y + LEVEL_GAP)
-            .max()
-            .unwrap_or(top);
+        let middle = ends.iter().map(|(_, y)| y + LEVEL_GAP).max().unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
             self.draw_arrow(branch, x, y, middle);
         }
@@ -28,10 +24,7 @@ impl Canvas<'_> {
             .first()
             .map_or(middle, |(_, y)| *y);
         let start = bottom;
-        for (branch, (x, y)) in below
-            .iter()
-            .zip(self.draw_level(&below, start + LEVEL_GAP))
-        {
+        for (branch, (x, y)) in below.iter().zip(self.draw_level(&below, start + LEVEL_GAP)) {
             self.draw_arrow(branch, x, start + LEVEL_GAP, start);
             bottom = bottom.max(y);
         }
