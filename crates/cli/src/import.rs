@@ -40,7 +40,7 @@ pub struct Args {
     /// on, or the quorum needs a voter that is behind.
     #[arg(long)]
     fail_on_risk: bool,
-    /// Skip the failure ladders, which take seconds and do not affect --stop
+    /// Skip the searches for data loss, which take seconds and do not affect --stop
     #[arg(long)]
     no_ladders: bool,
     /// Leave out the topics that match; `*` is any text and `?` one character. Repeatable
