@@ -9,6 +9,7 @@ use crate::kafka::settings::Settings;
 /// Errors in a list of settings, each with the index of its `(name, value)` pair.
 pub(super) type SettingErrors = Vec<(usize, SettingError)>;
 
+/// The simulator's [`Settings`], with the nodes' placement, the client library and explicit `rule.` overrides.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Setup {
     pub settings: Settings,

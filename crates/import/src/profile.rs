@@ -97,7 +97,7 @@ impl Profile {
         }
         let all_replicas = self.replicas.to_string();
         let mut changes = vec![(ACKS, "all"), (MIN_ISR, all_replicas.as_str()), (ELR, "on")];
-        // Before 3.9, only ZooKeeper honours unclean election.
+        // Before 3.9, only ZooKeeper honours unclean election, so it is the least durable choice.
         if self.is_unknown(CONTROLLER) && weakest.value(UNCLEAN) == "true" {
             weakest.set(CONTROLLER, "zookeeper");
             changes.push((CONTROLLER, "kraft"));

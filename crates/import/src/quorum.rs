@@ -46,7 +46,7 @@ pub struct QuorumReading {
     pub roles: NodeValues,
     /// Whether any node is both broker and controller.
     pub has_combined_nodes: bool,
-    /// Whether a dynamic quorum may have fewer than [`MIN_VOTERS`].
+    /// Whether a deployment's controller count or a dynamic quorum's settings suggest fewer than [`MIN_VOTERS`] voters.
     pub may_be_small: bool,
 }
 

@@ -47,7 +47,7 @@ pub struct Software {
     markers: &'static [&'static str],
 }
 
-/// The way in which a piece of software treats a key.
+/// Whether the software applies a key as a setting, is known not to, or has no rule for it in this module.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyUsage {
     Read,
@@ -618,7 +618,7 @@ impl Software {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }
 
-    /// Whether this environment variable becomes the broker setting.
+    /// Whether `variable` is `KAFKA_`, the software's infix and `setting` with underscores. An alias may omit the infix.
     fn maps_variable_to_setting(&self, variable: &str, setting: &str) -> bool {
         let names_setting = |rest: &str| rest.replace('_', ".").eq_ignore_ascii_case(setting);
         variable.strip_prefix("KAFKA_").is_some_and(|rest| {

@@ -18,8 +18,8 @@ use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::setting::Origin;
 pub use answer::{
-    answer_label, assumptions, choices, describe_reason, headline, how_to_find, premises,
-    question_for_setting,
+    answer_label, choices, config_only_assumptions, describe_reason, headline, how_to_find,
+    premises, question_for_setting,
 };
 pub use location::format_location;
 pub use next_step::{how_to_find_racks, next_step, next_steps};

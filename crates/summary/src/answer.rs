@@ -68,7 +68,7 @@ pub struct Answer {
     pub writes_blocked_by: Option<Blocker>,
     /// Whether a send was acknowledged during the longest outage of writes, which therefore blocked only `acks=all` sends.
     pub only_acks_all: bool,
-    /// Whether a simulation limit ended the run early. A service stop without an end might then have ended later.
+    /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
     pub cut_off: bool,
     /// Whether the run ends before an open transaction's timeout, which will make the records behind it readable.
     pub(crate) awaits_transaction_timeout: bool,

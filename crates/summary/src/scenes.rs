@@ -27,7 +27,8 @@ pub fn has_steady_traffic(run: &Run) -> bool {
     sends.count() > MAX_SENDS_WITH_OWN_SCENES
 }
 
-/// A scene that begins at least this long after the previous one is labelled with the pause.
+/// The shortest [`Scene::pause`] that Story labels. A gap this long also keeps similar steps from sharing a scene, and
+/// gives resumed writes or reads a scene of their own.
 pub const LONG_PAUSE: Millis = Millis(2_000);
 
 /// The scenes of a run, in order. There is at least one.

@@ -67,7 +67,7 @@ pub fn AnswerReasons(
         ),
     );
     let next = labelled(say!(text, ImportNext), text.sentences(steps));
-    let assumptions = words::assumptions(text, &report);
+    let assumptions = words::config_only_assumptions(text, &report);
     let scope = words::describe_evidence(text, &report, &report.assessment);
     view! {
         <div class="import-reasons">

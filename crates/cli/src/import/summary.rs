@@ -91,7 +91,7 @@ pub fn print_answer(
         (None, Some(_)) => "Safe: every partition that was checked stays available.".to_owned(),
         (None, None) => {
             let headline = label.into_iter().chain([words::headline(text, report)]);
-            text.sentences(headline.chain(words::assumptions(text, report)))
+            text.sentences(headline.chain(words::config_only_assumptions(text, report)))
         }
     };
     writer.print_line(0, first_line);

@@ -34,7 +34,7 @@ pub const CLAIMS: &[Claim] = &[
         title: Key::FindingLastStandingTitle,
         body: Key::FindingLastStanding,
         recordings: &["last-replica-standing"],
-        confirm: confirm_last_standing,
+        confirm: confirm_last_replica_loss,
     },
     Claim {
         name: "LastStandingKept",
@@ -44,7 +44,7 @@ pub const CLAIMS: &[Claim] = &[
             "last-replica-standing-clean",
             "last-replica-standing-isolated",
         ],
-        confirm: confirm_last_standing_kept,
+        confirm: confirm_elr_prevents_last_replica_loss,
     },
     Claim {
         name: "AfterAppend",
@@ -207,7 +207,7 @@ fn final_leader(replay: &Replay) -> Option<BrokerId> {
 }
 
 /// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the last one loses power.
-fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
+fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let with_elr = Vec::from_iter(recordings.iter().filter(has_elr));
     ensure!(!with_elr.is_empty(), "no recording with ELR");
     for SupportingRecording { replay, facts } in recordings {
@@ -255,7 +255,9 @@ fn confirm_last_standing(recordings: &[SupportingRecording<'_>]) -> Result<Place
 
 /// Confirms that, with ELR, no acknowledged record is lost if a replica was stopped cleanly or isolated before the last
 /// replica lost power.
-fn confirm_last_standing_kept(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
+fn confirm_elr_prevents_last_replica_loss(
+    recordings: &[SupportingRecording<'_>],
+) -> Result<PlaceholderValues> {
     for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
         ensure_min_isr_2_and_clean_elections(replay)?;

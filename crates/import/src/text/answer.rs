@@ -39,7 +39,7 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
 
 /// States the assumptions behind "no risk found" for config files, including the assumed producer and topic. `None` for
 /// any other answer.
-pub fn assumptions(text: &Text, report: &ImportReport) -> Option<String> {
+pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
     let parts = [premises(text, report), say!(text, ImportFilesAssumed)];
     applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))

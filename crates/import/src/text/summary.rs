@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use highwater_i18n::{Text, say};
 
-use super::answer::{assumptions, describe_unknown_setting, premises};
+use super::answer::{config_only_assumptions, describe_unknown_setting, premises};
 use super::location::format_location;
 use super::{describe_effect, describe_quorum, describe_reason, problem, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};
@@ -127,7 +127,7 @@ pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assess
         Basis::Files => say!(text, ImportBasisFiles),
         Basis::Both => say!(text, ImportBasisBoth),
     };
-    let premises = match assumptions(text, report) {
+    let premises = match config_only_assumptions(text, report) {
         Some(_) => String::new(),
         None => premises(text, report),
     };
