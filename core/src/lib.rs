@@ -69,6 +69,8 @@
 //! The `json` feature, on by default, adds JSON scenarios and runs, and the replay of recordings
 //! from real clusters.
 
+#![warn(missing_docs)]
+
 pub mod check;
 pub mod clients;
 pub mod kafka;

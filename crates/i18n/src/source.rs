@@ -232,14 +232,13 @@ impl Key {{
 }}
 
 /// The slots of each message.
-#[allow(missing_docs, reason = "each field is a slot of the message")]
 pub mod args {{ {structs} }}
 
 /// The names of all slots; a number in [`slot`] is an index into this list.
 pub const SLOTS: &[&str] = &{names:?};
 
 /// The numbers of the slots.
-#[allow(missing_docs, non_upper_case_globals, reason = "they are named as in the messages")]
+#[allow(non_upper_case_globals, reason = "they are named as in the messages")]
 pub mod slot {{ {numbers} }}
 "#
     )

@@ -80,7 +80,6 @@ pub struct Answer {
 
 /// The four aspects of a run that an [`Answer`] reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[expect(missing_docs, reason = "each names a field of `Answer`")]
 pub enum Part {
     Data,
     Copies,

@@ -20,7 +20,6 @@ use crate::limit::Limit;
 
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Cause {
     /// The leader was down (if `dead`) or unresponsive until its session expired.
     LeaderSession { broker: BrokerId, dead: bool },

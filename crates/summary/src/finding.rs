@@ -34,7 +34,6 @@ pub enum Severity {
 
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Finding {
     /// An outcome for the records, but never [`Data::Lost`]: lost records have their own variants, such as `Lost`.
     Data(Data),

@@ -60,7 +60,6 @@ pub struct Scene {
 
 /// An action on a whole zone that gets one scene. Other zone actions are grouped like steps on single brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "each names an action of a script")]
 pub enum ZoneChange {
     Kill,
     Stop,
