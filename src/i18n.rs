@@ -16,10 +16,8 @@ use crate::browser::{assets, root};
 
 static CATALOGUES: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
 
-/// Why a language could not be loaded.
 #[derive(Debug, thiserror::Error)]
 pub enum LanguageLoadError {
-    /// The request failed.
     #[error(transparent)]
     Fetch(#[from] FetchError),
     /// The response is not a language file.

@@ -10,7 +10,6 @@ use crate::store::Lab;
 /// Why a JSON data file, such as a recording or the search index, could not be loaded.
 #[derive(Debug, thiserror::Error)]
 pub enum DataFileError {
-    /// The request failed.
     #[error(transparent)]
     Fetch(#[from] FetchError),
     /// The response was not the expected JSON.
@@ -18,7 +17,6 @@ pub enum DataFileError {
     Format(#[from] serde_json::Error),
 }
 
-/// A recording could not be loaded.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot load the recording {id}")]
 pub struct RecordingLoadError {
@@ -27,7 +25,6 @@ pub struct RecordingLoadError {
 }
 
 impl RecordingLoadError {
-    /// The error in the user's language.
     pub fn message(&self, text: &Text) -> String {
         say!(
             text,
@@ -38,7 +35,6 @@ impl RecordingLoadError {
     }
 }
 
-/// Fetches the list of recordings.
 async fn fetch_index() -> Result<Vec<IndexEntry>, DataFileError> {
     Ok(serde_json::from_str(
         &fetch::text(recording::INDEX_PATH).await?,

@@ -31,9 +31,7 @@ pub struct Lab {
     pub settings: Memo<Settings>,
     /// The selected record.
     pub selected: Memo<Option<u64>>,
-    /// The position of the playhead.
     pub playhead: Memo<Instant>,
-    /// Whether playback is running.
     pub playing: Memo<bool>,
     /// The record under the pointer or the keyboard focus.
     pub hovered: RwSignal<Option<u64>>,
@@ -79,7 +77,6 @@ impl Lab {
         self.update(|session| session.apply(command));
     }
 
-    /// Plays the run from its start.
     pub fn play_from_start(self) {
         self.dispatch(Command::First);
         self.dispatch(Command::PlayPause);

@@ -8,7 +8,6 @@ use wasm_bindgen_futures::JsFuture;
 #[error("the clipboard is unavailable")]
 pub struct ClipboardError;
 
-/// Copies text to the clipboard.
 pub async fn write(text: &str) -> Result<(), ClipboardError> {
     let clipboard = window().navigator().clipboard();
     // Pages served over plain HTTP have no clipboard API.

@@ -5,10 +5,8 @@ use web_sys::RequestCache;
 
 use super::root;
 
-/// Why a file could not be loaded.
 #[derive(Debug, thiserror::Error)]
 pub enum FetchError {
-    /// The request failed.
     #[error(transparent)]
     Network(#[from] gloo_net::Error),
     /// The server responded with an error status.

@@ -33,7 +33,6 @@ pub fn query() -> String {
     leptos::prelude::location().search().unwrap_or_default()
 }
 
-/// Whether the user has asked the browser for less animation.
 pub fn prefers_reduced_motion() -> bool {
     let query = leptos::prelude::window().match_media("(prefers-reduced-motion: reduce)");
     query.ok().flatten().is_some_and(|query| query.matches())

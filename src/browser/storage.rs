@@ -10,7 +10,6 @@ fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// Reads a value.
 pub fn read(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }

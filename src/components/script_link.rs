@@ -17,7 +17,6 @@ pub fn ScriptLink(
     script: String,
     /// The text of the `title` line that is added to the script.
     title: String,
-    /// The text of the link.
     label: String,
     /// Opens at the end of the run, where a counterexample shows its violation.
     #[prop(optional)]

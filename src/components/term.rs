@@ -27,10 +27,7 @@ pub fn Term(
 
 /// The page's one tooltip. It serves every element with `data-term`, including those in rendered Markdown.
 #[component]
-pub fn TermTooltip(
-    /// The language of the page.
-    language: Language,
-) -> impl IntoView {
+pub fn TermTooltip(language: Language) -> impl IntoView {
     let tooltip = NodeRef::<html::Aside>::new();
     let anchor = RwSignal::new_local(None::<Element>);
     let follow = move |event: &Event| {

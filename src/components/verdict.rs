@@ -44,7 +44,6 @@ pub fn Verdict() -> impl IntoView {
     }
 }
 
-/// The CSS class that colours a result by its severity.
 pub fn severity_class(severity: Severity) -> &'static str {
     match severity {
         Severity::Loss => "bad",

@@ -20,7 +20,6 @@ const SEARCH_PARAMETERS: [(&str, &str); 4] = [
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{name}: {error}")]
 pub struct InvalidParameter {
-    /// The parameter's name.
     pub name: String,
     /// The value that was found, and the values that were expected.
     pub error: SettingError,
@@ -60,7 +59,6 @@ impl Query {
         self.setting_pairs().count() < self.0.len()
     }
 
-    /// Sets or replaces a parameter.
     pub fn set(&mut self, name: &str, value: &str) {
         // Zero means "no timeout" for librdkafka's `message.timeout.ms`, but not for the setting that it is an alias of.
         if (name, value) == ("message.timeout.ms", "0") {

@@ -33,7 +33,6 @@ pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
 /// How to keep a restarted broker from catching up before the next fault.
 #[derive(Clone, Copy, PartialEq)]
 enum RestartStrategy {
-    /// The broker restarts after the last fault.
     AfterLastFault,
     /// The broker restarts at once, but its fetching is paused.
     WithFetchPaused,

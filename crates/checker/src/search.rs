@@ -65,7 +65,6 @@ impl LossCondition {
     }
 }
 
-/// The state of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchReport {
     /// Distinct states found.

@@ -6,7 +6,6 @@ use crate::failure::Failure;
 use crate::ladder::{BOUNDS, LadderReport};
 use crate::search::{LossCondition, Outcome};
 
-/// The translated name of a failure.
 pub fn failure(text: &Text, failure: Failure) -> String {
     match failure {
         Failure::OneCrash => say!(text, RungOneCrash),

@@ -30,7 +30,6 @@ use crate::search::Outcome;
 /// The table's row for one failure. It holds scripts rather than their runs, because the worker sends it to the page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfRow {
-    /// The failure that the row is about.
     pub incident: Incident,
     /// The script of the failure's worst run, without a title.
     pub script: String,

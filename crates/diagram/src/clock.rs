@@ -46,7 +46,6 @@ pub enum SegmentKind {
 /// A time range that maps linearly to a vertical range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Segment {
-    /// The segment's start.
     pub from: Millis,
     /// The segment's end, which is the start of the next segment.
     pub to: Millis,
@@ -54,7 +53,6 @@ pub struct Segment {
     pub top: Tenths,
     /// The y of the segment's end.
     pub bottom: Tenths,
-    /// Whether the segment has events, or is a collapsed or expanded idle period.
     pub kind: SegmentKind,
 }
 
@@ -99,7 +97,6 @@ impl Clock {
         self.segments.last().map_or(0, |s| s.bottom)
     }
 
-    /// The time at which the axis ends.
     pub fn end(&self) -> Millis {
         self.segments.last().map_or(Millis(0), |s| s.to)
     }

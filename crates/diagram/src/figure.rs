@@ -22,7 +22,6 @@ pub use wrap::{Font, wrap};
 /// SVG elements that fill a rectangle whose top left corner is the origin.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Figure {
-    /// The SVG markup of the figure's elements.
     pub markup: String,
     /// The width in px that the figure takes up in a layout.
     pub width: u32,

@@ -116,7 +116,6 @@ pub(crate) fn common_prefix_end(broker: &Broker, other: &Broker) -> Offset {
 /// The symbol that a legend entry explains. A legend lists its entries in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LegendSample {
-    /// The box of a record in a given state.
     Record(RecordMark),
     /// The line at the edge of a table cell.
     Line(Line),
@@ -135,7 +134,6 @@ pub enum LegendSample {
 pub struct LegendEntry {
     /// The symbol shown before the explanation.
     pub sample: LegendSample,
-    /// The explanation, in the reader's language.
     pub meaning: String,
     /// The id of the glossary term whose tooltip the entry opens.
     pub term: Option<&'static str>,

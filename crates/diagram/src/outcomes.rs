@@ -16,7 +16,6 @@ pub struct OutcomeTable {
     pub common: String,
 }
 
-/// The heading of a row or column of an [`OutcomeTable`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutcomeHeading {
     /// The author's label, or a description of the run or of the column's content.

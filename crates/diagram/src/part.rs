@@ -106,7 +106,6 @@ impl FigurePart {
         found.ok_or_else(|| FigurePart::of(views).map(FigurePart::name).collect())
     }
 
-    /// The view that draws the part.
     pub fn view(self) -> PartView {
         PARTS[self as usize].1
     }
@@ -116,7 +115,6 @@ impl FigurePart {
         PARTS[self as usize].2
     }
 
-    /// The part's display name, in the user's language.
     pub fn label(self, text: &Text) -> String {
         text.fill(PARTS[self as usize].3, &[])
     }
@@ -176,7 +174,6 @@ impl Parts {
         }
     }
 
-    /// Shows or hides a part.
     pub fn set(&mut self, part: FigurePart, shown: bool) {
         let bit = 1 << part as u32;
         self.hidden = if shown {
@@ -186,7 +183,6 @@ impl Parts {
         };
     }
 
-    /// Returns a copy of the set in which `parts` are hidden.
     pub fn without(mut self, parts: impl IntoIterator<Item = FigurePart>) -> Parts {
         parts.into_iter().for_each(|part| self.set(part, false));
         self

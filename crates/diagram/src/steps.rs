@@ -41,7 +41,6 @@ pub struct StepsHeading {
     pub panels: Vec<PanelHeading>,
 }
 
-/// The heading of one timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PanelHeading {
     /// The timeline whose columns the heading spans.
@@ -55,7 +54,6 @@ pub struct PanelHeading {
 /// A table row, which shows all changes that have the same timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StepsRow {
-    /// The simulated time of the row's changes.
     pub at: Millis,
     /// The long idle period between the previous row and this one, if any.
     pub gap: Option<IdleGap>,
@@ -107,7 +105,6 @@ pub struct Label {
     pub strong: String,
     /// The rest of the label, in plain text. It may be empty.
     pub rest: String,
-    /// The records that the label is about.
     pub records: Option<RecordRange>,
 }
 
@@ -190,7 +187,6 @@ pub enum Fill {
 }
 
 impl Line {
-    /// The line's CSS classes on the page.
     pub fn class(self) -> &'static str {
         match self {
             Line::Leader => "tl-line tl-leads",
@@ -205,7 +201,6 @@ impl Line {
 }
 
 impl Fill {
-    /// The background's CSS classes on the page.
     pub fn class(self) -> &'static str {
         match self {
             Fill::Lag => "tl-lag",

@@ -34,7 +34,6 @@ pub use title::scene_title;
 
 /// A run and the analyses that its Story view is built from.
 pub struct StorySource<'a> {
-    /// The run with its index and timeline.
     pub source: Source<'a>,
     /// The zone of each broker, for the column headings.
     pub placement: &'a Placement,
@@ -260,7 +259,6 @@ impl ClientCell {
 }
 
 impl ReplicaCell {
-    /// Whether the broker drops records in this scene.
     fn drops_records(&self) -> bool {
         (self.blocks.iter()).any(|block| block.mark == Some(RecordMark::Dropped))
     }

@@ -16,15 +16,12 @@ const STYLE_SHEETS: [&str; 5] = [
     include_str!("../../../style/cluster-svg.css"),
 ];
 
-/// The colour scheme of a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Theme {
     /// Follows the viewer's preference, and is light if there is none.
     #[default]
     Auto,
-    /// Uses light colours whatever the viewer prefers.
     Light,
-    /// Uses dark colours whatever the viewer prefers.
     Dark,
 }
 
@@ -41,7 +38,6 @@ impl Theme {
         }
     }
 
-    /// Finds a theme by its [name](Theme::name).
     pub fn of(name: &str) -> Option<Theme> {
         Theme::ALL.into_iter().find(|theme| theme.name() == name)
     }

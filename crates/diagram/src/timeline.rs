@@ -58,7 +58,6 @@ pub struct RecordRange {
 }
 
 impl RecordRange {
-    /// Whether the range includes this record number.
     pub fn contains(self, record: u64) -> bool {
         (self.first..self.end()).contains(&record)
     }
@@ -81,7 +80,6 @@ pub struct Mark {
     pub lane: Lane,
     /// The simulated time of the event, or of its first occurrence if it repeats.
     pub at: Millis,
-    /// The kind of event, with its data.
     pub kind: MarkKind,
     /// The records that the event is about, if the script sent them.
     pub records: Option<RecordRange>,
@@ -96,7 +94,6 @@ pub struct Mark {
 /// The shortest and the longest latency in a group of records.
 pub type Waits = (Millis, Millis);
 
-/// The kinds of [`Mark`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// A script step, election or error. Its label is derived from [`Mark::event`].
@@ -153,7 +150,6 @@ pub struct Span {
     pub start: Millis,
     /// The end of the interval (exclusive), or `None` if it lasts beyond the end of the timeline.
     pub end: Option<Millis>,
-    /// The state that holds during the interval, with its data.
     pub kind: SpanKind,
 }
 
@@ -303,13 +299,11 @@ impl Timeline {
         timeline
     }
 
-    /// The point events at time `at`.
     pub fn marks_at(&self, at: Millis) -> &[Mark] {
         let later = &self.marks[self.marks.partition_point(|mark| mark.at < at)..];
         &later[..later.partition_point(|mark| mark.at == at)]
     }
 
-    /// The intervals in one broker's column.
     pub(crate) fn spans_of(&self, broker: BrokerId) -> impl Iterator<Item = &Span> {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }

@@ -50,9 +50,7 @@ impl Panel {
     }
 }
 
-/// A run to draw, with its timeline and name.
 pub struct Source<'a> {
-    /// The simulator's output, with every event and message.
     pub run: &'a Run,
     /// The run's faults, roles and ISR after each event.
     pub index: &'a RunIndex,
@@ -105,7 +103,6 @@ impl Style {
         }
     }
 
-    /// The style's display name, in the user's language.
     pub fn label(self, text: &Text) -> String {
         match self {
             Style::Story => say!(text, StoryName),

@@ -21,7 +21,6 @@ pub use checks::CLAIMS;
 pub struct Claim {
     /// The claim's HTML anchor on the evidence page.
     pub name: &'static str,
-    /// The translation key of the claim's heading.
     pub title: Key,
     body: Key,
     /// The ids of the supporting recordings. An id `x` also matches variants with a dotted suffix, such as `x.elr`.
@@ -48,9 +47,7 @@ impl SupportingRecording<'_> {
 
 /// A claim that its recordings confirm.
 pub struct ConfirmedClaim<'a> {
-    /// The claim's definition.
     pub claim: Claim,
-    /// The values for the placeholders in the claim's text.
     pub slots: PlaceholderValues,
     /// The supporting recordings, oldest Kafka version first.
     pub recordings: Vec<SupportingRecording<'a>>,
@@ -126,7 +123,6 @@ pub fn verified_facts(replay: &Replay) -> Result<RecordingFacts> {
 }
 
 impl Claim {
-    /// Whether the recording with this `id` is one of the claim's recordings.
     pub fn is_supported_by(&self, id: &str) -> bool {
         self.recordings.iter().any(|name| {
             id.strip_prefix(name)

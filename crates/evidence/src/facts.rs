@@ -14,7 +14,6 @@ use crate::history::History;
 /// A truncation of a follower's log that was not caused by a power loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Truncation {
-    /// The follower.
     pub broker: BrokerId,
     /// The LEO before the truncation.
     pub from: Offset,
@@ -31,9 +30,7 @@ pub struct Truncation {
 /// An offset at which a replica's record was replaced by a different one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplacedRecord {
-    /// The replica.
     pub broker: BrokerId,
-    /// The offset of the replaced record.
     pub offset: Offset,
     /// The number of the old record.
     pub was: u64,
@@ -46,7 +43,6 @@ pub struct ReplacedRecord {
 pub struct RefusedAfterAppend {
     /// The number of the batch's first record (3 for the record named `m3`).
     pub first: u64,
-    /// The error that the producer received.
     pub error: KafkaError,
     /// Whether the batch's first record is still in the leader's log in the final state.
     pub kept: bool,
@@ -68,7 +64,6 @@ pub struct EmptiedElr {
 /// The outcomes derived from one recording or its simulation. Records are identified by number (3 for `m3`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordingFacts {
-    /// The records that were acknowledged to the producer.
     pub acknowledged: BTreeSet<u64>,
     /// The acknowledged records that were sent with `acks=all`.
     pub acks_all: BTreeSet<u64>,

@@ -43,7 +43,6 @@ pub struct FailoverRecording {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Measurement {
-    /// The way in which the node failed.
     pub fault: NodeFault,
     /// Whether the failed node was the partition's leader.
     pub leader: bool,
@@ -90,7 +89,6 @@ impl NodeFault {
 /// The outage lengths for one kind of node failure: every measurement on Kafka, and the model's result.
 #[derive(Debug)]
 pub struct FailoverCase {
-    /// The way in which the node failed.
     pub fault: NodeFault,
     /// Whether the failed node is the partition's leader.
     pub leader: bool,

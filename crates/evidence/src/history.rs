@@ -24,7 +24,6 @@ pub struct SentBatch {
     pub first: u64,
     /// The number of records in the call.
     pub records: u64,
-    /// The call's `acks` value.
     pub acks: Acks,
 }
 
@@ -50,7 +49,6 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Replays a recording.
     pub fn of(trace: Trace) -> Replay {
         let report = replay::report(&trace);
         let mut known = Known::at_start(&trace);

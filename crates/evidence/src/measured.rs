@@ -33,7 +33,6 @@ pub mod source {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TestResults {
-    /// The commit that was tested.
     pub commit: String,
     /// A hash of all files in `core/cases`.
     pub cases: String,
@@ -41,19 +40,14 @@ pub struct TestResults {
     pub checked: Vec<SuiteResults>,
 }
 
-/// The results of one test suite.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SuiteResults {
     /// The suite's name, such as `user-cases.json`.
     pub source: String,
-    /// The number of cases in the suite.
     pub count: u64,
-    /// The number of cases that passed.
     pub passed: u64,
-    /// The number of cases that failed.
     pub failed: u64,
-    /// The number of cases that were not run.
     pub skipped: u64,
     /// The number of individual values compared with their expected values.
     #[serde(default)]
@@ -99,7 +93,6 @@ impl TestResults {
         Ok(())
     }
 
-    /// Returns the results of the test suite named `source`.
     pub fn suite(&self, source: &str) -> Option<&SuiteResults> {
         self.checked.iter().find(|one| one.source == source)
     }

@@ -7,7 +7,6 @@ use serde::Deserialize;
 /// A test case transcribed from one of Kafka's unit tests.
 #[derive(Deserialize)]
 pub struct UnitCase {
-    /// The case's id.
     pub id: String,
     /// The Kafka class and method that the case comes from, such as `PartitionTest.testX`.
     pub source: String,
@@ -36,9 +35,7 @@ pub struct UserCases {
 /// One exhaustive search by the model checker, with its expected results.
 #[derive(Deserialize)]
 pub struct SearchCase {
-    /// The search's id.
     pub id: String,
-    /// The cluster configuration that the search explores.
     pub settings: SearchSettings,
     /// The maximum number of occurrences of each fault: a number or `unbounded`.
     pub faults: BTreeMap<String, serde_json::Value>,
@@ -53,7 +50,6 @@ pub struct SearchSettings {
     pub rf: u64,
     /// The number of records produced.
     pub records: u64,
-    /// The producer's `acks` setting.
     pub acks: String,
     /// The topic's `min.insync.replicas`.
     pub min_isr: u64,

@@ -39,7 +39,6 @@ impl PartText {
     }
 }
 
-/// Formats one part of an answer.
 pub fn format_part(text: &Text, answer: &Answer, part: Part) -> PartText {
     let (name, (value, notes)) = match part {
         Part::Data => (say!(text, AnswerData), describe_data(text, answer)),

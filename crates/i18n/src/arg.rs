@@ -27,14 +27,12 @@ pub enum Arg<'a> {
     Records {
         /// The first record's number.
         first: u64,
-        /// The number of records.
         count: u64,
     },
     /// Record numbers that need not be consecutive, formatted by [`record_names`].
     RecordList(&'a [u64]),
     /// Offsets, as `2` or `2–4`.
     Offsets {
-        /// The first offset.
         from: Offset,
         /// The end (exclusive).
         end: Offset,
@@ -158,7 +156,6 @@ pub fn set(brokers: &BrokerSet) -> String {
 }
 
 impl Arg<'_> {
-    /// Formats the value in a language.
     pub fn write(&self, text: &Text) -> String {
         match self {
             Arg::Number(number) => number.to_string(),

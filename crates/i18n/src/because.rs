@@ -75,7 +75,6 @@ pub struct Narrator<'a> {
 }
 
 impl<'a> Narrator<'a> {
-    /// Creates a narrator for a run.
     pub fn new(text: &'a Text, run: &'a Run) -> Narrator<'a> {
         Narrator { text, run }
     }

@@ -4,7 +4,6 @@ use crate::{Key, Text};
 
 macro_rules! glossary {
     ($($id:literal => $key:ident,)*) => {
-        /// The id of every term.
         pub const IDS: &[&str] = &[$($id),*];
 
         /// The definition of a term, starting with its full name.

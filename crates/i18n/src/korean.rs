@@ -4,7 +4,6 @@
 /// How a word ends when it is read aloud.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sound {
-    /// The word ends in a vowel.
     Vowel,
     /// The word ends in ㄹ, which 으로/로 treats as a vowel.
     Rieul,

@@ -71,7 +71,6 @@ impl Text {
             .expect("the build script checked the catalogue")
     }
 
-    /// The language in which messages are formatted.
     pub fn locale(&self) -> Locale {
         self.locale
     }

@@ -1,6 +1,5 @@
 //! The supported languages.
 
-/// A language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Locale {
     /// English. Its messages are compiled in, while the browser app downloads the other languages.

@@ -34,7 +34,6 @@ pub fn with_suggestion(text: &Text, message: String, word: Option<&str>) -> Stri
     text.sentences(std::iter::once(message).chain(instead))
 }
 
-/// Quotes user input.
 fn quoted(word: &str) -> String {
     format!("`{word}`")
 }

@@ -23,7 +23,6 @@ pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// Lists the settings that a remedy changes.
 pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
         // Idempotence only needs at least one retry, and "retries=1" would read as advice to lower the setting.

@@ -5,10 +5,8 @@
 //! - `{n|record|records}` inserts only the word that matches the count.
 //! - `{broker:이/가}` inserts the value and the particle that matches its last sound.
 
-/// A piece of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {
-    /// Literal text.
     Literal(&'a str),
     /// A named placeholder.
     Slot {

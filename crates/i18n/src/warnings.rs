@@ -12,7 +12,6 @@ use crate::headline::cut_off;
 use crate::in_force::not_in_force;
 use crate::{Text, kafka_names, other_clients, say};
 
-/// How prominently to show a [`Warning`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WarningSeverity {
     /// The run did not follow the script, Kafka would reject its settings, or the script's client library would behave
@@ -25,9 +24,7 @@ pub enum WarningSeverity {
 /// A caveat about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
-    /// How prominently to show the warning.
     pub severity: WarningSeverity,
-    /// The warning's translated text.
     pub text: String,
 }
 

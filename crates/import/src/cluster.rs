@@ -19,7 +19,6 @@ use crate::setting::Origin;
 pub struct Cluster {
     /// Every node id that the input mentions, ascending.
     pub nodes: Vec<u32>,
-    /// The voters of the controller quorum and their state.
     pub quorum: Quorum,
     /// The rack of each node whose rack is known.
     pub racks: BTreeMap<u32, String>,

@@ -375,7 +375,6 @@ impl Config {
             .collect()
     }
 
-    /// Labels the default min ISR as unknown.
     pub fn mark_min_isr_unknown(&mut self) {
         self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
     }

@@ -66,7 +66,6 @@ impl From<Scope> for Layer {
 }
 
 impl Layer {
-    /// A layer for the settings of one section.
     pub fn new(scope: Scope, section: Section) -> Layer {
         Layer {
             section,

@@ -66,7 +66,6 @@ impl OutageEffect {
     }
 }
 
-/// A partition and its health.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionHealth {
     /// The partition's state, as the input describes it.
@@ -75,7 +74,6 @@ pub struct PartitionHealth {
     pub at: Option<Location>,
     /// The index in [`crate::ImportReport::profiles`] of the partition's settings.
     pub profile: usize,
-    /// The partition's health now.
     pub status: Status,
     /// The broker whose crash has the worst effect, and that effect. Set only if the partition is one failure away, or
     /// is below min ISR and can get worse.
@@ -100,7 +98,6 @@ pub(crate) fn described_partitions(
 /// A group of partitions on which an outage has the same effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutageImpact {
-    /// The effect that all of `partitions` share.
     pub effect: OutageEffect,
     /// Indexes in [`crate::ImportReport::findings`]; never empty.
     pub partitions: Vec<usize>,

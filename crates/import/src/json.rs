@@ -15,7 +15,6 @@ use crate::report::{Basis, ImportReport};
 use crate::setting::{Origin, SettingRow};
 use crate::text;
 
-/// The serializable form of an [`ImportReport`].
 #[derive(Serialize)]
 pub struct ReportJson<'a> {
     form: &'static str,

@@ -44,7 +44,6 @@ pub struct InternalTopic {
     pub min_isr: &'static str,
 }
 
-/// The settings that apply only to Kafka's internal topics.
 const INTERNAL_TOPIC_SETTINGS: [&str; 5] = [
     OFFSETS_FACTOR,
     TRANSACTIONS_FACTOR,

@@ -24,7 +24,6 @@ pub enum InputLimit {
 }
 
 impl InputLimit {
-    /// The largest accepted count.
     pub fn max(self) -> usize {
         match self {
             InputLimit::Lines => 2_000_000,

@@ -9,9 +9,7 @@ use serde::{Deserialize, Serialize};
 pub struct Partition {
     /// The topic; empty if the input does not name it.
     pub topic: String,
-    /// The partition number.
     pub number: u32,
-    /// The leader, if there is one.
     pub leader: Option<u32>,
     /// The assigned replicas.
     pub replicas: Vec<u32>,
@@ -23,7 +21,6 @@ pub struct Partition {
     pub last_known_elr: Vec<u32>,
     /// The replicas that are known to be down.
     pub offline: Vec<u32>,
-    /// Whether a reassignment is in progress.
     pub reassigning: bool,
     /// Whether the state comes from broker logs, so that `replicas` has only the brokers which those lines mention.
     pub from_log: bool,

@@ -70,7 +70,6 @@ pub enum Problem {
     MissingTopics(usize, usize),
     /// Partitions or topics are listed without the header that counts them.
     MissingHeader,
-    /// The output is cut off.
     Truncated,
     /// A command printed an error.
     CommandFailed,
@@ -95,7 +94,6 @@ pub enum Problem {
     /// A topic of a component such as Connect has one replica. The string is its key's prefix, such as
     /// `config.storage`.
     SingleReplica(String),
-    /// The controller quorum has no leader.
     NoQuorumLeader,
     /// The controller quorum has only this many voters, so losing one loses the majority.
     FragileQuorum(usize),

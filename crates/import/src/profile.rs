@@ -15,7 +15,6 @@ use crate::partition::{Partition, ids};
 pub struct Profile {
     /// The settings, with the first partition's replicas. Invalid if there are more than the model supports.
     pub query: Query,
-    /// The number of replicas.
     pub replicas: usize,
     /// The configured `min.insync.replicas`; the highest if brokers disagree.
     pub min_isr: u32,

@@ -50,12 +50,10 @@ pub struct QuorumReading {
     pub may_be_small: bool,
 }
 
-/// The controller quorum's voters and their state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quorum {
     /// The voters' node ids. Empty if the input does not name them.
     pub voters: Vec<u32>,
-    /// The voters that are down.
     pub down: Vec<u32>,
     /// The voters that lag behind the quorum's leader, are fenced, or host replicas and are in no ISR.
     pub behind: Vec<u32>,

@@ -23,7 +23,6 @@ const MAX_WARNINGS: usize = 1_000;
 /// again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
-/// A supported format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Format {
@@ -43,7 +42,6 @@ pub enum Format {
     Checkpoint,
     /// ISR changes in a broker log.
     IsrLog,
-    /// Terraform.
     Terraform,
     /// A list of nodes from `kafka-cluster.sh list-endpoints` or `kafka-broker-api-versions.sh`.
     Nodes,

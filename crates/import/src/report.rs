@@ -39,7 +39,6 @@ pub struct BrokerReport {
 }
 
 impl BrokerReport {
-    /// Whether a controlled shutdown and a crash have the same effects.
     pub fn is_shutdown_same_as_crash(&self) -> bool {
         self.stop == self.crash
     }
@@ -50,7 +49,6 @@ impl BrokerReport {
 pub struct ImportReport {
     /// The names of the sources.
     pub sources: Vec<String>,
-    /// The formats that were recognized.
     pub formats: Vec<Format>,
     /// Warnings about lines that were skipped or are doubtful, in the order of the input.
     pub problems: Vec<(Location, Problem)>,
@@ -64,7 +62,6 @@ pub struct ImportReport {
     pub profiles: Vec<Profile>,
     /// Every broker, worst first.
     pub brokers: Vec<BrokerReport>,
-    /// The number of simulator runs.
     pub simulations: usize,
     /// The nodes and the controller quorum.
     pub cluster: Cluster,
@@ -72,7 +69,6 @@ pub struct ImportReport {
     pub ignored: Vec<String>,
     /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
     pub unread_settings: Vec<String>,
-    /// Whether the answer rests on a running cluster, on files or on both.
     pub basis: Basis,
     /// The name of each known piece of software in the input, and the code or documentation in which its behaviour was looked
     /// up.
@@ -102,7 +98,6 @@ impl ImportReport {
         groups.into_iter().collect()
     }
 
-    /// The names of the partitions at these indexes.
     pub fn names(&self, indexes: &[usize]) -> impl ExactSizeIterator<Item = String> {
         indexes
             .iter()

@@ -20,16 +20,13 @@ pub enum Target {
 /// The user's correction of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Edit {
-    /// The values that the edit replaces.
     pub target: Target,
     /// Kafka's name for the setting.
     pub name: String,
-    /// The new value.
     pub value: String,
 }
 
 impl Edit {
-    /// Checks the name and the value.
     pub fn validate(&self) -> Result<(), SettingError> {
         // Each partition's replicas and brokers come from the input, so they cannot be edited.
         if ["replicas", "brokers"].contains(&self.canonical_name()) {
@@ -46,7 +43,6 @@ impl Edit {
     }
 }
 
-/// Where a value comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Origin {
     /// Stated on this line.
@@ -61,7 +57,6 @@ pub enum Origin {
     Typical,
     /// The input does not show it. The row has the first of the plausible values.
     Unknown,
-    /// Set by the user.
     Edited,
 }
 

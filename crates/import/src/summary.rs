@@ -32,9 +32,7 @@ pub enum CommonCause {
     NoSpareReplica(Vec<String>),
     /// The shutdown takes down more than one in-sync replica of this many partitions.
     StoppedTogether(usize),
-    /// Controlled shutdown is disabled.
     NoControlledShutdown,
-    /// Unclean election is on.
     UncleanElection,
     /// Unclean election is on because the managed service turns it on.
     UncleanByDefault,

@@ -149,7 +149,6 @@ pub fn some_names(text: &Text, mut names: impl ExactSizeIterator<Item = String>)
     }
 }
 
-/// The formats that were recognized.
 pub fn describe_formats(text: &Text, report: &ImportReport) -> String {
     let name = |format: &Format| match format {
         Format::Describe => "kafka-topics.sh --describe".to_owned(),
@@ -188,7 +187,6 @@ pub fn describe_epochs(text: &Text, report: &ImportReport) -> Option<String> {
     ))
 }
 
-/// Describes where a setting's value comes from.
 pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: Origin) -> String {
     match origin {
         Origin::Read(at) => format_location(text, report, at),

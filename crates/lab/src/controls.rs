@@ -20,7 +20,6 @@ pub struct Controls {
 /// A button or menu item.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Control {
-    /// The text on the control.
     pub label: String,
     /// The command that adds the control's step to the script and plays it.
     pub command: Command,

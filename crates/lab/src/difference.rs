@@ -11,7 +11,6 @@ use highwater_summary::trial::AnswerDiff;
 use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
 
-/// The text that describes how runs A and B differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DifferenceText {
     /// A heading with the time of the first difference in outcome. Without such a difference, it says that a run was cut

@@ -8,11 +8,9 @@ const MAX_EXCERPT_CHARS: usize = 80;
 /// An excerpt of the script line that has an error, and the range to select in the editor's `<textarea>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ErrorSpan {
-    /// The text before the error.
     pub before: String,
     /// The offending text, or a space where something is missing.
     pub marked: String,
-    /// The text after the error.
     pub after: String,
     /// The error's start and end in the script, in UTF-16 code units. Each line break counts as one unit.
     pub selection: (u32, u32),

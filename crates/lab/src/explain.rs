@@ -27,7 +27,6 @@ pub enum Remark {
 /// A change to one of the four main settings that did not change the run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoEffect {
-    /// The setting that was changed.
     pub toggle: Toggle,
     /// The translation key of the reason why the change had no effect.
     pub reason: Key,

@@ -30,7 +30,6 @@ pub struct FigureSpec {
     pub controls: Vec<Toggle>,
     /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
     pub question: Option<(PredictionKind, String)>,
-    /// Whether the figure is light, dark or follows the reader's preference.
     pub theme: Theme,
 }
 

@@ -54,7 +54,6 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
 /// A message and its delivery status at an instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecentMessage {
-    /// The message's id in the run.
     pub id: MessageId,
     /// A line with the send and arrival times, sender, receiver and message type. `×` means lost and `…` in flight.
     pub summary: String,

@@ -112,7 +112,6 @@ impl Default for Content {
     }
 }
 
-/// A position of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Playhead {
     /// A time in ms, and the number of events at that time that the playhead has already passed.
@@ -124,7 +123,6 @@ pub enum Playhead {
 /// The scenario and display state that a link encodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The built-in scenario, recording or script that the link opens.
     pub content: Content,
     /// Settings that override those in the scenario's script.
     pub settings: Vec<Setting>,

@@ -14,7 +14,6 @@ use crate::message_fields;
 
 const MAX_EFFECTS: usize = 8;
 
-/// Returns the message with this id, or `None` if the run has no such message.
 pub fn find(run: &Run, id: MessageId) -> Option<&MessageRecord> {
     run.messages.get(id.0 as usize)
 }
@@ -105,13 +104,9 @@ fn is_notable(event: &Event) -> bool {
 /// A keyboard command that moves the selection between the messages of the sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
-    /// Selects the first message of the diagram.
     First,
-    /// Selects the message above the selected one.
     Previous,
-    /// Selects the message below the selected one.
     Next,
-    /// Selects the last message of the diagram.
     Last,
     /// Selects the response to the selected request, or the request of the selected response.
     Counterpart,

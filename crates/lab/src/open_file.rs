@@ -17,7 +17,6 @@ const MAX_REPORTED_ERRORS: usize = 3;
 /// Why a file or pasted text cannot be opened.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum OpenError {
-    /// The file is too large.
     #[error("the file exceeds the {max}-byte limit")]
     TooLarge {
         /// The limit in bytes.

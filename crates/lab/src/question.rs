@@ -25,10 +25,8 @@ pub enum Mode {
     Order,
 }
 
-/// One option of a question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
-    /// The text of the option.
     pub label: String,
     /// The feedback for a reader who gets this choice wrong. May be empty.
     pub reason: String,
@@ -37,7 +35,6 @@ pub struct Choice {
 /// A multiple-choice or ordering question in one language. An answer is a list of picks: indices into `choices`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// Whether the reader picks one choice, picks several or orders them.
     pub mode: Mode,
     /// The options, in the order offered.
     pub choices: Vec<Choice>,
@@ -45,7 +42,6 @@ pub struct Question {
     pub solution: Vec<usize>,
 }
 
-/// The reader's response to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Response {
     /// The reader submitted these choices, by index.
@@ -154,12 +150,10 @@ impl Question {
         }
     }
 
-    /// Whether `picks` is the solution.
     pub fn is_correct(&self, picks: &[usize]) -> bool {
         self.accepts(picks) && self.mistakes(picks).is_empty()
     }
 
-    /// The text of each choice in the correct answer.
     pub fn solution_labels(&self) -> Vec<String> {
         let choices = self
             .solution

@@ -46,7 +46,6 @@ impl CellTone {
     }
 }
 
-/// One cell of the record table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordCell {
     /// The cell's main text. Only this field is compared between runs A and B.

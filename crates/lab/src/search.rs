@@ -42,7 +42,6 @@ pub enum DocumentKind {
 /// A scenario, lesson or recording in the index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Document {
-    /// Whether the document is a scenario, a lesson or a recording.
     pub kind: DocumentKind,
     /// The id by which links name the scenario, lesson or recording.
     pub id: String,
@@ -67,7 +66,6 @@ pub struct IndexFile {
     pub ignored: String,
 }
 
-/// The documents that match a query.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SearchResults<'a> {
     /// The matches, best first.

@@ -42,7 +42,6 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Changes a setting.
     pub fn set(&mut self, name: &str, value: &str) {
         self.settings.retain(|(other, _)| other != name);
         self.settings.push((name.to_owned(), value.to_owned()));
@@ -115,7 +114,6 @@ impl Rules {
         }
     }
 
-    /// The scenario of an attempt.
     pub fn scenario(&self, attempt: &Attempt) -> Result<Scenario, Mismatch> {
         self.script_for_attempt(attempt).map(Scenario::from)
     }

@@ -19,7 +19,6 @@ pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 pub enum View {
     /// The brokers and their logs.
     Cluster,
-    /// The timelines.
     Timelines,
     /// Requests and responses.
     Messages,

@@ -13,17 +13,13 @@ use crate::clip::LessonClip;
 /// A page under `lessons/`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Page {
-    /// The index.
     Index(Vec<Chapter>),
-    /// A lesson.
     Lesson(Lesson),
-    /// A challenge.
     Challenge(Challenge),
     /// The summary page after the core lessons or after the whole course.
     Recap(Recap),
 }
 
-/// A chapter of the index.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Chapter {
     /// Its title with its number.
@@ -37,7 +33,6 @@ pub struct Chapter {
 pub struct Entry {
     /// The name of its folder.
     pub slug: String,
-    /// Its title.
     pub title: String,
     /// One sentence about it.
     pub description: String,
@@ -67,22 +62,18 @@ pub struct QuestionSolution {
 }
 
 impl Entry {
-    /// Whether it is a challenge.
     pub fn is_challenge(&self) -> bool {
         self.steps == 0
     }
 }
 
-/// A labelled link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Link {
-    /// Its text.
     pub label: String,
     /// An absolute URL, or one relative to the page.
     pub href: String,
 }
 
-/// A lesson.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Lesson {
     /// Its summary.
@@ -99,12 +90,9 @@ pub struct Lesson {
     pub terms: Vec<(String, String)>,
 }
 
-/// A step of a lesson.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Step {
-    /// Its heading.
     pub heading: String,
-    /// Its text.
     pub body_html: String,
     /// The text that appears after playback. Empty in a step with a question or without playback.
     pub after_html: String,
@@ -127,7 +115,6 @@ pub struct Step {
 /// The question of a step.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Prediction {
-    /// Its wording.
     pub prompt: String,
     /// The choices and the solution.
     pub question: Question,
@@ -152,7 +139,6 @@ pub struct TraceLine {
     pub sources: Vec<Link>,
 }
 
-/// A challenge.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Challenge {
     /// Its summary.
@@ -178,7 +164,6 @@ pub struct Challenge {
 pub enum RecapScope {
     /// The core lessons: those with `core = true` in the course outline.
     Core,
-    /// The whole course.
     Course,
 }
 
@@ -194,7 +179,6 @@ impl RecapScope {
         }
     }
 
-    /// The translated title of the recap page.
     pub fn title(self, text: &Text) -> String {
         match self {
             RecapScope::Core => say!(text, RecapCore),
@@ -206,7 +190,6 @@ impl RecapScope {
 /// The summary page after the core lessons or after the whole course.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Recap {
-    /// Whether the recap covers the core lessons or the whole course.
     pub scope: RecapScope,
     /// Each covered lesson with its takeaway, which is the block quote in the lesson's last step.
     pub lessons: Vec<(Entry, String)>,
@@ -219,7 +202,6 @@ pub struct Recap {
 /// The printable card of recommended settings.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Card {
-    /// The heading at the top of the card.
     pub title: String,
     /// A sentence that says how the recommendations were checked.
     pub description: String,

@@ -31,7 +31,6 @@ impl Progress {
         Progress(serde_json::from_str(json).unwrap_or_default())
     }
 
-    /// The text to store.
     pub fn to_json(&self) -> String {
         self.0.to_string()
     }

@@ -12,10 +12,8 @@ const MAX_SIDE: u32 = 16_000;
 
 const FONT_HINT: &str = "on Debian, run `apt-get install fonts-dejavu-core fonts-noto-cjk`";
 
-/// Why a PNG could not be rendered.
 #[derive(Debug, thiserror::Error)]
 pub enum RasterError {
-    /// The system has no fonts.
     #[error("PNG output needs system fonts; {FONT_HINT}")]
     NoFonts,
     /// No font has these characters.
@@ -26,10 +24,8 @@ pub enum RasterError {
         "the picture would be {0} × {1} px, expected at most {MAX_SIDE} each; use a lower --scale, or SVG"
     )]
     TooLarge(u32, u32),
-    /// The SVG is invalid.
     #[error("cannot render the picture: {0}")]
     Svg(#[from] resvg::usvg::Error),
-    /// The PNG encoder failed.
     #[error("cannot encode the picture: {0}")]
     Png(#[from] std::io::Error),
 }

@@ -12,7 +12,6 @@ use crate::shell::Shell;
 /// The link preview of pages without their own: a screenshot of the lab.
 pub const DEFAULT_PREVIEW: &str = "preview.png";
 
-/// The metadata of a page.
 #[derive(Clone)]
 pub struct PageMetadata {
     pub route: Route,

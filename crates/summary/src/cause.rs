@@ -22,11 +22,19 @@ use crate::limit::Limit;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// The leader was down (if `dead`) or unresponsive until its session expired.
-    LeaderSession { broker: BrokerId, dead: bool },
+    LeaderSession {
+        broker: BrokerId,
+        dead: bool,
+    },
     /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session timeout.
-    LeaderAway { broker: BrokerId, dead: bool },
+    LeaderAway {
+        broker: BrokerId,
+        dead: bool,
+    },
     /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
-    NoController { quorum: bool },
+    NoController {
+        quorum: bool,
+    },
     /// The KRaft quorum had lost its active controller, and was electing another.
     ControllerElection,
     /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off.
@@ -43,11 +51,19 @@ pub enum Cause {
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
     /// The ISR was below the minimum, because these replicas had left it.
-    SmallIsr { missing: BrokerSet, min: u32 },
+    SmallIsr {
+        missing: BrokerSet,
+        min: u32,
+    },
     /// `min.insync.replicas` exceeds the number of replicas.
-    ImpossibleMinIsr { replicas: usize, min: u32 },
+    ImpossibleMinIsr {
+        replicas: usize,
+        min: u32,
+    },
     /// The HW could not advance, because the ISR was below min ISR.
-    HwFrozen { min: u32 },
+    HwFrozen {
+        min: u32,
+    },
     /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of the ISR.
     Followers {
         brokers: BrokerSet,
@@ -73,11 +89,17 @@ pub enum Cause {
         broker: BrokerId,
     },
     /// The coordinator has ended this transaction, but no marker in the leader's log closes it.
-    HangingTransaction { number: u32, offset: Offset },
+    HangingTransaction {
+        number: u32,
+        offset: Offset,
+    },
     /// The consumer's read replica had not learned the HW yet.
     FollowerHw(BrokerId),
     /// The producer waited for a former leader.
-    WrongLeader { broker: BrokerId, timed_out: bool },
+    WrongLeader {
+        broker: BrokerId,
+        timed_out: bool,
+    },
     /// The producer could not reach this leader.
     Unreachable(BrokerId),
     /// The producer was connecting to this former leader, which did not answer connection attempts.
@@ -89,7 +111,10 @@ pub enum Cause {
     /// The consumer kept polling this broker, which did not know that it had been replaced as leader.
     ConsumerAtDeposed(BrokerId),
     /// The consumer's fetch to this broker got no response.
-    ConsumerUnanswered { broker: BrokerId, timed_out: bool },
+    ConsumerUnanswered {
+        broker: BrokerId,
+        timed_out: bool,
+    },
     /// The consumer could not reach this leader.
     ConsumerCutOff(BrokerId),
     /// The consumer threw an exception and did not resume.
@@ -99,7 +124,6 @@ pub enum Cause {
     },
     /// The record was readable, but the broker held the consumer's fetch for all of `fetch.max.wait.ms`.
     ConsumerFetchWait,
-    /// The time was spent on network latency.
     Network,
     /// The batch was queued in the producer, for another reason than a retry back-off.
     ProducerQueue,
@@ -119,7 +143,6 @@ pub enum FollowerFault {
 /// One cause of a service stop or of a record's wait, with its timeout and its share of the time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
-    /// The condition that kept the client waiting.
     pub cause: Cause,
     /// The timeout that ended the blocking condition, or that will end it after the run.
     pub limit: Option<Limit>,

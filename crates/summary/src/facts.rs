@@ -112,7 +112,6 @@ impl<'a> Facts<'a> {
         self.verdict.records.is_empty() && self.run.scenario.start.is_none()
     }
 
-    /// Whether a record belongs to an aborted transaction.
     pub fn is_aborted(self, record: &RecordVerdict) -> bool {
         self.impact
             .record(record.record)

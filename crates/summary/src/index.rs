@@ -48,11 +48,9 @@ struct StatusChange {
 /// A half-open period in which a property of the [`ClusterStatus`] keeps one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatusSpan<T> {
-    /// When the period begins.
     pub start: Millis,
     /// When the period ends, or `None` if it outlasts the run.
     pub end: Option<Millis>,
-    /// The value that the cluster status property has throughout the period.
     pub value: T,
 }
 
@@ -128,7 +126,6 @@ impl RunIndex {
         &self.changes[count - 1].status
     }
 
-    /// The status at the end of the run.
     pub fn last(&self) -> &ClusterStatus {
         self.after(u32::MAX)
     }

@@ -40,7 +40,6 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Summarizes a run, given its verdict and impact.
     pub fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
         let index = RunIndex::new(run, verdict, impact);
         let answer = Answer::new(Facts {

@@ -38,7 +38,6 @@ pub struct Prevention {
 /// A change of settings that prevented the [`Harm`] when the script was rerun with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
-    /// The settings that were changed, with their new values.
     pub change: SettingsChange,
     /// The answer of the script when it is rerun with the changed settings.
     pub answer: Answer,

@@ -29,9 +29,7 @@ pub struct Stops {
 /// The two ways in which an application uses the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Service {
-    /// The producer's writes.
     Writes,
-    /// The consumer's reads.
     Reads,
 }
 

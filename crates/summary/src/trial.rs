@@ -134,7 +134,6 @@ impl AnswerDiff {
         }))
     }
 
-    /// Returns whether `part` got better, got worse or stayed the same.
     pub fn of(self, part: Part) -> RelativeOutcome {
         self.0[part as usize]
     }

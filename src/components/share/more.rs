@@ -56,7 +56,6 @@ pub fn MoreOptions() -> impl IntoView {
     }
 }
 
-/// A checkbox that shows or hides a part of the figure.
 fn figure_part_checkbox(part: FigurePart) -> impl IntoView {
     let form = use_share().form;
     let checked = Signal::derive(move || form.read().figure.parts.has(part));

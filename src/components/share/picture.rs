@@ -35,7 +35,6 @@ pub(super) async fn encode_file(
 pub fn SavePictureButton(
     /// Returns the file name and the picture.
     export: Callback<(), (String, Export)>,
-    /// The text of the button.
     label: String,
 ) -> impl IntoView {
     let text = use_text();

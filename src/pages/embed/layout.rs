@@ -10,7 +10,6 @@ use leptos::prelude::*;
 
 use super::state::Widget;
 
-/// The `class` attribute of the widget's root.
 pub fn root_classes(widget: Widget) -> Memo<String> {
     let (lab, options) = (widget.lab, widget.options.get_value());
     let (parts, height) = (options.figure.parts, options.height);

@@ -10,7 +10,6 @@ use super::paged::{Disclosure, Paged};
 use crate::components::script_link::ScriptLink;
 use crate::i18n::use_text;
 
-/// The filter box is shown if there are at least this many partitions.
 const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
 /// Lists the partitions at `indexes` of the report's findings, coloured by the status of the first, which is the worst.

@@ -149,7 +149,6 @@ impl Page {
         (script == self.lab.script.get()).then_some(message)
     }
 
-    /// Opens a tab and scrolls to it.
     pub fn select_tab_and_scroll(self, tab: Tab) {
         self.select_tab(tab);
         scroll::down_to(".lab-views");

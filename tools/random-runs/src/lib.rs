@@ -144,10 +144,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
     ),
 ];
 
-/// A seed whose run fails.
 #[derive(Clone, Debug)]
 pub struct FailedSeed {
-    /// The seed of the scenario.
     pub seed: u64,
     /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if one of the simulator's own checks
     /// failed.
@@ -164,7 +162,6 @@ const MOST_FAILURES: usize = 100;
 /// The combined results of many random runs.
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
-    /// The number of runs.
     pub runs: u64,
     /// The total number of simulated events.
     pub events: u64,
@@ -181,7 +178,6 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Merges the results of other runs into this tally.
     pub fn add(&mut self, other: Tally) {
         self.runs += other.runs;
         self.events += other.events;

@@ -24,7 +24,6 @@ pub struct Case {
     pub input: Input,
 }
 
-/// The input of a digest case.
 pub enum Input {
     /// A scenario as text.
     Scenario(&'static str),

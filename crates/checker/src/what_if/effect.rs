@@ -32,7 +32,6 @@ pub enum RowChange {
 }
 
 impl RowChange {
-    /// Whether the row gets worse.
     pub fn is_worse(self) -> bool {
         use RowChange::*;
         matches!(

@@ -61,7 +61,6 @@ impl Incident {
         Incident::ALL.into_iter().filter(is_possible).collect()
     }
 
-    /// Whether this is a failure of a whole zone.
     pub fn is_zone_failure(self) -> bool {
         matches!(self, Incident::Zone | Incident::Split)
     }

@@ -113,7 +113,6 @@ fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     scripts
 }
 
-/// The same cluster with another preferred leader.
 pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     let mut replicas = cluster.settings().replicas.clone();
     replicas.sort_by_key(|broker| *broker != leader);

@@ -13,9 +13,7 @@ const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script, its simulated run and the outcome.
 pub struct Simulated {
-    /// The text of the script that was simulated.
     pub script: String,
-    /// The simulator's output for the script.
     pub run: Run,
     /// The outcome of the run for the application.
     pub answer: Answer,

@@ -20,7 +20,6 @@ const LATEST_SENDS: usize = 6;
 pub struct Records {
     /// The first record's number (1 for m1), or `None` for records that were in the log before the run began.
     pub first: Option<u64>,
-    /// The number of records.
     pub count: u64,
 }
 
@@ -45,7 +44,6 @@ impl Records {
     }
 }
 
-/// The state of a send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SendState {
     /// There is no response yet.
@@ -67,7 +65,6 @@ pub enum SendState {
 /// One produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// The records that the produce call sends.
     pub records: Records,
     /// The produce call's result so far.
     pub state: SendState,
@@ -160,7 +157,6 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
     (latest, previous_call.is_some())
 }
 
-/// The consumer's state, as the cluster view shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consumer {
     /// The broker the consumer fetches from.

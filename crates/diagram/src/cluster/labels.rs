@@ -39,7 +39,6 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// The tone's CSS classes.
     pub fn class(self) -> &'static str {
         match self {
             Tone::Quiet => "cl-quiet",
@@ -64,7 +63,6 @@ impl Tone {
 /// A short piece of coloured text in the cluster view, such as a broker's role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Label {
-    /// The text, in the user's language.
     pub text: String,
     /// The label's meaning, which selects its colour.
     pub tone: Tone,
@@ -91,7 +89,6 @@ pub fn name(text: &Text, node: Node) -> String {
     }
 }
 
-/// The CSS class of a connection.
 pub fn link_class(state: LinkState) -> &'static str {
     match state {
         LinkState::Open => "cl-open",

@@ -21,7 +21,6 @@ const MAX_EPOCH_COLUMNS: u64 = 10;
 /// One box in the drawing of a log. It represents one offset or a range of offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
-    /// The offsets that the cell covers.
     pub offsets: Range<Offset>,
     /// The state of the cell's records in the broker's log, or `None` if the log has never held the cell's first offset.
     pub mark: Option<RecordMark>,

@@ -12,7 +12,6 @@ use highwater_core::sim::{MessageRecord, Run, Simulation};
 /// is not 0.5, so that a request and a response on one connection do not cover each other.
 const UNANIMATED_POSITION: f64 = 0.7;
 
-/// The condition of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LinkState {
     /// Messages are delivered normally.
@@ -31,7 +30,6 @@ pub struct Link {
     pub from: Node,
     /// The node that responds.
     pub to: Node,
-    /// The connection's condition.
     pub state: LinkState,
 }
 
@@ -86,11 +84,9 @@ impl Motion {
 /// The delivery state of a message at the instant that the cluster view shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightState {
-    /// The message is in transit.
     Travelling {
         /// The time at which the message was sent. If a fault held it back, the time at which it was released.
         departure: Millis,
-        /// The time at which the message reaches its receiver.
         arrival: Millis,
     },
     /// An injected fault, such as paused fetching, is delaying the message.
@@ -102,11 +98,8 @@ pub enum FlightState {
 /// The oldest undelivered message from one node to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// The message's number in the run.
     pub id: MessageId,
-    /// The message's endpoints and body.
     pub message: Arc<Message>,
-    /// The message's delivery state.
     pub state: FlightState,
     /// The number of later undelivered messages with the same sender and receiver.
     pub queued: usize,

@@ -25,15 +25,12 @@ pub const COLUMNS: u64 = 7;
 /// A broker and its replica of the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replica {
-    /// The id of the broker that hosts the replica.
     pub id: BrokerId,
-    /// The state of the broker's process.
     pub process: Process,
     /// The leader epoch, if the broker believes that it is the leader. The controller may since have elected another.
     pub leading: Option<LeaderEpoch>,
     /// Whether the broker is running and follows a leader.
     pub follows: bool,
-    /// Whether the controller has fenced the broker.
     pub fenced: bool,
     /// Whether the broker's process is paused.
     pub frozen: bool,
@@ -45,7 +42,6 @@ pub struct Replica {
     pub slow: bool,
     /// The nodes the broker cannot reach.
     pub cut_from: Vec<Node>,
-    /// The broker's log start offset.
     pub log_start: Offset,
     /// The broker's last stable offset.
     pub lso: Offset,
@@ -98,7 +94,6 @@ impl Replica {
         }
     }
 
-    /// Whether the broker's process is running.
     pub fn is_up(&self) -> bool {
         self.process != Process::Down
     }
@@ -110,26 +105,21 @@ impl Replica {
     }
 }
 
-/// The cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterSnapshot {
-    /// The simulated time of the snapshot.
     pub at: Millis,
     /// The partition according to the controller.
     pub partition: PartitionState,
-    /// Whether the controller is running.
     pub controller_up: bool,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
     /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which newer Kafka releases cap at the
     /// replication factor.
     pub needed_isr: u32,
-    /// The producer's `acks`.
     pub acks: Acks,
     /// The in-sync followers that have not yet replicated the oldest write waiting at the leader, according to their last
     /// fetch.
     pub awaited_followers: BrokerSet,
-    /// Whether the consumer reads with `read_committed`.
     pub reads_committed: bool,
     /// The replicas. Their order never changes during a run.
     pub brokers: Vec<Replica>,
@@ -147,9 +137,7 @@ pub struct ClusterSnapshot {
     pub sends: Vec<Sent>,
     /// Whether the producer made earlier sends that `sends` omits.
     pub has_earlier_sends: bool,
-    /// Whether the producer has an open transaction.
     pub in_transaction: bool,
-    /// The consumer's source broker and the records that it has read.
     pub consumer: Consumer,
     /// The connections that carry records.
     pub links: Vec<Link>,
@@ -184,7 +172,6 @@ fn last_election(events: &[Event]) -> Option<Election> {
     })
 }
 
-/// A row of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Row {
     /// A client, a broker or the controller.

@@ -8,7 +8,6 @@ use highwater_core::sim::Simulation;
 
 use super::snapshot::Replica;
 
-/// The Kafka timeout that a [`Timer`] counts down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimerKind {
     /// The session timeout, after which the controller fences the broker.
@@ -21,11 +20,9 @@ pub enum TimerKind {
 /// shortly after the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
-    /// Which timeout is counting down.
     pub kind: TimerKind,
     /// The broker that is fenced or removed from the ISR if the timeout expires.
     pub broker: BrokerId,
-    /// The simulated time at which the timeout expires.
     pub deadline: Millis,
     limit: Millis,
 }

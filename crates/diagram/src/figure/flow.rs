@@ -12,7 +12,6 @@ const SPACE: u32 = 4;
 /// The total horizontal padding around text that is drawn in a rounded box (a chip).
 const CHIP_PADDING: u32 = 6;
 
-/// The appearance of a piece of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TextStyle {
     class: &'static str,
@@ -32,7 +31,6 @@ impl TextStyle {
     pub(super) const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
     /// Grey text, for times and settings.
     pub const NOTE: TextStyle = TextStyle::new("x-quiet", 12, false);
-    /// Text that looks like a link.
     pub const LINK: TextStyle = TextStyle::new("x-link", 12, true);
 
     pub(super) const fn new(class: &'static str, size: u32, bold: bool) -> TextStyle {

@@ -5,7 +5,6 @@ use crate::steps::labels::is_in_duration;
 /// A run of at most this many Chinese characters is kept together like a word.
 const MAX_CHINESE_WORD_LENGTH: usize = 4;
 
-/// The size and weight of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Font {
     /// The CSS `font-size`, in px.

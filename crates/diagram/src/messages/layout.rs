@@ -167,7 +167,6 @@ impl Diagram {
             .find(|row| row.arrow().is_some_and(|arrow| arrow.message == id))
     }
 
-    /// Lists the names of the diagram's nodes.
     pub fn node_names(&self, text: &Text) -> String {
         let names = self
             .lanes
@@ -202,7 +201,6 @@ impl Diagram {
         lane.map_or(self.time_width, |lane| lane.x)
     }
 
-    /// Breaks a row's label into lines.
     pub(super) fn label_lines<'a>(&self, row: &'a MessageRow) -> Vec<&'a str> {
         let room = self.width - self.time_width - 2 * PADDING;
         // Wrap only a label that does not fit. Wrapping every label of a long run would be slow.

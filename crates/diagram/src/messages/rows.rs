@@ -26,10 +26,8 @@ const MAX_UNLABELLED_DELAY: Millis = Millis(20);
 /// A pause longer than this gets a row even if it hides no messages.
 const LONG_PAUSE: Millis = Millis(300);
 
-/// A row of the sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRow {
-    /// Whether the row shows a message, a broker's state change, a script step or a pause.
     pub kind: RowKind,
     /// The row's text, before it is wrapped.
     pub label: String,
@@ -44,7 +42,6 @@ pub struct MessageRow {
     pub(super) at: Millis,
 }
 
-/// The kinds of [`MessageRow`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowKind {
     /// A request or a response.
@@ -72,7 +69,6 @@ pub enum ArrowEnd {
 /// A message, drawn as an arrow from its sender to its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrow {
-    /// The message's id in the run.
     pub message: MessageId,
     pub(super) from: Node,
     pub(super) to: Node,
@@ -85,7 +81,6 @@ pub struct Arrow {
 }
 
 impl MessageRow {
-    /// The row's arrow, if it shows a message.
     pub fn arrow(&self) -> Option<&Arrow> {
         match &self.kind {
             RowKind::Message(arrow) => Some(arrow),

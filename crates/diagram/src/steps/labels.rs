@@ -120,12 +120,10 @@ pub(crate) fn label(tone: Tone, strong: String, rest: String) -> Label {
     }
 }
 
-/// Creates a label whose whole text is emphasized in `tone`.
 pub(crate) fn strong_label(tone: Tone, strong: String) -> Label {
     label(tone, strong, String::new())
 }
 
-/// Creates a label whose whole text is plain.
 pub(crate) fn plain_label(rest: String) -> Label {
     label(Tone::Plain, String::new(), rest)
 }

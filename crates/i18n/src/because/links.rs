@@ -8,7 +8,6 @@ use highwater_core::kafka::event::{Event, EventKind, Stop};
 pub struct SourceLink {
     /// The link's text: a `Class.method` in Kafka's source, a config name or `KIP-n`.
     pub label: String,
-    /// The URL that the link opens.
     pub url: String,
 }
 

@@ -22,7 +22,6 @@ pub(super) fn find_input(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> 
 pub struct NumberLine {
     /// The translated name of the input, such as the leader's HW.
     pub label: String,
-    /// The formatted value of the input.
     pub value: String,
     /// The event that set the value. `None` for an initial value or a setting.
     pub set_by: Option<EventId>,

@@ -154,7 +154,6 @@ fn identify_container(node: &Node) -> MapSoftware {
         .into()
 }
 
-/// Whether a map looks like the `values.yaml` of a Kafka Helm chart.
 pub fn is_kafka_helm_values(node: &Node) -> bool {
     let has_groups = node.get("controller/replicaCount").is_some()
         && (node.has_any(&["extraConfig", "extraConfigYaml", "broker", "provisioning"])

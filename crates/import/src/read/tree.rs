@@ -75,7 +75,6 @@ impl Node {
         }
     }
 
-    /// Whether the map has any of these keys.
     pub fn has_any(&self, keys: &[&str]) -> bool {
         self.entries().iter().any(|(key, _)| keys.contains(&&**key))
     }

@@ -52,7 +52,6 @@ pub(super) fn describe_unknown_setting(text: &Text, name: &str) -> String {
     }
 }
 
-/// The question that asks the user for the value of an unknown setting.
 pub fn question_for_setting(text: &Text, name: &str) -> String {
     match name {
         CONTROLLER => say!(text, ImportAskController),

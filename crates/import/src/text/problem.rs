@@ -39,7 +39,6 @@ fn describe_limit(text: &Text, limit: InputLimit) -> String {
     }
 }
 
-/// Describes the problem with a line.
 pub fn problem(text: &Text, problem: &Problem) -> String {
     let kafka_name = |name: &String| kafka_names::name(text, name);
     match problem {

@@ -47,7 +47,6 @@ pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
     }
 }
 
-/// Describes a cause that several findings share.
 pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
     match cause {
         CommonCause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),

@@ -21,7 +21,6 @@ const NO_FINAL_NEWLINE: char = 'n';
 /// trim that punctuation.
 const TERMINATOR: char = 'e';
 
-/// Converts a script to its short form.
 pub fn shorten(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let (body, unterminated) = match text.strip_suffix('\n') {

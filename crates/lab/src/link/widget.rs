@@ -92,7 +92,6 @@ pub struct WidgetOptions {
     pub start: Option<Millis>,
     /// The simulated time at which the widget's diagrams and playback end.
     pub end: Option<Millis>,
-    /// Whether playback starts automatically.
     pub autoplay: bool,
     /// Whether the widget's iframe has a fixed height, fits its content or is sized by the host page's CSS.
     pub height: Height,

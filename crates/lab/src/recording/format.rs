@@ -14,7 +14,6 @@ pub fn path(id: &str) -> String {
     format!("traces/{}.json", utf8_percent_encode(id, ESCAPED))
 }
 
-/// One recording in the index file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IndexEntry {
     /// The recording's id, as used in links.
@@ -71,7 +70,6 @@ pub struct Recording {
     pub times: u64,
     /// The text of the script that replays the recording in the lab.
     pub text: Arc<str>,
-    /// The numbers of compared, differing and omitted values.
     #[serde(default)]
     pub totals: Totals,
     /// The rows of the table that compares recorded and simulated values, in step order.

@@ -1,6 +1,5 @@
 //! Normalizes queries and documents, so that they match whatever their case, spacing and word endings.
 
-/// The writing system of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WritingSystem {
     Letters,

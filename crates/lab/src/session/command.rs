@@ -53,7 +53,6 @@ pub enum Command {
     FinishTyping,
     /// Restores the script and run B's settings from before the last edit.
     Undo,
-    /// Redoes the last undone edit.
     Redo,
 
     // Comparison
@@ -106,7 +105,6 @@ pub enum Command {
     ShowHops(bool),
 
     // View
-    /// Opens or closes the Messages view.
     ShowMessages(bool),
     /// Shows (`true`) or collapses idle polling in the Messages view.
     ShowIdle(bool),

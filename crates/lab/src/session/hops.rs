@@ -32,7 +32,6 @@ pub enum Weight {
 /// An instant at which playback stops to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hop {
-    /// The instant at which playback stops to show the caption.
     pub instant: Instant,
     /// The event that the caption describes.
     pub event: EventId,

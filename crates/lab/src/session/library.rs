@@ -153,7 +153,6 @@ pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     entries().find(|entry| entry.id == id)
 }
 
-/// The default built-in scenario, whose id is [`DEFAULT_ID`].
 pub fn default_entry() -> &'static LibraryEntry {
     &ENTRIES[0]
 }

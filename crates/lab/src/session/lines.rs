@@ -71,7 +71,6 @@ pub fn without_setting(text: &str, name: &str) -> String {
     text.split_inclusive('\n').map(edit).collect()
 }
 
-/// Removes the title line.
 pub fn without_title(text: &str) -> String {
     let lines = text.split_inclusive('\n');
     lines

@@ -294,7 +294,6 @@ impl Session {
     }
 }
 
-/// The built-in scenario that a link names, if any.
 fn library_entry_of(content: &Content) -> Option<&'static library::LibraryEntry> {
     match content {
         Content::Library(id) => library::find(id),

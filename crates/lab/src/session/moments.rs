@@ -51,7 +51,6 @@ impl Moments {
         self.list.len()
     }
 
-    /// Whether the run has no significant event.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use crate::link::LinkError;
 use crate::recording::Recording;
 
-/// Where the open scenario came from.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
     /// A library scenario, by its id.

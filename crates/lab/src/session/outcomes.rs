@@ -14,7 +14,6 @@ use crate::link::widget::WidgetOptions;
 use crate::link::{self, Content, LinkError, Setting};
 use crate::toggle::Toggle;
 
-/// The maximum number of runs in a table of outcomes.
 const MAX_RUNS: usize = 12;
 /// The maximum number of columns in a table of outcomes. More would not fit a phone.
 const MAX_COLUMNS: usize = 3;
@@ -76,7 +75,6 @@ impl Outcomes {
         })
     }
 
-    /// The scenario of each run.
     pub fn scenarios(&self) -> impl Iterator<Item = &Scenario> {
         self.runs.iter().map(|run| &*run.scenario)
     }

@@ -66,7 +66,6 @@ impl Session {
         !self.messages && !self.hop_by_hop && query::style(self) != Style::Steps
     }
 
-    /// Returns whether playback is running, paused midway or finished.
     pub fn progress(&self) -> Progress {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
@@ -99,7 +98,6 @@ impl Session {
         self.player.progress.is_some() || !(self.plays_scenes() || self.is_finished())
     }
 
-    /// Where the Next button moves the playhead.
     pub fn next_button_target(&self) -> Instant {
         if self.plays_scenes() {
             self.scene_ends()
@@ -110,7 +108,6 @@ impl Session {
         }
     }
 
-    /// Where the Previous button moves the playhead.
     pub fn previous_button_target(&self) -> Instant {
         if !self.plays_scenes() {
             return self.previous_hop();

@@ -9,7 +9,6 @@ pub const SPEEDS: [f64; 5] = [0.5, 1.0, 2.0, 4.0, 8.0];
 /// The visible time range. The default is the whole run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
-    /// The start of the visible time range.
     pub from: Millis,
     /// The end of the visible time range (inclusive), or `None` for the end of the run.
     pub to: Option<Millis>,

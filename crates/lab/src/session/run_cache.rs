@@ -7,7 +7,6 @@ use highwater_core::scenario::Script;
 
 use super::run_result::RunResult;
 
-/// The maximum number of runs in the cache.
 const MAX_RUNS: usize = 8;
 /// The maximum total number of events in the cached runs.
 const MAX_EVENTS: usize = 60_000;
@@ -17,7 +16,6 @@ const MAX_EVENTS: usize = 60_000;
 pub(super) struct RunCache(Vec<Arc<RunResult>>);
 
 impl RunCache {
-    /// Returns the cached run, or simulates it.
     pub(super) fn get_or_run(&mut self, script: &Script) -> Arc<RunResult> {
         let known = self.0.iter().find(|result| result.is_run_of(script));
         let result = known

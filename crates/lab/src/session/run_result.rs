@@ -99,7 +99,6 @@ impl RunResult {
         headline(text, self.answer())
     }
 
-    /// Returns the event with this id, or `None` if the run has no such event.
     pub fn event(&self, id: EventId) -> Option<&Event> {
         self.run.events.get(usize::try_from(id.0).ok()?)
     }
@@ -123,7 +122,6 @@ impl RunResult {
         Some(self.moments.previous(self.after(check.event?)?)?.0)
     }
 
-    /// The instant at the end of the run.
     pub fn end(&self) -> Instant {
         self.run.end()
     }

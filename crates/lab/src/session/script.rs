@@ -8,7 +8,6 @@ use highwater_core::scenario::value::{Action, Scenario, Step, When};
 use highwater_core::scenario::{Counted, Expected, ScriptError};
 use highwater_core::sim::StepRecord;
 
-/// Whether a script was rejected for having too many steps.
 pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
     errors.iter().any(|error| {
         matches!(

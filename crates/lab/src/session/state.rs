@@ -52,7 +52,6 @@ pub enum CommandError {
 }
 
 impl CommandError {
-    /// The error in the user's language.
     pub fn message(&self, text: &Text) -> String {
         match self {
             CommandError::Setting { name, error, .. } => {
@@ -221,7 +220,6 @@ impl Session {
         self.result.moments.at(self.playhead).map(|(_, id)| id)
     }
 
-    /// Whether playback is running.
     pub fn playing(&self) -> bool {
         self.player.playing
     }
@@ -246,12 +244,10 @@ impl Session {
         self.history.revision()
     }
 
-    /// Whether there is anything to undo.
     pub fn can_undo(&self) -> bool {
         self.history.can_undo()
     }
 
-    /// Whether there is anything to redo.
     pub fn can_redo(&self) -> bool {
         self.history.can_redo()
     }

@@ -17,7 +17,6 @@ pub struct LessonStep {
     pub slug: String,
     /// The step's number, from 1.
     pub number: usize,
-    /// Whether the step asks a question.
     pub has_question: bool,
 }
 
@@ -29,7 +28,6 @@ pub struct EmbedForm {
     pub kind: FigureKind,
     /// The lesson step that the Share dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
-    /// The publishing platform that the embed code is for.
     pub platform: Platform,
     /// The figure's content. A table's rows and columns are kept while another kind of figure is chosen.
     pub figure: FigureSpec,
@@ -58,7 +56,6 @@ pub struct EmbedForm {
 }
 
 impl EmbedForm {
-    /// Creates the form with the default value of every widget option.
     pub fn new(locale: Locale) -> EmbedForm {
         EmbedForm {
             locale,

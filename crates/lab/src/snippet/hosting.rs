@@ -49,7 +49,6 @@ pub enum AddressError {
 }
 
 impl AddressError {
-    /// The error in the user's language.
     pub fn message(&self, text: &Text) -> String {
         match self {
             Self::Malformed(found, example) => {

@@ -67,7 +67,6 @@ impl Platform {
         }
     }
 
-    /// The platform with this [name](Platform::name).
     pub fn from_name(name: &str) -> Option<Platform> {
         Self::ALL
             .into_iter()

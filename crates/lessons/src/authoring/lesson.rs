@@ -98,12 +98,10 @@ impl Lesson {
         scripts.collect()
     }
 
-    /// The number of steps.
     pub fn step_count(&self) -> usize {
         self.steps.len()
     }
 
-    /// The number of questions.
     pub fn question_count(&self) -> usize {
         self.steps
             .iter()

@@ -109,12 +109,10 @@ impl Course {
         pages
     }
 
-    /// Looks up a lesson.
     pub fn lesson(&self, slug: &str) -> Option<&Lesson> {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
     }
 
-    /// Looks up a challenge.
     pub fn challenge(&self, slug: &str) -> Option<&Challenge> {
         self.challenges
             .iter()

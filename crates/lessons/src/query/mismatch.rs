@@ -11,7 +11,6 @@ pub struct Mismatch {
 }
 
 impl Mismatch {
-    /// Creates the error.
     pub fn new(found: impl Into<String>, expected: impl Into<String>) -> Mismatch {
         Mismatch {
             found: found.into(),

@@ -18,9 +18,7 @@ pub const NO_RECORDS: &str = "no records";
 pub enum Value {
     /// An offset, an epoch, a count.
     Number(u64),
-    /// A broker, or none.
     Broker(Option<BrokerId>),
-    /// A set of brokers.
     Brokers(BrokerSet),
     /// Records by number.
     Records(Vec<u64>),

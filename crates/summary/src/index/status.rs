@@ -60,7 +60,6 @@ pub enum ReplicaRole {
     Unassigned,
 }
 
-/// The ways in which a broker can be impaired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerFault {
     /// The broker process is not running.
@@ -117,7 +116,6 @@ impl ClusterStatus {
         self.frozen.contains(broker) || self.silent.contains(broker)
     }
 
-    /// Whether the link between two nodes is cut.
     pub fn is_cut(&self, a: Node, b: Node) -> bool {
         self.cuts.contains(&(a, b))
     }

@@ -6,7 +6,6 @@ use serde::Serialize;
 use super::{Prevention, Remedy};
 use crate::{Answer, AnswerJson};
 
-/// The JSON form of an [`Answer`] and its [`Prevention`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PreventionJson {
     #[serde(flatten)]

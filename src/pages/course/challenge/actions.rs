@@ -56,7 +56,6 @@ impl AllowedMove {
     }
 }
 
-/// The node on which the lab shows the button for `action`, and that button's label.
 fn lab_button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     let is_send = |lose_request, lose_response| {
         *action

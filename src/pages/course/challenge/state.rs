@@ -149,7 +149,6 @@ impl Game {
         }
     }
 
-    /// The URL of the current attempt.
     pub fn url(self) -> String {
         let href = location().href().unwrap_or_default();
         format!(

@@ -19,7 +19,6 @@ const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 #[derive(Clone, Copy)]
 pub struct StepFigure {
     pub clip: StoredValue<LessonClip>,
-    /// The number of the step.
     pub number: usize,
     /// Whether its question is still open.
     pub waiting: Signal<bool>,

@@ -24,7 +24,6 @@ const CLIENT_TIMEOUTS: [&str; 4] = [
     "socket.connection.setup.timeout.ms",
 ];
 
-/// One cell of the table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellText {
     /// The cell's main text, such as "stopped for 9.6 s".
@@ -53,7 +52,6 @@ impl CellText {
 /// A sentence under a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteText {
-    /// The translated sentence.
     pub text: String,
     /// The untitled script that demonstrates the sentence, if there is one.
     pub script: Option<String>,
@@ -62,7 +60,6 @@ pub struct NoteText {
 /// The translated cells and notes of one row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowText {
-    /// The failure that the row is about.
     pub incident: Incident,
     /// The cell for how long writes stop.
     pub writes: CellText,

@@ -22,7 +22,6 @@ pub struct CellLabel {
     pub epoch: Option<String>,
     /// The cell's offsets in words, with its leader epoch unless epochs are hidden.
     pub tooltip: String,
-    /// The cell's CSS classes.
     pub class: &'static str,
     /// The number of the record in this cell (1 for m1), if it holds exactly one record sent during the run.
     pub record: Option<u64>,
