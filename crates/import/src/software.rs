@@ -541,7 +541,7 @@ pub fn is_variable(key: &str) -> bool {
 }
 
 /// Appends a dotted path to another. Either may be empty.
-pub fn join(parent: &str, path: &str) -> String {
+pub fn join_dotted(parent: &str, path: &str) -> String {
     let dot = if parent.is_empty() || path.is_empty() {
         ""
     } else {
@@ -573,7 +573,7 @@ impl Software {
         if key.text == key.setting && is_config && self.holds_config(key.parent) {
             return KeyUsage::Read;
         }
-        let path = join(key.parent, &keys::dotted(key.text));
+        let path = join_dotted(key.parent, &keys::dotted(key.text));
         let is_read = if key.is_for_client {
             let prefix = path.strip_suffix(key.setting);
             let prefix = prefix.and_then(|prefix| prefix.strip_suffix('.'));

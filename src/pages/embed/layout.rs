@@ -21,7 +21,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
     let style = lab.select(move |session| has_timelines.then(|| query::style(session)));
     let is_tree =
         lab.select(move |session| has_cluster && query::cluster_parts(session, parts).tree);
-    let is_scene_open = lab.select(Session::shows_hops);
+    let is_scene_open = lab.select(Session::is_scene_expanded);
     Memo::new(move |_| {
         let (style, compared) = (style.get(), lab.run_b.get());
         let (is_story, is_charts) = (style == Some(Style::Story), style == Some(Style::Charts));

@@ -27,7 +27,7 @@ const PLOT_SIZES: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS_HEIGHT: i32 = 90;
 /// The most sends for which a compact chart shows labelled bars instead of a plot.
-const MAX_COMPACT_ROWS: usize = 3;
+const MAX_COMPACT_SENDS_AS_ROWS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
@@ -90,7 +90,7 @@ impl Charts {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
             writer.has_time_labels = !self.compact || index + 1 == own.charts.len();
             let max_rows = if self.compact {
-                MAX_COMPACT_ROWS
+                MAX_COMPACT_SENDS_AS_ROWS
             } else {
                 MAX_SENDS_AS_ROWS
             };

@@ -7,7 +7,7 @@ use crate::keys;
 use crate::reading::Format;
 use crate::software::{
     APPLICATIONS, CLIENT_LIBRARIES, InputKey, KAFKA, KeyUsage, PLATFORM, Software, is_variable,
-    join,
+    join_dotted,
 };
 
 /// Facts from the surrounding text that affect the meaning of a key.
@@ -51,7 +51,7 @@ impl Context {
     /// Converts a dotted path from the top of the document to one from the top of the config of `software`.
     pub fn relative_path(&self, path: &str) -> String {
         let own = path.get(self.root..).unwrap_or_default();
-        join(
+        join_dotted(
             self.prefix.as_deref().unwrap_or_default(),
             own.trim_matches('.'),
         )
@@ -99,7 +99,7 @@ impl Context {
     }
 
     /// The known software for which the map at this path defines a topic.
-    pub fn topic_software(&self, path: &str) -> Option<&'static Software> {
+    pub fn software_defining_topic(&self, path: &str) -> Option<&'static Software> {
         let applications = self
             .applications
             .iter()

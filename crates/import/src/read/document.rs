@@ -13,7 +13,7 @@ use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading, ShownConfigs};
-use crate::software::{KAFKA, PLATFORM, join};
+use crate::software::{KAFKA, PLATFORM, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
 const MAX_DEPTH: usize = 60;
@@ -178,7 +178,7 @@ impl<'a> Visitor<'a> {
                 return self.visit_child(name, value, &context);
             } else if node.get("valueFrom").is_some() {
                 pair::read(
-                    &join(&self.path, &keys::dotted(name)),
+                    &join_dotted(&self.path, &keys::dotted(name)),
                     name,
                     EXPRESSION,
                     at,
@@ -282,7 +282,7 @@ impl<'a> Visitor<'a> {
             .find_map(|path| node.text(path))
             .and_then(topic_name);
         self.reading.formats.insert(context.format);
-        if let Some(software) = context.topic_software(&self.path) {
+        if let Some(software) = context.software_defining_topic(&self.path) {
             self.reading.add_software(software);
         } else {
             context.layer.is_unverified = true;

@@ -10,7 +10,7 @@ use crate::problem::Problem;
 use crate::reading::{Format, Reading, ShownConfigs};
 use crate::software::{
     CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage, STRIMZI_CONNECT, WURSTMEISTER_IMAGE,
-    is_variable, join,
+    is_variable, join_dotted,
 };
 
 /// Keys that identify a broker's config even if it leaves every imported setting at its default.
@@ -83,7 +83,9 @@ impl Pair<'_> {
     fn is_spring_property(&self) -> bool {
         let parent = self.parent_path();
         let parent = self.context.application_parent_path(&parent, self.key);
-        parent.is_some_and(|parent| join(parent, &keys::dotted(self.key)).starts_with("spring."))
+        parent.is_some_and(|parent| {
+            join_dotted(parent, &keys::dotted(self.key)).starts_with("spring.")
+        })
     }
 }
 

@@ -13,7 +13,7 @@ use crate::problem::UncertainConfig;
 use crate::reading::Format;
 use crate::software::{
     BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_WITH_CONFIG, KAFKA, PLATFORM, TOOLS,
-    ValueType, join,
+    ValueType, join_dotted,
 };
 
 /// Keys of Bitnami's Helm chart, each with the first Kafka release whose charts support it.
@@ -69,7 +69,7 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
         .iter()
         .filter(|(key, _)| key_may_hold_config(key));
     entries.find_map(|(key, value)| {
-        let path = join(&context.relative_path(path), &keys::dotted(key));
+        let path = join_dotted(&context.relative_path(path), &keys::dotted(key));
         (context.software?.config_type(&path)? != value_type(value)?).then_some(value)
     })
 }

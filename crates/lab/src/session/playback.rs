@@ -51,7 +51,7 @@ pub enum Progress {
 
 impl Session {
     /// Whether the user has expanded a scene of the Story view, so that playback stops at each [hop](super::hops).
-    pub fn shows_hops(&self) -> bool {
+    pub fn is_scene_expanded(&self) -> bool {
         self.hop_by_hop
     }
 
