@@ -10,7 +10,7 @@ use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
-/// The commit whose measurements are the baseline for `TimesBaseline` budgets.
+/// The commit that the benchmarks measure as their baseline. `TimesBaseline` budgets are relative to it.
 const BASELINE_COMMIT: &str = "bd2b9009";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";

@@ -11,8 +11,8 @@ use xshell::{Shell, cmd};
 use crate::phases::Phases;
 use crate::tools::{self, Trunk, WASM_TARGET};
 
-/// A Trunk warning that is filtered from the build output. Trunk's minifier cannot parse the `export { … as default }`
-/// of wasm-bindgen's scripts, so it copies them unchanged; no option exempts them.
+/// A Trunk warning that is hidden from the build output. Trunk's minifier cannot parse `export { … as default }` in
+/// wasm-bindgen's scripts, so it warns and copies them unchanged. Trunk has no option to skip those scripts.
 const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 

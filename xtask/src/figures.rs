@@ -40,7 +40,7 @@ pub enum Budget {
     AtLeast(f64),
     /// At most this multiple of the baseline's median.
     TimesBaseline(f64),
-    /// The value is printed but never fails.
+    /// No budget: the value is only printed.
     Unlimited,
 }
 

@@ -104,7 +104,7 @@ impl Tool<'_> {
     fn cargo_install_command<'s>(&self, sh: &'s Shell, root: &Path) -> Cmd<'s> {
         let (package, program, version) = (self.package, self.program, self.version);
         let features = (!self.default_features).then_some("--no-default-features");
-        // `--force` replaces a download that does not run on this system.
+        // `--force` overwrites a prebuilt binary that was downloaded but does not run on this system.
         let command = cmd!(
             sh,
             "cargo install {package}@{version} --locked --force {features...} --bin {program} --root {root}"

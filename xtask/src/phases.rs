@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 pub struct Phases {
     count: usize,
     start: Instant,
-    /// The number and the closing line of each finished phase.
+    /// For each finished phase, its number and the line that reports its duration.
     finished: Mutex<Vec<(usize, String)>>,
 }
 
@@ -21,7 +21,7 @@ impl Phases {
         }
     }
 
-    /// Runs the phase `number`, counted from 1, and prints a line when it starts and its duration when it ends.
+    /// Runs `work` as phase `number`, counted from 1. Prints one line at the start, and one with the duration at the end.
     pub fn run<T>(&self, number: usize, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
         let label = format!("[{number}/{}] {name}", self.count);
         println!("{label} ...");

@@ -40,8 +40,7 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this event is the start of a controller that the voters elected, rather than one that the script
-    /// started.
+    /// Whether this event reports that the voters elected a controller. False if the script started the controller.
     pub fn elects_controller(&self) -> bool {
         self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
     }

@@ -3,8 +3,8 @@
 use super::context::Context;
 use super::ids::{BrokerId, BrokerSet, Millis};
 
-/// How long a client tries to connect to a blackholed broker, whose packets are all dropped: Kafka's default
-/// `socket.connection.setup.timeout.ms`.
+/// How long a client waits for a new connection: Kafka's default `socket.connection.setup.timeout.ms`. Only a
+/// connection to a blackholed broker (one whose packets are all dropped) takes this long.
 pub const CONNECTION_SETUP_TIMEOUT: Millis = Millis(10_000);
 
 /// The brokers that a client cannot talk to although they may be running.

@@ -414,8 +414,7 @@ impl Settings {
         self.elr && self.rules.elr_available && self.rules.controller == ControllerKind::KRaft
     }
 
-    /// Whether the controller reads `auto.leader.rebalance.enable`. In Kafka 3.0 and 3.1, the KRaft controller does
-    /// not.
+    /// Whether the controller reads `auto.leader.rebalance.enable`. The KRaft controller of Kafka 3.0 and 3.1 ignores it.
     pub(crate) fn reads_leader_rebalance_config(&self) -> bool {
         let has = |feature| self.release().has(feature);
         let only_zookeeper_does = has(Feature::KRaft) && !has(Feature::KRaftLeaderRebalance);

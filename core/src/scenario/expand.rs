@@ -16,8 +16,8 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// The maximum number of times that a script is simulated during parsing to learn the voters' state. Beyond this limit,
-/// every step is assumed to succeed.
+/// How many times the parser may simulate a script to learn the voters' state. After that, it assumes that every step
+/// succeeds, and that a failover is never cancelled.
 const MAX_TRIAL_RUNS: u32 = 32;
 
 /// Expands a script's step lines in order, and tracks their effect on the controller quorum.
@@ -25,7 +25,7 @@ const MAX_TRIAL_RUNS: u32 = 32;
 pub(super) struct Expander {
     placement: Placement,
     quorum: Quorum,
-    /// Whether the cluster uses KRaft, where a voter on a broker shares its process. A ZooKeeper server does not.
+    /// Whether the cluster uses KRaft. Only then does a voter share a process with the broker on its host.
     is_kraft: bool,
     /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller does not prevent them.
     writes_to_zookeeper: bool,
@@ -37,11 +37,10 @@ pub(super) struct Expander {
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The brokers for which no simulation has yet confirmed that their last `start` or `stop` took effect. Only voters
-    /// are ever confirmed.
+    /// The brokers whose last `start` or `stop` may not have taken effect. A trial simulation confirms only the voters.
     unconfirmed: BrokerSet,
-    /// The previous active controller, after a failover. It becomes active again if it is only unresponsive or cut off,
-    /// and returns before the election ends.
+    /// The voter that was the active controller before a failover. It becomes active again if it rejoins the majority
+    /// before the election ends, unless its process has stopped.
     previous_active: Option<Host>,
     trial_run_count: u32,
     actions: Vec<Action>,
@@ -76,7 +75,8 @@ impl Expander {
         std::mem::take(&mut self.actions)
     }
 
-    /// Returns a bit mask, by voter index, of the voters that are down, unresponsive or cut off from the majority.
+    /// Returns a bit mask with one bit per voter. A bit is set if that voter is down, unresponsive or cut off from the
+    /// majority.
     pub fn failed_voters(&self) -> u16 {
         let majority = self.quorum.majority();
         let has_failed = |voter| {

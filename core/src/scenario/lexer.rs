@@ -17,8 +17,8 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
-    /// Narrows this mark from the comma-separated `list` to its `item`. Returns the mark unchanged if the list lacks
-    /// the item, or if the mark does not cover exactly the list.
+    /// Returns the position of `item` within the comma-separated `list` that this mark covers. Returns the mark unchanged
+    /// if the list lacks the item, or if the mark does not cover exactly the list.
     pub(crate) fn narrow_to_item(self, list: &str, item: &str) -> Mark {
         let mut column = self.column;
         for other in list.split(',') {

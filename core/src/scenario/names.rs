@@ -274,8 +274,8 @@ pub(super) fn is_client_library_setting(name: &str) -> bool {
 }
 
 /// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`. `kafka.version` sets every
-/// version-dependent rule, but keeps a non-default `rule.controller`. If this changes the defaults of other settings,
-/// those that still have their old default take the new one.
+/// version-dependent rule, but keeps a non-default `rule.controller`. A change can alter the defaults of other settings.
+/// A setting that was at its old default then takes the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     if is_client_library_setting(name) {
         return set_client(settings, value);
@@ -402,8 +402,7 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     entries_with_client_library(settings, client)
 }
 
-/// Like [`entries`], but names the client library in a `client` entry and compares the producer's settings with that
-/// library's defaults.
+/// Like [`entries`], but adds a `client` entry. Lists a producer setting only if it differs from that client's default.
 pub(super) fn entries_with_client_library(
     settings: &Settings,
     client: Option<Client>,

@@ -11,7 +11,7 @@ use super::words::nearest;
 use crate::kafka::ids::BrokerId;
 use crate::kafka::settings::Settings;
 
-/// The prefix of a zone's name in a list of brokers or voters.
+/// Marks a name as a zone wherever a script expects a broker or a voter, as in `kill zone:a`.
 pub(super) const ZONE_PREFIX: &str = "zone:";
 
 /// The suffix that marks the active controller in the `voters` setting, as in `1:active,2,3`.
@@ -72,7 +72,7 @@ impl Placement {
         self.voters.active
     }
 
-    /// The zones that hold a broker, in the order of their lowest broker ids, then those that hold only voters.
+    /// Returns every zone. Zones with brokers come first, ordered by their lowest broker id. Zones with only voters follow.
     pub fn zones(&self) -> Vec<&str> {
         let of_brokers = self.racks.iter().map(|(_, zone)| zone.as_str());
         let of_voters = self
@@ -128,7 +128,7 @@ impl Placement {
         Vec::from_iter(self.voters().iter().enumerate().map(print)).join(",")
     }
 
-    /// Checks that every voter that is a broker belongs to the cluster.
+    /// Checks that each broker named in `voters` belongs to the cluster.
     pub(super) fn check_voters_exist(&self) -> Result<(), SettingError> {
         let is_unknown_broker =
             |voter: &&Voter| matches!(voter, Voter::Broker(id) if !self.brokers.contains(id));

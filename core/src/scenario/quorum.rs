@@ -60,7 +60,7 @@ impl Quorum {
         &self.voters
     }
 
-    /// Records the effect of a fault or repair on `host`, which takes the place of the broker that `action` names.
+    /// Records the effect of a fault or repair. The action is applied to `host`, whichever broker it names.
     pub fn apply(&mut self, action: &Action, host: Host) {
         match action {
             // A frozen process does not react to SIGTERM.
@@ -130,7 +130,8 @@ impl Quorum {
         faults.iter().all(|hosts| !hosts.contains(&host))
     }
 
-    /// The voters that belong to a majority whose members all run and reach each other. Empty if there is none.
+    /// Returns the voters that can form a quorum: a majority of the voters, all responsive and connected to each other.
+    /// Empty if there is no quorum.
     pub fn majority(&self) -> Vec<Host> {
         let mut live = self.voters.clone();
         live.retain(|voter| self.is_live(*voter));
@@ -148,8 +149,8 @@ impl Quorum {
                 .any(|place| self.has_connected_group(peers[place], &peers[place + 1..], size - 1))
     }
 
-    /// Replaces an active controller that is outside `majority` by the next voter inside it, and returns the replaced
-    /// one. Does nothing if `majority` is empty.
+    /// If the active controller is not in `majority`, makes the next voter in `majority` active and returns the old one.
+    /// Does nothing if `majority` is empty.
     pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
@@ -168,7 +169,8 @@ impl Quorum {
     }
 }
 
-/// The broker whose process, or whose links to other brokers, an action changes. For a single link, its first end.
+/// If an action changes one broker's process or its links to other brokers, returns that broker. For an action on a
+/// single link, returns the link's first broker.
 pub(super) fn affected_broker(action: &Action) -> Option<BrokerId> {
     match *action {
         Action::Stop(broker)

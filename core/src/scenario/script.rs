@@ -1,4 +1,4 @@
-//! A scenario plus the information that expanding it discards: the voters, the client library and the steps as written.
+//! A scenario together with the parts of its script that expansion discards: voters, client library and original steps.
 
 use std::fmt;
 use std::ops::Range;
@@ -52,7 +52,7 @@ pub struct Statement {
     pub(super) active_voter: Option<usize>,
     /// The statement's action, if its first target is a zone. The action's broker id is a placeholder.
     pub(super) on_zone: Option<Action>,
-    /// Whether the statement itself names an action on the controller or on a link to it.
+    /// Whether the action as written targets the controller or a link to it.
     pub(super) targets_controller: bool,
 }
 
@@ -70,8 +70,8 @@ pub enum StepOrigin<'a> {
         /// The statement's action. Its broker id is a placeholder.
         action: &'a Action,
     },
-    /// The step was added because the voters lost or regained their majority or their active controller, or because a
-    /// broker lost or regained its link to them.
+    /// The step was added to reflect a change in the controller quorum. The voters lost or regained their majority or
+    /// their active controller, or a broker lost or regained its link to them.
     Quorum,
 }
 
@@ -107,8 +107,8 @@ impl Statement {
         (!zone.contains(',')).then_some((verb, zone))
     }
 
-    /// Returns whether the statement's steps were written out or come from a zone. Never returns
-    /// [`StepOrigin::Quorum`]; use [`Script::origin_of`] to identify those steps.
+    /// Returns [`StepOrigin::Zone`] if the statement acts on one whole zone, and [`StepOrigin::Written`] otherwise.
+    /// Use [`Script::origin_of`] to identify [`StepOrigin::Quorum`] steps.
     pub fn origin(&self) -> StepOrigin<'_> {
         match (self.zone_action(), &self.on_zone) {
             (Some((_, name)), Some(action)) => StepOrigin::Zone { name, action },

@@ -88,7 +88,7 @@ impl Setup {
         }
     }
 
-    /// The settings that differ from the defaults. Includes `client` only if parsing the result gives the same settings.
+    /// Returns the settings that differ from the defaults. Omits `client` if the list would then parse to other settings.
     pub fn entries(&self) -> Vec<(&'static str, String)> {
         let reproduces = |entries: &Vec<(&str, String)>| {
             let pairs = Vec::from_iter(entries.iter().map(|(name, value)| (*name, value.as_str())));
@@ -108,8 +108,8 @@ impl Setup {
     }
 }
 
-/// Returns the index of the `(name, value)` pair to blame when new settings remove a broker or zone that the script
-/// uses.
+/// Chooses which `(name, value)` pair to report when a change of settings removes a broker or zone that the script
+/// uses. Returns the pair's index.
 pub(super) fn blamed_pair_index(pairs: &[(&str, &str)]) -> usize {
     let position = |wanted| {
         let canonical = |name| names::find(name).map_or(name, |setting| setting.name);

@@ -63,7 +63,7 @@ pub(super) fn read_broker_list<'a>(
     Ok(Some(first.value.split(',').map(item).collect()))
 }
 
-/// Replaces each zone with its brokers in the arguments that take a list of brokers, such as that of `await-isr`.
+/// Replaces each zone with its brokers. Applies only to arguments that take a broker list, as in `await-isr zone:a`.
 pub(super) fn expand_zones_in_lists<'a>(
     verb: &Verb,
     arguments: &[Token<'a>],

@@ -40,8 +40,8 @@ pub enum Due {
     },
 }
 
-/// A wake-up for the transaction coordinator or a controller election. It has no data, because both store their own
-/// deadlines.
+/// A wake-up call to check the deadlines of transactions and of a pending controller election. It carries no data,
+/// because the deadlines are stored with the transactions and the election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 

@@ -50,8 +50,8 @@ pub enum Blocker {
     NotInLog,
     /// The record's transaction was aborted, so a `read_committed` consumer skips it.
     Aborted,
-    /// The record is readable on this follower, but before Kafka 3.3.2 a follower's new HW does not complete the
-    /// consumer's fetch, which waits out `fetch.max.wait.ms`.
+    /// The record is readable on this follower, but the consumer's fetch waits until `fetch.max.wait.ms` expires.
+    /// Before Kafka 3.3.2, a follower's new HW does not complete a waiting fetch.
     FetchWait(BrokerId),
     /// The producer is trying to connect to this former leader, which is blackholed. An attempt lasts up to
     /// [`CONNECTION_SETUP_TIMEOUT`](crate::kafka::producer::CONNECTION_SETUP_TIMEOUT).

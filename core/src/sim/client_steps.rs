@@ -112,8 +112,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Chooses a batch's producer: the open transaction's, a named one, or the default idempotent one. Returns its
-    /// index in `Producer::identities` and its stamp for the batch, or `None` if the batch has no producer id.
+    /// Chooses the producer of a batch: the open transaction's producer, a named one, or the default idempotent one.
+    /// Returns its index in `Producer::identities` and the batch's stamp, or `None` if the batch has no producer id.
     fn choose_producer_stamp(
         &mut self,
         produce: &Produce,

@@ -13,8 +13,8 @@ use crate::scenario::value::StepOutcome;
 /// `controller.quorum.fetch.timeout.ms`.
 pub const QUORUM_FETCH_TIMEOUT: Millis = Millis(2_000);
 
-/// The delay before brokers reconnect to a restarted controller (`reconnect.backoff.max.ms`). On a
-/// real cluster, a pending ISR proposal was still undecided 0.8 s after the restart.
+/// The delay before brokers reach a restarted or newly elected controller (`reconnect.backoff.max.ms`). On a
+/// real cluster, a pending ISR proposal was still undecided 0.8 s after a restart.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
 /// A pending election of the active controller.

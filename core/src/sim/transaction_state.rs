@@ -37,8 +37,8 @@ pub(super) struct EndCall {
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
     pub number: u32,
-    /// The index of the transaction's own entry in `Producer::identities`. The entries of one producer's successive
-    /// transactions hold the same producer id.
+    /// The index of this transaction's entry in `Producer::identities`. Each transaction has its own entry, even if it
+    /// reuses the previous transaction's producer id.
     pub identity: usize,
     /// The number of the first record that was produced after the transaction began.
     pub first_record: u64,

@@ -222,8 +222,8 @@ impl Simulation {
         }
     }
 
-    /// Gives the transaction at `index` the producer id of the same producer's previous transaction. Does nothing
-    /// unless that one is complete.
+    /// Lets the transaction at `index` reuse the producer id of the transaction that it follows. The id is reused only if
+    /// that earlier transaction is complete.
     fn reuse_previous_producer_id(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {

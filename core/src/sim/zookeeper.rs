@@ -75,8 +75,8 @@ impl Simulation {
         Some(StepOutcome::Done)
     }
 
-    /// Once a broker can act as the controller again, removes from the ISR the brokers whose ZooKeeper sessions ended
-    /// while there was no controller.
+    /// Handles the ZooKeeper sessions that ended while there was no controller, by removing their brokers from the ISR.
+    /// Does nothing until a broker can act as the controller again.
     pub(super) fn handle_ended_sessions(&mut self, recorder: &mut Recorder) {
         if self.has_unhandled_session_ends
             && self.cluster.controller.running

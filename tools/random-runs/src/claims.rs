@@ -1,4 +1,4 @@
-//! Checks what a run's answer claims about write and read outages, by measuring them or by running a changed scenario.
+//! Checks the write and read outages that a run's summary reports, by measuring them or by running a changed scenario.
 //!
 //! Each experiment returns how many claims it could check. Runs that hit the event limit, and scripts with manual
 //! fetches or manual ISR changes, are skipped.
@@ -21,7 +21,7 @@ const WAIT_PAST_ALL_TIMERS: Millis = Millis(310_000);
 /// The number of sends added after a run to test whether writes and reads work. They are a minute apart.
 const PROBE_ATTEMPTS: usize = 3;
 
-/// The longest time from the end of an outage to the ack of a retrying send: one back-off plus the round trips.
+/// How long after an outage ends a retrying send may still wait for its ack. It allows for one back-off and the round trips.
 const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 
 impl SummarizedRun {
@@ -56,8 +56,8 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last action, ignoring checks and waits, is an ordinary send with the `acks` of the reported write
-    /// outage. Such a send follows every fault.
+    /// Whether the script ends with an ordinary send, which therefore comes after every fault. Checks and waits are
+    /// ignored. The send must use [`Self::outage_acks`].
     fn ends_with_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
@@ -116,8 +116,8 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
 
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
-    // Ignore added records that wait for a follower's HW: the answer reports a stalled read replica only if one of the
-    // original run's records waited there.
+    // Ignore added records that wait for a follower's HW. The answer reports a stalled read replica only if it delayed
+    // a record of the original run.
     let is_readable = |probe: &RecordVerdict| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
@@ -229,8 +229,7 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks that each setting that the answer names as a cause matters: a large change of its value must change an outage
-/// or a wait.
+/// Checks the settings that the answer names as causes. A large change to each must alter an outage or a wait.
 ///
 /// # Errors
 ///

@@ -45,8 +45,8 @@ impl SummarizedRun {
     }
 }
 
-/// A check that a run's summary or diagrams are true of the run. Most need extra simulations, so each runs for only
-/// some seeds.
+/// A check that compares a run's summary or diagrams with what happened in the run. Most experiments need extra
+/// simulations, so each runs for only some seeds.
 pub struct Experiment {
     /// The experiment's name in reports.
     pub name: &'static str,
@@ -192,7 +192,7 @@ impl Tally {
     }
 }
 
-/// Runs a scenario against the simulator's own checks, and adds a passing run's counts to `tally`. With `twice`, also
+/// Runs a scenario through the simulator's own checks. If it passes, adds its counts to `tally`. With `twice`, also
 /// checks that a second run is identical.
 fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
     let passed = trial(scenario, MOST_EVENTS)?;

@@ -13,7 +13,7 @@ use serde_json::json;
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// Reruns a scenario with each change of settings in its JSON answer's `prevented_by`. Returns the number of changes.
+/// Reruns a scenario once for each settings change listed under `prevented_by`. Returns the number of changes.
 ///
 /// # Errors
 ///

@@ -172,8 +172,8 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     Ok(writes + reads + harms.count() as u64)
 }
 
-/// Checks that the story shows each outage in `stops` that lasts 1 s or more, with the right first row, last row and
-/// duration, and no other. Returns their number.
+/// Checks that the story shows exactly the outages in `stops` that last 1 s or more. Each must have the right first row,
+/// last row and duration. Returns their number.
 fn compare_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
     let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
@@ -216,7 +216,7 @@ fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
     both.map(Label::text)
 }
 
-/// Compares the records that labels name, such as "m1, m3–m5", with the `expected` ones.
+/// Checks that `labels` name the `expected` records. A label lists records as in "m1, m3–m5".
 fn compare_records<'a>(
     kind: &str,
     labels: impl Iterator<Item = &'a String>,

@@ -253,8 +253,8 @@ impl Producer {
         }
     }
 
-    /// Copies the producer id of transaction `previous` to transaction `next`; both index `identities`. Bumps the epoch
-    /// if the marker that ended `previous` bumped it (`is_fenced`), or if a batch failed or is unacknowledged (KIP-360).
+    /// Passes the producer id of transaction `previous` on to `next`; both index `identities`. Bumps the epoch if the
+    /// end marker of `previous` bumped it (`is_fenced`), or if a batch failed or is unacknowledged (KIP-360).
     /// Does nothing if `next` has already sent a batch under its own id, as it can with `producer.metadata=fresh`.
     pub(crate) fn inherit_producer_id(&mut self, previous: usize, next: usize, is_fenced: bool) {
         if self.identities[next].next_sequence != 0 {

@@ -10,8 +10,8 @@ use crate::sim::{Run, Simulation};
 /// The maximum number of session expiry orders that a replay tries: all permutations of four brokers.
 const MAX_ORDERS: usize = 24;
 
-/// Returns the orders, other than lowest id first, in which to fence the brokers whose sessions expire together in
-/// `run`.
+/// Finds the brokers whose sessions expire at the same time in `run`, and returns other orders in which to fence them.
+/// The default order, lowest id first, is left out.
 pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
         EventKind::BrokerFenced {
@@ -45,8 +45,8 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
         .collect()
 }
 
-/// Makes sessions expire in `order`. If two brokers have missed a heartbeat and sent their last at the same time,
-/// backdates the heartbeat of the one that is earlier in `order` by 1 ms.
+/// Makes sessions expire in `order`. If two overdue brokers sent their last heartbeats at the same time, this backdates
+/// one heartbeat by 1 ms: that of the broker that comes first in `order`.
 pub(super) fn backdate_heartbeats(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now

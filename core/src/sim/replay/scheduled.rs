@@ -9,8 +9,8 @@ use crate::scenario::Scenario;
 use crate::scenario::trace::{Known, Trace};
 use crate::sim::{Run, run};
 
-/// Replays a recorded script. Also returns the order of simultaneous session expiries that fits the recording best.
-/// That list is empty if the simulator's default order fits best.
+/// Replays a recorded script. If several sessions expire together, also returns the fencing order that best fits the
+/// recording. That list is empty if the simulator's default order fits best.
 pub(super) fn replay(
     trace: &Trace,
     scenario: &Scenario,
