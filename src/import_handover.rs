@@ -6,7 +6,7 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-/// The storage key for the text that was pasted, dropped or opened in the lab, on its way to "My cluster".
+/// The storage key under which the lab passes text to "My cluster". The text was pasted, dropped or opened in the lab.
 const PASTED_TEXT_STORAGE_KEY: &str = "highwater.import";
 /// The storage key that keeps the input of the "My cluster" page across a reload.
 const DRAFT_STORAGE_KEY: &str = "highwater.import.draft";

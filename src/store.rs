@@ -162,7 +162,7 @@ impl Lab {
     }
 }
 
-/// The script and the runs of a session, kept so that a pointer comparison can detect whether an update replaced any.
+/// A session's script and runs before an update. Comparing pointers afterwards shows whether the update replaced any.
 struct ContentSnapshot {
     script: Arc<str>,
     a: Arc<RunResult>,

@@ -30,8 +30,8 @@ pub fn frame_height() -> Option<u32> {
     Some(window().inner_height().ok()?.as_f64()? as u32)
 }
 
-/// Passes each valid message from the parent window to `handle`. A message over the rate limit is delayed, and is
-/// dropped if another valid message arrives first. Does nothing outside a frame.
+/// Passes each valid message from the parent window to `handle`. Messages over the rate limit are delayed, and only the
+/// newest is kept. Does nothing outside a frame.
 pub fn listen(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;

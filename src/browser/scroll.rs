@@ -39,7 +39,7 @@ pub fn window_height() -> f64 {
         .unwrap_or_default()
 }
 
-/// The lowest bottom edge of the elements that match `selector`, in px from the top of the viewport. 0 if none match.
+/// The distance in px from the top of the viewport to the bottom of the lowest match of `selector`. 0 if none match.
 pub fn lowest_bottom_edge(selector: &str) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;

@@ -19,7 +19,7 @@ use web_sys::{MessageChannel, MessageEvent, MessagePort, Worker};
 
 use super::{assets, root};
 
-/// The timeout for a response from the worker, because a stalled download raises no error.
+/// How long to wait for each response from the worker. Without it, a stalled download of the worker would hang the job.
 const TIMEOUT_MS: u32 = 45_000;
 
 thread_local! {

@@ -32,7 +32,7 @@ use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The number of cells to which a log is shortened when two runs, or the followers in the tree layout, share the width.
+/// The most cells that a log shows at half width, which is used for comparisons and for the tree layout.
 const HALF_WIDTH_COLUMNS: u64 = 5;
 
 /// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.

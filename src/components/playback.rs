@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The element id of the Play button. Only a player with `space_key` set uses it, so a page may have at most one such player.
+/// The element id of the Play button when `space_key` is set. Ids are unique, so only one player on a page may set it.
 pub const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 pub(crate) const PLAY_ICON: &str = "M3 1l10 6-10 6z";

@@ -12,8 +12,8 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The "Prevented by" line. Its space is reserved during the search, so that the layout does not shift. It is hidden if
-/// the run has no bad outcome, while a prediction question is open, and during a comparison.
+/// The "Prevented by" line, shown only if the run has a bad outcome. A comparison or an open prediction question hides
+/// it. Its space is reserved during the search, so that the layout does not shift.
 #[component]
 pub fn PreventedBy() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

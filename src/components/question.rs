@@ -82,8 +82,8 @@ pub fn Question(
     prompt: ViewFn,
     /// `None` until the reader answers.
     response: RwSignal<Option<Response>>,
-    /// The indexes of the selected choices, or of all choices in the reader's order for an ordering question. A parent
-    /// passes this if it can also change the selection.
+    /// The indexes of the selected choices. For an ordering question, it lists all choices in the reader's order. Pass
+    /// this if the parent also changes the selection.
     #[prop(optional)]
     picks: Option<RwSignal<Vec<usize>>>,
     /// Replaces the default instruction.

@@ -1,4 +1,4 @@
-//! The note under the verdict that explains the effect of the last setting change.
+//! Explains the effect of the last setting change, in a note under the verdict.
 
 use highwater_i18n::{prevention, say};
 use highwater_lab::explain::{NoEffect, Remark};
@@ -11,7 +11,7 @@ use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 use crate::store::use_lab;
 
-/// The element id of the Undo button in the remark, which gets the focus after a suggested change is applied.
+/// The element id of the remark's Undo button. The button gets the focus after the user applies a suggested change.
 pub const UNDO_BUTTON_ID: &str = "undo-change";
 
 /// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a record's outcome,

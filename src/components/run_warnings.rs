@@ -1,4 +1,4 @@
-//! Warnings about a run that affect how its result should be read.
+//! Warnings that help the user interpret a run's result.
 
 use highwater_i18n::say;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};

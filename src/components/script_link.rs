@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::route::{PLAY_FRAGMENT, Route, use_route};
 
-/// The length to which a title is cut, because a title with a long topic name could exceed a script's limit for titles.
+/// Longer titles are truncated, because a long topic name could make the script's `title` line invalid.
 const MAX_TITLE_CHARS: usize = 100;
 
 /// A link to the lab, with `script` encoded in its URL.

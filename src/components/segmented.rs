@@ -5,8 +5,7 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 thread_local! {
-    /// The number in the next radio group's `name`, which must be unique. Counting per thread keeps static pages
-    /// reproducible.
+    /// A counter that gives each radio group a unique `name`. It is per thread, so that static pages are reproducible.
     static NEXT_GROUP: Cell<usize> = const { Cell::new(0) };
 }
 
@@ -46,7 +45,7 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     }
 }
 
-/// A [`Segmented`] that switches `value` between `false` and `true`, whose labels are given in that order.
+/// A [`Segmented`] for a `bool`. The two labels are for `false` and `true`, in that order.
 pub fn bool_switch(label: String, [off, on]: [String; 2], value: RwSignal<bool>) -> impl IntoView {
     let options = Signal::stored(vec![(false, off), (true, on)]);
     let on_change = Callback::new(move |on| value.set(on));

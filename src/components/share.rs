@@ -1,4 +1,4 @@
-//! The Share dialog: it offers a link, and builds a figure for a blog post as an embed snippet or a picture.
+//! The Share dialog. It offers a link, and builds figures for blog posts. A figure is exported as a snippet or a picture.
 
 pub mod destination;
 mod fields;
@@ -37,7 +37,7 @@ struct ShareState {
     form: RwSignal<EmbedForm>,
     /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
-    /// The figure with the current options, but without the widget heights that the preview measures.
+    /// The figure built from the current options. The measured `heights` are added later, when the snippet is generated.
     embed: Memo<Embed>,
     /// The widget's heights in px as `[blog column, phone]`. Each is `None` until the preview has measured it.
     heights: RwSignal<[Option<u32>; 2]>,
@@ -51,8 +51,8 @@ fn use_share() -> ShareState {
     expect_context()
 }
 
-/// The Share dialog, which opens when it is mounted. If it has a `link`, it shows only that until the user asks for a
-/// figure.
+/// The Share dialog, which opens when it is mounted. Given a `link`, it starts with that link and opens the figure
+/// builder on request.
 #[component]
 pub fn ShareDialog(
     /// The session that the figure shows. It is a copy, so playback behind the dialog does not change the snippet.

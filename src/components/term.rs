@@ -50,8 +50,7 @@ pub fn TermTooltip(language: Language) -> impl IntoView {
             anchor.set(None);
         }
     });
-    // Reposition the tooltip on any scroll. The listener captures, because scroll events do not bubble, and it is never
-    // removed.
+    // Reposition the tooltip on any scroll. Scroll events do not bubble, so listen in the capture phase.
     let capture = EventListenerOptions::run_in_capture_phase();
     EventListener::new_with_options(&window(), "scroll", capture, move |_| anchor.notify())
         .forget();

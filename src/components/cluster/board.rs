@@ -46,8 +46,8 @@ impl Board {
         self.snapshot.read().replica(node).map(read)
     }
 
-    /// The rows of the nodes in the zone with this index. For `None`, the top-level rows: the zones, and the nodes that
-    /// are in no zone. Reactive.
+    /// The rows of the nodes in the zone with this index. `None` selects the top level, which has a row for each zone
+    /// and for each node outside the zones. Reactive.
     pub fn rows_in_zone(self, zone: Option<usize>) -> Vec<Row> {
         let mut rows = self.rows.get();
         rows.retain(|row| match *row {

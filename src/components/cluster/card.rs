@@ -65,7 +65,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
 #[component]
 pub fn Badges(
     labels: Memo<Vec<Label>>,
-    /// Makes each badge that names a glossary term a tab stop.
+    /// Whether the Tab key stops at the badges that name a glossary term.
     #[prop(optional, into)]
     focusable: Signal<bool>,
 ) -> impl IntoView {

@@ -15,10 +15,10 @@ use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
-/// The scroll distance in px after which the range of rendered rows shifts. That range also extends at least this far
-/// above the viewport.
+/// The rendered range of rows moves in steps of this many px as the user scrolls. This is also the minimum margin that
+/// is rendered above the viewport.
 const REDRAW_SCROLL_DISTANCE: u32 = 600;
-/// The greatest height of the scrolling area, in px.
+/// The height in px that is rendered at once, not counting margins. A taller diagram scrolls even in an expanded widget.
 const MAX_HEIGHT: u32 = 4_000;
 
 /// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.

@@ -1,4 +1,4 @@
-//! The messages as a paged list, including those in the periods that the diagram collapses.
+//! The messages as a paged list. It also includes the messages that the diagram hides in collapsed periods.
 
 use highwater_core::kafka::ids::MessageId;
 use highwater_i18n::arg::millis;

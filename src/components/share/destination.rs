@@ -38,7 +38,7 @@ thread_local! {
 pub struct Destination {
     /// The blog or site generator that the snippet is written for.
     pub platform: RwSignal<Platform>,
-    /// The lab's public URL and the URL of any self-hosted widget files, as the author typed them.
+    /// Where the lab and the widget files are hosted. The URLs are stored as typed, so they may be invalid.
     pub hosting: RwSignal<Hosting>,
 }
 

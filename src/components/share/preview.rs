@@ -15,7 +15,7 @@ use crate::browser::{host, root};
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
-/// The pause in typing, in ms, after which the preview is updated.
+/// How long the options must stay unchanged before the preview and the error list are updated, in ms.
 const DEBOUNCE_MS: u32 = 200;
 /// How long to wait for the widget to report its height, in ms. After that, the snippet uses the default height.
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
@@ -84,8 +84,8 @@ pub fn Preview() -> impl IntoView {
     }
 }
 
-/// Lists the errors in the author's figure options. It lists none while the widget's URL is too long, which the snippet
-/// panel reports instead.
+/// Lists the errors in the author's figure options. If the widget's URL is too long, the list is empty and the snippet
+/// panel reports the length instead.
 #[component]
 fn OptionErrors() -> impl IntoView {
     let (share, text) = (use_share(), use_text());

@@ -46,8 +46,8 @@ impl TableDraft {
         self.save_as_own(rows);
     }
 
-    /// Appends a row to `own` if it has its own scenario, or to `shown` if it only changes settings. The result is
-    /// saved as the author's own rows.
+    /// Appends a row and saves the result as the author's own rows. A row with its own scenario is added to `own`. A
+    /// row that only changes settings is added to `shown`.
     fn add_row(self, row: TableEntry) {
         let mut rows = match row.has_own_scenario() {
             true => self.own.get_value(),
@@ -156,7 +156,7 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
     }
 }
 
-/// The controls that add a row: the dialog's own run, a pasted link or typed settings.
+/// The controls that add a row. The row can come from the current run, a pasted link or typed settings.
 #[component]
 fn AddRowControls(draft: TableDraft) -> impl IntoView {
     let (share, text) = (use_share(), use_text());

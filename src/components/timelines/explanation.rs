@@ -1,4 +1,4 @@
-//! The panel that opens under a row of the Steps view and explains the state changes in that row.
+//! Explains the state changes in a row of the Steps view, in a panel under that row.
 
 use std::sync::Arc;
 

@@ -80,8 +80,8 @@ pub fn StepsView(
     }
 }
 
-/// Renders one section of the Steps view: the rows of a single run or common to both runs (`sides` is 1), or the rows
-/// from the runs' first difference on (`sides` is 2).
+/// Renders one section of the Steps view. The section with `sides` 1 has a single run, or the common start of two runs.
+/// The section with `sides` 2 shows both runs from their first difference on.
 #[component]
 fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();

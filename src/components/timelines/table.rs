@@ -1,4 +1,4 @@
-//! The state of the Steps view that its rows share.
+//! The state shared by all rows of the Steps view.
 
 mod keyboard;
 mod window;
@@ -38,7 +38,7 @@ pub struct StepsState {
     pub window: RwSignal<(usize, usize)>,
     /// The number of rows that fill the viewport, estimated from the rows last rendered.
     capacity: StoredValue<usize>,
-    /// The number of scrolls to the playhead's row that are scheduled for the next frame.
+    /// How many scheduled scrolls have not run yet. Each one scrolls to the playhead's row in the next frame.
     pending_scrolls: StoredValue<usize>,
 }
 

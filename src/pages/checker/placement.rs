@@ -45,7 +45,8 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         }
         options
     });
-    // If no client library is set, the producer uses the Java client's defaults, or the lab's if the URL has `defaults=lab`.
+    // With no client library set, the producer uses the Java client's defaults. `defaults=lab` in the URL selects the
+    // lab's defaults instead.
     let clients = Signal::derive(move || {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
         let needs_java_id = is_lab || cluster.read().client() == Some(Client::Java);

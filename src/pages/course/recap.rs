@@ -1,5 +1,5 @@
-//! The recap page after the core lessons or the whole course: the score, the missed questions, the takeaways and the
-//! printable settings summary.
+//! The recap page, which follows the core lessons and the whole course. It shows the score, the missed questions, the
+//! takeaways and a printable settings summary.
 
 use highwater_i18n::say;
 use highwater_lessons::address::{ReturnPage, query_for_step};

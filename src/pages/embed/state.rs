@@ -69,8 +69,7 @@ impl Widget {
         self.play_outcome_on_answer();
     }
 
-    /// The widget's collapsed heights in px, as `[wide, narrow]`. Without a height option, each is at least the height
-    /// of the iframe, so that the widget fills it.
+    /// The widget's collapsed heights in px, as `[wide, narrow]`. If no height option is set, they grow to fill the iframe.
     pub(super) fn collapsed_heights(self) -> [u32; 2] {
         let options = self.options.read_value();
         let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);

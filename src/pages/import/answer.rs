@@ -1,4 +1,4 @@
-//! The summary of an import report, with a question for each unknown setting that the result depends on.
+//! The summary of an import report. If the result depends on unknown settings, it asks for their values.
 
 use std::sync::Arc;
 

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::import_handover;
 
-/// Added text becomes an attachment if the text box would exceed this size, because laying out a longer `<textarea>`
-/// would freeze the page.
+/// The size limit for adding text to the text box. Text that does not fit becomes an attachment, because laying out a
+/// very long `<textarea>` freezes the page.
 pub const MAX_BOX_BYTES: usize = 100_000;
 
 #[derive(Clone, Copy)]
@@ -138,7 +138,7 @@ impl Draft {
         }
     }
 
-    /// Asks for the next result to be scrolled into view. Pasting calls this, but typing does not.
+    /// Asks for the next result to be scrolled into view. Pasting or adding a file calls this, but typing does not.
     pub fn request_scroll(self) {
         self.scroll_requested.set_value(true);
     }
@@ -160,7 +160,7 @@ impl Draft {
         self.edits.set(edits);
     }
 
-    /// Returns whether an addition of `bytes` to the attachments stays within the size limit. If not, it also sets `error`.
+    /// Returns whether the attachments can grow by `bytes` within the size limit. If not, it also sets `error`.
     fn fits_or_set_error(self, bytes: u64) -> bool {
         let used: usize = self
             .attachments

@@ -20,8 +20,8 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // If the input lists no partitions, the report has only an example partition. List that partition only if the input
-    // has a leader epoch checkpoint file, from which its log is built.
+    // If the input lists no partitions, the report has one example partition. List it only if its log was built from a
+    // leader epoch checkpoint file in the input.
     let lists_partitions = has_partitions || report.epochs.is_some();
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);

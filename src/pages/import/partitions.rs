@@ -12,7 +12,7 @@ use crate::i18n::use_text;
 
 const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
-/// Lists the partitions at `indexes` of the report's findings, coloured by the status of the first, which is the worst.
+/// Lists the partitions at `indexes` in the report's findings. The first is the worst, and its status colours the list.
 #[component]
 pub fn WorstPartitions(
     report: StoredValue<Arc<ImportReport>>,

@@ -29,7 +29,7 @@ pub fn link(page: Page) -> String {
             .peek(|session| session.link(Some(page.text().locale().tag())))
 }
 
-/// The session state whose change pushes a new history entry instead of replacing the current one. `None` while a
+/// When this key changes, the URL update pushes a history entry instead of replacing the current one. `None` while a
 /// recording loads, so that opening it adds no entry.
 fn history_key(session: &Session) -> Option<(u64, bool)> {
     session
@@ -47,7 +47,7 @@ pub fn autoplay_if_requested(page: Page) {
     });
 }
 
-/// Writes each change of the session to the address, and opens the address after Back or Forward.
+/// Keeps the URL in sync with the session, and loads the session from the URL after Back or Forward.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     let current_key = StoredValue::new(lab.peek(history_key));

@@ -54,7 +54,7 @@ pub fn CompareDialog() -> impl IntoView {
     }
 }
 
-/// Offers to compare with half and with double the value of each configurable timeout that affects the result.
+/// Shows a row for each configurable timeout that affects the result. Its buttons compare with half or double the value.
 #[component]
 fn TimeoutComparisonRows() -> impl IntoView {
     let (page, text) = (use_page(), use_text());

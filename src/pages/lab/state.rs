@@ -69,15 +69,15 @@ pub struct Page {
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
-    /// Whether the URL selected no view, which requests the front page. It is cleared once the lab is shown.
+    /// Whether the URL asks for the front page, which it does by naming no view. It is cleared once the lab is shown.
     pub wants_front: RwSignal<bool>,
     /// Whether to show the front page. Another scenario, a script error or a comparison switches to the lab.
     pub is_front: Memo<bool>,
     /// The name of the scenario.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
-    /// An error or warning about a file, paste or recording, and the script that was open when it occurred. It is shown
-    /// only while that script is open.
+    /// An error or warning about a file, paste or recording. It is stored with the script that was open at the time,
+    /// and is shown only while that script is open.
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,

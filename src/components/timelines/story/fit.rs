@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 
 use crate::browser::observe::use_width;
 
-/// The minimum height in px of the line that replaces a group of folded rows.
+/// The minimum height in px of a summary line. One such line replaces each group of folded rows.
 const FOLD_LINE_HEIGHT: i32 = 17;
 
 /// For each row of the story, whether it is folded: hidden, and counted in a summary line.
@@ -19,8 +19,7 @@ const FOLD_LINE_HEIGHT: i32 = 17;
 pub struct Folding(Memo<Vec<bool>>);
 
 impl Folding {
-    /// Measures the rendered story and folds rows until it fits. Folds nothing unless `compact` is set, and never the
-    /// `opened` row.
+    /// If `compact` is set, measures the rendered story and folds rows until it fits. The `opened` row is never folded.
     pub fn new(
         story: Memo<Arc<Story>>,
         scroller: NodeRef<Div>,
@@ -107,8 +106,8 @@ fn row_heights(scroller: &Element) -> Vec<i32> {
         .collect()
 }
 
-/// The number of rows, taken from the start of `order`, that must be folded to save `excess` px. The last row of
-/// `order` is never counted.
+/// Returns how many rows must be folded to save `excess` px. Rows are folded in `order`, and the last one always stays
+/// visible.
 fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];
     let mut saved = 0;

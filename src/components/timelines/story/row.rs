@@ -97,7 +97,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     }
 }
 
-/// The line that counts the folded or omitted scenes just before a row.
+/// A summary line that says how many scenes are hidden just before the row at `index`.
 #[component]
 fn FoldedRowsLine(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     let text = use_text();

@@ -14,7 +14,7 @@ const MAX_FULLY_RENDERED_ROWS: usize = 200;
 pub const ROW_HEIGHT: usize = 18;
 /// How many rows are rendered beyond each edge of the viewport.
 pub const OVERSCAN_ROWS: usize = 4;
-/// The number of rows that is assumed to fill the viewport until it has been measured.
+/// An estimate of how many rows fill the viewport, used until the first measurement.
 pub const INITIAL_VIEWPORT_ROWS: usize = 46;
 
 impl StepsState {
@@ -40,7 +40,7 @@ impl StepsState {
         }
     }
 
-    /// Measures the rendered rows of a virtualized table, and shifts the rendered range if a spacer is in view.
+    /// Shifts the rendered range if the viewport shows a spacer instead of rows. Also updates `capacity`.
     pub fn fill_viewport(self) -> Option<()> {
         let scroller = self
             .scroller

@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use super::state::Game;
 use crate::i18n::use_text;
 
-/// An action that the challenge lets the reader take, with its script line and its button's label.
+/// A move that the reader may make in a challenge. It holds the script line, the parsed action and the button's label.
 #[derive(Clone, PartialEq)]
 pub struct AllowedMove {
     script: String,

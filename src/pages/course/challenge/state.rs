@@ -20,10 +20,10 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// For each goal, why it is not met, or `None` if it is. While a move plays, an entry takes its final value only
-    /// once the goal's state at the playhead matches it.
+    /// For each goal, why it is not met, or `None` if it is. During playback, an entry changes only when the playhead
+    /// reaches that change.
     pub goals: Memo<Vec<Option<Shortfall>>>,
-    /// Whether playback is still running towards the result of the latest move.
+    /// Whether the latest move or the solution is still playing. It turns false early if the challenge is solved.
     pub is_playing_move: RwSignal<bool>,
     pub errors: RwSignal<Vec<Mismatch>>,
     progress: SavedProgress,

@@ -38,7 +38,7 @@ impl StepAnswer {
         }
     }
 
-    /// Returns a callback that selects the choice whose offset is nearest to the dragged HW marker. `None` without `offsets`.
+    /// The drag callback of the HW marker. It selects the choice with the nearest offset. `None` if `offsets` is empty.
     pub fn hw_guess_callback(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
         (!offsets.is_empty()).then(|| {
             Callback::new(move |Offset(guess)| {

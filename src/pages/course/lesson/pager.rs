@@ -20,7 +20,7 @@ pub fn Pager(
     finished: Signal<bool>,
     /// Whether Next is shown before the step is finished.
     can_skip: bool,
-    /// The part of the step that the reader should see before Next. A button scrolls to it if it is below the screen.
+    /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,
     /// The button that starts the step's playback, if it has one.
     children: Children,

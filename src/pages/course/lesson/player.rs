@@ -1,4 +1,4 @@
-//! Plays the run that the lesson defines for a step, once the reader has answered or pressed the start button.
+//! Plays a lesson step's run. Playback waits for the reader's answer or the start button, if the step has either.
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::Command;
@@ -13,7 +13,7 @@ pub struct StepPlayer {
     pub lab: Lab,
     /// Whether playback is waiting for the reader to answer or to press the button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether playback is not waiting for the reader and has not reached the step's outcome yet.
+    /// Whether playback is on its way to the step's outcome, that is, after `waiting` and before `finished`.
     pub playing_outcome: Signal<bool>,
     /// Whether playback has reached the step's outcome. It stays true if the reader rewinds.
     pub finished: Signal<bool>,

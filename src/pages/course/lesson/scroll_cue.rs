@@ -13,7 +13,7 @@ use crate::i18n::use_text;
 pub enum ScrollCueTarget {
     /// The question, down to its buttons.
     Question,
-    /// The text, the figure and the score of a step that has neither a question nor a start button.
+    /// The step's text, figure and score. This is the target if the step has no question and no start button.
     Content,
 }
 
@@ -21,8 +21,8 @@ impl ScrollCueTarget {
     /// The distance in px that the page must scroll down to show the whole target.
     fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
         Some(match self {
-            // Measure to the bottom of the screen, not to the pager, which no longer overlaps the question once its
-            // buttons are in view.
+            // Measure to the bottom of the screen instead of to the pager. The pager stops covering the question once
+            // the question's buttons are in view.
             ScrollCueTarget::Question => {
                 scroll::lowest_bottom_edge(".question-actions") - scroll::window_height()
             }

@@ -101,8 +101,8 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     }
 }
 
-/// Renders the cluster at the step's outcome into the static page. Without the app, CSS shows it in place of the
-/// figure.
+/// Renders the cluster at the step's outcome, for the static page. If the app cannot run, CSS shows this instead of the
+/// step's figure.
 #[component]
 fn StaticOutcome(figure: StepFigure) -> impl IntoView {
     let lab = Lab::new(figure.clip.read_value().session(true));

@@ -1,4 +1,4 @@
-//! The start button and the closing explanation of a lesson step that plays without asking a question.
+//! The start button and the closing explanation, for lesson steps that have no question.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
