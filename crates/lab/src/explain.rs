@@ -16,7 +16,7 @@ use crate::toggle::Toggle;
 /// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The setting change prevented a problem, such as a loss or an outage. The list holds the results that it made worse.
+    /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of the change.
     Prevented(Harm, Vec<ChangeCost>),
     /// The run's [answer](RunResult::answer) is the same, but the outcome of one record has changed.
     Record(RecordChange),
@@ -47,8 +47,8 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
     Some(Remark::Prevented(harm, costs))
 }
 
-/// Explains a change of `toggle` that left the run's [answer](RunResult::answer) the same. Returns `None` if the toggle
-/// kept its value, a run was cut off, the answers differ, or the runs differ only in why the partition ends unavailable.
+/// Explains why changing `toggle` left the run's [answer](RunResult::answer) the same. Returns `None` if the toggle kept
+/// its value, a run was cut off, or the answer changed. A different cause of the final outage can also give `None`.
 pub fn unchanged_answer_remark(
     toggle: Toggle,
     before: &RunResult,

@@ -42,8 +42,8 @@ impl Export {
     /// Draws the session's current view, or the table of outcomes if `options` has one.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // Fall back from the Messages view to timelines, as a widget does, if a question is unanswered or if the figure
-        // selects only some timelines and not the sequence diagram.
+        // As in a widget, timelines replace the Messages view while a question is unanswered. They also replace it if the
+        // figure asks for specific timelines and not for the sequence diagram.
         let parts = options.figure.parts;
         let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
         session.messages &=
@@ -185,8 +185,8 @@ fn title_and_description(
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }
 
-/// Lists those of the four main settings that the Kafka release has, and then every other setting that differs from its
-/// default.
+/// Lists a scenario's settings for display. The four main settings come first, if its Kafka release has them. Any other
+/// setting is listed only if it differs from its default.
 pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = (Toggle::ALL.into_iter())
         .filter(|toggle| toggle.exists_in(&scenario.settings))
@@ -198,8 +198,8 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, returns only the shared
-/// Kafka release, and only if it is not the newest.
+/// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, the list is empty, except
+/// that it still names an older Kafka release that they all use.
 pub fn shared_settings<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,

@@ -9,7 +9,8 @@ pub use self::entry::TableEntry;
 use crate::link::widget::{PredictionKind, QUESTIONS, TOGGLES};
 use crate::toggle::Toggle;
 
-/// The content of a figure, apart from its run. [`link::widget::read`](crate::link::widget::read) parses it.
+/// The display options of a figure, such as its heading, diagrams and controls.
+/// [`link::widget::read`](crate::link::widget::read) parses them from a widget's attributes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FigureSpec {
     /// The title above the figure. If it is empty, the scenario's name is used.

@@ -25,7 +25,7 @@ pub const LONGEST: usize = 8_000;
 /// A changelog of the model fixes after which a published link can give a different result.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// The built-in scenario that opens when the URL has no lab parameters.
+/// The id of the front page's scenario. It opens when the URL has no lab parameters, and the puzzle is based on it.
 pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles";
 
 /// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends `&v=1`.
@@ -61,8 +61,8 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Builds a lesson's path, relative to the course index, from a link's `lesson` and `step` parameters. The link parser
-/// rejects both, so their values are read from `errors`. Returns `None` if the link has neither.
+/// Returns the path of the lesson that a link's `lesson` and `step` parameters name, relative to the course index.
+/// The link parser rejects both parameters, so their values come from `errors`. `None` if the link has neither.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     errors.iter().find(|error| error.names_a_lesson())?;
     let value = |name| {

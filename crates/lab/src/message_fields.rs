@@ -368,7 +368,7 @@ pub fn batch_offsets(batch: &Batch) -> String {
     }
 }
 
-/// Formats a batch's records, leader epoch and any producer id, epoch and sequence.
+/// Formats a batch: its records and leader epoch, then its producer id, producer epoch and base sequence if it has them.
 pub fn batch_content(batch: &Batch) -> String {
     let stamp = batch.producer.map(|stamp| {
         format!(

@@ -163,7 +163,7 @@ impl Question {
     }
 }
 
-/// Returns the text of a [`Question::about_run`] question whose author wrote none.
+/// Returns the default wording of a prediction question, for use when the author wrote none.
 pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     match asks {
         PredictionKind::Lost => say!(text, QuestionLost),
@@ -173,8 +173,8 @@ pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     }
 }
 
-/// Returns the instant at which playback pauses to ask the question: just after the last script step that is not a send
-/// and precedes every record loss. If there is no such step, the script's last step is used.
+/// Returns the instant at which playback pauses to ask the question: just after the last fault before any record is lost.
+/// Any step other than a send counts as a fault. If there is no such fault, the script's last step is used.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

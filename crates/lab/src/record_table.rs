@@ -23,7 +23,7 @@ pub const COLUMNS: [Key; 7] = [
 pub enum CellTone {
     /// No emphasis. Used for routine facts, such as a record's offset.
     Plain,
-    /// The cell reports that an event, such as a commit, did not happen.
+    /// The cell reports a neutral result, or that an event such as a commit did not happen.
     Muted,
     /// The cell reports a success.
     Good,
@@ -66,7 +66,7 @@ impl RecordCell {
     }
 }
 
-/// Returns a line for each rare outcome of a record that has no table column: reordered, skipped or deleted.
+/// Returns a line for each of these that happened to the record: reordered, skipped or deleted. They have no table column.
 pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
     let all = [
         (record.reordered, Key::CellReordered),

@@ -14,13 +14,13 @@ use words::normalize;
 
 /// The maximum number of scenarios, and of lessons, that a search returns. Recordings have no limit.
 const MAX_RESULTS_PER_KIND: usize = 6;
-/// The minimum score of a result, as fractions of the best score of its kind and of the best score overall. The second
-/// fraction is lower because lessons have more text than scenarios, and so score higher.
+/// A result must reach both fractions: the first of the best score of its kind, the second of the best score overall.
+/// The second is lower so that lessons, which have more text and score higher, do not push out every scenario.
 const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM_WEIGHT: f32 = 0.6;
-/// The relative weight of a query term that is in no title, keyword or list of synonyms. Such a term is rare, but seldom
-/// the topic of the query.
+/// Scales down a query term that is in no title, keyword or synonym list. Such a term is seldom the topic of the query,
+/// but its rarity would otherwise give it a high weight.
 const BODY_ONLY_WEIGHT: f32 = 0.3;
 
 /// Returns the path of a language's index file, relative to the site root.
@@ -70,7 +70,7 @@ pub struct IndexFile {
 pub struct SearchResults<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
-    /// Whether some document contains every term of the query, and no word had to be corrected or dropped.
+    /// Whether the query matched exactly: one document has all its terms, and no word was corrected or dropped.
     pub exact: bool,
 }
 

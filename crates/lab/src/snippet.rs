@@ -29,7 +29,7 @@ use crate::session::{Session, naming};
 pub const COLUMNS: [u32; 2] = [700, 358];
 /// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
 pub const NARROW_PICTURE_WIDTH: u32 = 390;
-/// The extra height in px that a widget needs once its question is answered, in a desktop and in a phone text column.
+/// The extra height in px for the feedback on an answered question, on a desktop and on a phone.
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 
 /// The scenario and its options are too long to encode in a URL.
@@ -44,7 +44,7 @@ pub struct UrlTooLong {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Embed {
     form: EmbedForm,
-    /// The URL of this copy of Highwater, which serves the preview.
+    /// The URL of the Highwater site that the author is using. Unlike the snippet's URLs, it ignores the hosting options.
     local_site: String,
     addresses: Addresses,
     query: String,
@@ -89,7 +89,7 @@ impl Embed {
         }
     }
 
-    /// Makes the snippet's and the picture's URLs use the public address and widget files that `hosting` specifies.
+    /// Applies the author's hosting options to the URLs in the snippet and in the picture.
     pub fn with_hosting(self, hosting: &Hosting) -> Embed {
         let mut addresses = hosting.addresses(&self.local_site);
         addresses.folder.take_if(|_| !self.can_self_host());

@@ -32,8 +32,8 @@ pub(super) fn join_within_limit(title: &str, caption: &str, sentences: Vec<Strin
     alt
 }
 
-/// Returns the alt text's sentences: the offsets in the cluster view, if shown, then each scene's Story text. Empty
-/// during a comparison.
+/// Returns the alt text's sentences: one for the brokers' offsets if the picture shows them, then one for each scene.
+/// Returns none during a comparison.
 pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
     // The title of a comparison already states the outcome of both runs.
     if session.compared().is_some() {
@@ -42,8 +42,8 @@ pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) 
     let result = session.result();
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
-    // Omit the scenes after an unanswered question, which would reveal its solution. If the picture shows only the
-    // cluster view, without the run's outcome, omit the scenes after the playhead instead.
+    // Stop at an unanswered question, because later scenes would reveal its solution. A picture of the cluster view alone
+    // shows a single moment, so stop at the playhead instead.
     let moment =
         (!figure.answer && !figure.has_timelines_or_messages()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));

@@ -81,7 +81,7 @@ pub fn draw(
             )
         }));
     }
-    // While its question is unanswered, a figure with the sequence diagram shows all three timelines in its place.
+    // A figure that asks for the sequence diagram gets all three timelines instead while its question is unanswered.
     let panels = match parts.has(FigurePart::Requests) {
         true => Parts::ALL,
         false => parts,

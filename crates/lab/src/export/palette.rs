@@ -1,10 +1,10 @@
 //! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times smaller than an RGBA
 //! one.
 
-/// A colour gets its own palette entry only if it differs from every existing entry by at least this much in some channel.
+/// The minimum distance between two palette colours, measured in the channel in which they differ most.
 const MIN_COLOUR_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
-/// The number of buckets in which pixels are counted, one for each value of the upper 6 bits of red, green and blue.
+/// The size of the colour histogram. A pixel's bucket is given by the upper 6 bits of its red, green and blue.
 const BUCKET_COUNT: usize = 1 << 18;
 
 type Colour = [u8; 3];

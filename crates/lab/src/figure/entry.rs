@@ -1,4 +1,5 @@
-//! Parses and writes the `rows` and `columns` of a table of outcomes, and the rows that the Share dialog saves.
+//! Parses and writes the `rows` and `columns` attributes of a table of outcomes. Also saves and restores the rows for the
+//! Share dialog.
 
 use highwater_core::scenario::{Expected, names};
 
@@ -16,8 +17,7 @@ pub struct TableEntry {
 }
 
 impl TableEntry {
-    /// Parses one entry. Its optional label ends in a colon and a space, or in the full-width colon of Chinese
-    /// keyboards.
+    /// Parses one entry. The optional label ends with `: `, or with the full-width colon `：` that Chinese keyboards type.
     pub fn parse(written: &str) -> TableEntry {
         let after_plain = written.rfind(": ").map_or(0, |at| at + 1);
         // Search only before `script=`, because a script's title may also contain a full-width colon.
@@ -49,8 +49,7 @@ impl TableEntry {
         Vec::from_iter(entries.iter().map(write)).join(" | ")
     }
 
-    /// Creates an entry with the scenario and settings of a session's run A, so that it gives the same run in any
-    /// figure.
+    /// Creates an entry for a session's run A. The entry includes the scenario, so it gives the same run in any figure.
     pub fn of_session(session: &Session) -> TableEntry {
         let mut view = link::read(&session.link(None)).view;
         // A table cannot load a recording, so use the recording's script instead.
@@ -81,7 +80,7 @@ impl TableEntry {
         Ok(TableEntry { run, ..self })
     }
 
-    /// The query of a link with the parameters of a [resolved](TableEntry::resolved) entry.
+    /// Converts a [resolved](TableEntry::resolved) entry to the query of a lab link.
     pub(crate) fn query(&self) -> String {
         format!("?{}&v=1", self.run.replace(' ', "&"))
     }
@@ -98,8 +97,8 @@ impl TableEntry {
         format!("{}\n{}", base.run, TableEntry::write_all(rows))
     }
 
-    /// Parses rows from [`TableEntry::save`] for a figure whose own run is `base`. If they were saved with another base,
-    /// a row that names no scenario inherits the old base's parameters, so its result does not change.
+    /// Parses the output of [`TableEntry::save`]. `base` is the figure's current run. If it has changed since the save, rows
+    /// that relied on the old run get a copy of its parameters, so that their results stay the same.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);

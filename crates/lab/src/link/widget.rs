@@ -32,11 +32,11 @@ const LOADS: &[&str] = &["near", "touch"];
 pub const LONGEST: usize = 600;
 /// The minimum and maximum of the widget's `height` attribute, in px.
 pub const HEIGHT_LIMITS: (u32, u32) = (80, 4_000);
-/// A widget narrower than this, in px, uses its phone layout. `embed.js` and `widget.css` repeat the number.
+/// The width in px below which a widget and its placeholder use the phone layout. `embed.js` and `widget.css` repeat it.
 pub const NARROW_BREAKPOINT: u32 = 660;
 
-/// The height of a widget with one diagram, in px. `embed.js` repeats it, [`QUESTION_HEIGHT`] and
-/// [`SECOND_DIAGRAM_HEIGHT`] to reserve space on the page.
+/// The default height of a widget with one diagram, in px. `embed.js` has a copy of this and the next two constants, so
+/// that it can reserve space on the page.
 const BASE_HEIGHT: u32 = 640;
 /// The extra height of a widget that asks the reader a question, in px.
 const QUESTION_HEIGHT: u32 = 160;
@@ -76,10 +76,10 @@ pub enum Height {
     Auto,
     /// A fixed height in px.
     Fixed(u32),
-    /// The widget's heights in px in a wide and in a narrow page column, until the reader presses "Show all".
+    /// Two heights in px, for a wide and for a narrow page column. They apply until the reader presses "Show all".
     Fitted([u32; 2]),
-    /// The widget is as tall as its content, so a page cannot reserve its space. The Share dialog uses this to measure
-    /// a figure.
+    /// The widget is as tall as its content, so a page cannot reserve its space. Used, for example, to measure a figure in
+    /// the Share dialog.
     Content,
 }
 
@@ -286,7 +286,8 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     }
 }
 
-/// Parses the list of figure parts in the attribute `name`. Records an error for each part that is not in `views`.
+/// Parses `list`, the value of the attribute `name`, as figure parts. Records an error for each word that is not a part
+/// of one of `views`.
 fn parse_parts(
     options: &mut WidgetOptions,
     name: &str,

@@ -34,8 +34,8 @@ pub fn file(trace: &Trace) -> String {
     serde_json::to_string(&from_trace(trace)).expect("strings and numbers always serialize")
 }
 
-/// Builds the index of the recordings. If several share a title and Kafka version, their ELR setting is appended to the
-/// title.
+/// Builds the index of the recordings. Recordings with the same title and Kafka version get "(ELR on)" or "(ELR off)"
+/// appended to the title.
 pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
     let entry = |trace: &Trace| {
         let same_title = traces

@@ -48,8 +48,8 @@ impl TraceScript {
         best
     }
 
-    /// Makes broker sessions that would expire together expire in `order`, by delaying each later broker's heartbeats
-    /// by a further 1 ms.
+    /// Breaks the tie between broker sessions that would expire in the same millisecond. Each broker in `order` gets 1 ms
+    /// more latency to the controller than the one before it, so its session expires later.
     fn order_session_expiries(&mut self, order: &[BrokerId]) {
         let latency = self.scenario.settings.link_latency;
         let delays = order.iter().zip(0..).skip(1).map(|(broker, place)| Step {

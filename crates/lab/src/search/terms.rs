@@ -19,11 +19,11 @@ pub struct Term {
 #[derive(Debug)]
 pub struct ParsedQuery {
     pub terms: Vec<Term>,
-    /// Whether no word of the query was misspelled or unknown.
+    /// False if a word of the query was misspelled or unknown.
     pub is_exact: bool,
 }
 
-/// The normalized words of the index, against which a query is split, completed and corrected.
+/// The words that the index knows. They are used to split a query into terms, and to complete or correct its words.
 #[derive(Debug)]
 pub struct Vocabulary {
     /// The normalized text of all documents, concatenated.
@@ -68,8 +68,8 @@ impl Vocabulary {
                 WritingSystem::Letters | WritingSystem::Digits => {
                     self.known_phrase_length(&words[at..chunk.end])
                 }
-                // Syllables after the first word in a Korean chunk are particles or endings, unless they are a known
-                // synonym.
+                // In Korean, the syllables that follow a chunk's first word are particles or endings. Skip them unless they
+                // are in a synonym list.
                 WritingSystem::Hangul if !is_first => 0,
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
                 // Most Chinese words have two characters. Do not pair this character with the next if the next starts a
@@ -125,7 +125,7 @@ impl Vocabulary {
         longest_prefix_word_count(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
-    /// Counts the leading words that also occur as a phrase in some document, as in "KIP-101" or "min.insync.replicas".
+    /// Returns how many of the first `words` occur together in some document. This keeps "min.insync.replicas" one term.
     fn known_phrase_length(&self, words: &[(WritingSystem, String)]) -> usize {
         let is_latin = |(system, _): &&(WritingSystem, String)| {
             matches!(system, WritingSystem::Letters | WritingSystem::Digits)
@@ -163,7 +163,7 @@ impl Vocabulary {
     }
 }
 
-/// The number of words in the longest of `phrases` that `text` starts with.
+/// Finds the longest of `phrases` that is a prefix of `text`, and returns its number of words, or 0 if there is none.
 fn longest_prefix_word_count<'a>(text: &str, phrases: impl Iterator<Item = &'a String>) -> usize {
     let prefixes = phrases.filter(|phrase| text.starts_with(phrase.as_str()));
     let lengths = prefixes.map(|phrase| phrase.split_whitespace().count());

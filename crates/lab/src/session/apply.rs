@@ -242,8 +242,8 @@ impl Session {
         }
     }
 
-    /// Replaces run A with the run of `script`, and reruns B. The playhead stays in place unless it is past the new end,
-    /// or the Story view is shown and the user has not placed it.
+    /// Replaces run A with the run of `script`, and reruns B. The playhead stays in place if it is still within the run.
+    /// In the Story view, it moves to its default unless the user has placed it.
     pub(super) fn run_script(&mut self, script: Script) {
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());

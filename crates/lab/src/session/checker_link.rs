@@ -4,7 +4,7 @@ use highwater_core::scenario::Script;
 
 use crate::link::query::encode;
 
-/// Name prefixes of the settings that only affect how a script is simulated. Links to the What if page omit them, because
+/// Links to the What if page omit the settings with these name prefixes. They only affect how one script is simulated, and
 /// that page runs its own scripts.
 const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "isr",

@@ -100,7 +100,7 @@ pub enum Command {
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes playback stop at each [hop](super::hops) (`true`) or at each scene. Sent when the user expands or collapses
+    /// Makes playback move by [hop](super::hops) (`true`) or by scene. Sent, for example, when the user expands or collapses
     /// a scene of the Story view.
     ShowHops(bool),
 

@@ -29,7 +29,8 @@ pub fn explain_row(
                 .event(*id)
                 .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
         };
-        // If the timeline shows only script steps at time `at`, also explain the other significant events at that time.
+        // If the timeline marks nothing but script steps at `at`, add the run's other significant events of that
+        // millisecond.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
                 instant.at == at && session.until().is_none_or(|until| *instant <= until)

@@ -76,8 +76,8 @@ impl Session {
         self.remark = prevented.or_else(|| unchanged_answer_remark(toggle?, &before, &self.result));
     }
 
-    /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`. Does nothing
-    /// unless playback [moves by scene](Session::plays_scenes), is paused, and the user has placed the playhead.
+    /// Keeps the playhead in the equivalent scene after a rerun. `playhead` is its position in the old run, `before`.
+    /// Applies only if the user has placed it, and playback is paused and [moves by scene](Session::plays_scenes).
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
         if self.player.playing || !self.player.positioned || !self.plays_scenes() {
             return;

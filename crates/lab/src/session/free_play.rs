@@ -49,8 +49,8 @@ impl Session {
         self.play_new_step(text, |script| script.statements()[index].steps.start);
     }
 
-    /// Runs the script `text` and plays it from the added step, whose index `new_step` returns. If `text` is invalid,
-    /// records the error and keeps the current script.
+    /// Runs the script `text` and plays it from the added step. `new_step` finds that step's index in the parsed script.
+    /// If `text` is invalid, records the error and keeps the current script.
     fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
         if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);

@@ -30,7 +30,7 @@ const MAX_EDITS: usize = 500;
 pub struct History {
     past: Vec<UndoPoint>,
     future: Vec<UndoPoint>,
-    /// Whether the last edit was a keystroke that further typing may extend.
+    /// Whether the user is still typing, so that the next keystroke joins the last edit instead of adding an undo point.
     pub(super) is_typing: bool,
     revision: u64,
 }

@@ -120,8 +120,8 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     run.after(last.unwrap_or(event).id)
 }
 
-/// Returns a hop at the send time of the message that caused `event`, so that the user sees the message travel. `None`
-/// unless that message is drawn and was sent in an earlier millisecond.
+/// If a message caused `event`, returns a hop at the time it was sent, so that the user sees it travel. Returns `None` if
+/// the message is not drawn, or was sent in the same millisecond as `event`.
 fn departure_hop(run: &Run, event: &Event) -> Option<Hop> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {

@@ -79,8 +79,8 @@ impl Session {
         link::write(&view)
     }
 
-    /// Returns a copy of this session with the view, comparison, playhead and selection of a link. The link's scenario
-    /// and run A's settings are ignored.
+    /// Returns a copy of this session that takes its view, comparison, playhead and selection from `link`. The link's
+    /// scenario and its settings for run A are ignored.
     pub fn with_link_view(&self, link: &str) -> Session {
         let mut session = self.clone();
         session.opened = None;

@@ -52,8 +52,8 @@ impl Matrix {
             .as_ref()
     }
 
-    /// Discards the computed cells if `script` has changed in anything but the four main settings, or if the possible
-    /// combinations of those settings have changed.
+    /// Discards the computed cells if they do not apply to `script`. They still apply if only the four main settings have
+    /// changed and the matrix has the same combinations.
     pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
         if now.all != self.all

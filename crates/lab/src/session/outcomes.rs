@@ -1,4 +1,4 @@
-//! The runs of a table of outcomes, which a widget's `rows` and `columns` attributes list.
+//! Simulates the runs of a table of outcomes. A widget's `rows` and `columns` attributes define them.
 
 mod table;
 #[cfg(test)]
@@ -28,7 +28,7 @@ pub struct Outcomes {
     columns: Vec<TableVariant>,
 }
 
-/// A row or a column of the table, which changes the widget's scenario or settings.
+/// A row or a column of the table. Each is a variation of the widget's run, with other settings or another scenario.
 #[derive(Clone, Debug)]
 struct TableVariant {
     /// The name of the row or column in error messages, such as `rows[2]`.
@@ -92,8 +92,8 @@ impl Outcomes {
     }
 }
 
-/// Validates and runs one row that the author typed. Returns the row's entry, with any pasted link converted to
-/// parameters, and the row's label. `place` names the row in an error.
+/// Validates and runs one row that the author typed, and returns its entry and label. A pasted link in the row is converted
+/// to parameters. `place` names the row in an error.
 pub fn validate_table_row(
     text: &Text,
     base: &Session,

@@ -9,11 +9,11 @@ use highwater_core::sim::Run;
 
 /// The real time in ms for which playback pauses at a [turning point](is_turning_point).
 const TURNING_POINT_PAUSE_MS: f64 = 900.0;
-/// The minimum real time in ms that playback spends on a session or replica lag timeout, whatever its simulated length.
+/// The minimum real time in ms that playback takes to show the wait for a broker session or replica lag timeout.
 const TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
-/// The failures, elections, ISR shrinks, truncations and timeouts of a run, which playback shows slowly even when it
-/// speeds up the rest.
+/// The parts of a run that playback shows slowly, even when it speeds up the rest. They are the
+/// [turning points](is_turning_point) and the waits for timeouts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pace {
     turning_points: Vec<Millis>,
@@ -65,8 +65,8 @@ pub(super) fn is_turning_point(event: &Event) -> bool {
     }
 }
 
-/// If `event` results from an expired broker session or replica lag timeout, returns the period since the broker's last
-/// heartbeat or catch-up.
+/// If a broker session or replica lag timeout caused `event`, returns the period in which that timer ran. It starts at the
+/// broker's last heartbeat, or when the replica was last caught up.
 fn expired_timeout_period(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;

@@ -15,7 +15,7 @@ use super::state::Session;
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
 const PAUSE_BEFORE_GAP_MS: f64 = 1_000.0;
-/// The maximum real time in ms that all [hops](super::hops) of one scene take, when playback moves by scene.
+/// When playback moves by scene, the [hops](super::hops) of one scene share at most this much real time, in ms.
 const MAX_SCENE_MS: f64 = 1_700.0;
 /// The maximum real time in ms that one [hop](super::hops) takes, when playback moves by scene.
 const MAX_SCENE_HOP_MS: f64 = 400.0;
@@ -38,7 +38,7 @@ pub enum Caption {
     },
 }
 
-/// The state of playback, which decides how the run's answer is displayed.
+/// Whether playback has reached the run's outcome. Views use it, for example, to hide or label the run's answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// Playback is running and has not reached the end, so the answer is not revealed yet.
@@ -79,12 +79,12 @@ impl Session {
         }
     }
 
-    /// Whether the user or a link has placed the playhead.
+    /// Whether the playhead was placed by the user, a link or playback, instead of being left at its default.
     pub fn is_playhead_placed(&self) -> bool {
         self.player.positioned
     }
 
-    /// The animation's progress from the playhead to the next frame. `None` after the user moves the playhead.
+    /// The animation's progress from the playhead to the next frame. `None` unless playback is running or paused.
     pub fn motion(&self) -> Option<Motion> {
         Some(Motion {
             fraction: self.player.progress?,
@@ -119,7 +119,8 @@ impl Session {
         earlier.fold(self.begin(), Instant::max)
     }
 
-    /// Returns the last scene end at or before the playhead and the first one after it, over both runs.
+    /// Returns the scene ends on either side of the playhead: the last at or before it, and the first after it. The scenes
+    /// of both runs count.
     pub(super) fn scene_ends(&self) -> (Option<Instant>, Option<Instant>) {
         let ends = || self.runs().map(|run| run.scenes.ends_around(self.playhead));
         (
@@ -128,7 +129,7 @@ impl Session {
         )
     }
 
-    /// The next instant that playback shows, called a frame: the next hop or scene end, or the end of playback.
+    /// Returns the next frame, which is the next instant that playback shows: a hop, a scene's end or the end of playback.
     fn next_frame(&self) -> Instant {
         self.next_hop()
             .min(self.next_button_target())
@@ -257,7 +258,7 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. One call never passes [`Session::next_button_target`], unless
+    /// Advances playback by `elapsed` ms of real time. One call goes no further than the Next button would, unless
     /// [`Session::speed_up_to_fit`] has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {

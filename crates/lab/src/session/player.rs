@@ -26,7 +26,7 @@ pub(super) struct Player {
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
     pub stop_at: Option<Instant>,
-    /// The fraction of the way from the playhead to the next instant that playback shows, from 0 to 1. Pausing keeps it;
+    /// How far the animation has moved from the playhead towards the next frame, from 0 to 1. Pausing keeps the value, and
     /// seeking clears it.
     pub progress: Option<f64>,
 }

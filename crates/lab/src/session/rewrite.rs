@@ -35,8 +35,8 @@ pub fn with_settings(text: &str, settings: &Settings) -> String {
     });
     let text = format!("{header}{body}");
     if let Some(script) = placed {
-        // Keep the step lines of a script with zones or voters as written, so that the parser expands them under the new
-        // settings.
+        // The script uses zones or voters. Keep its step lines as written, so that the parser expands them again under the
+        // new settings.
         return match script.get(names::VOTERS) {
             Some(voters) if voters != "none" => lines::with_setting(&text, names::VOTERS, &voters),
             _ => text,

@@ -113,8 +113,8 @@ impl RunResult {
         self.event(self.moments.at(instant)?.1)
     }
 
-    /// The instant just after the last significant event before the script's `check` step. `None` unless the script has
-    /// exactly one `check` step.
+    /// The instant that the script's `check` step marks, which is just after the last significant event before that step.
+    /// `None` unless the script has exactly one `check` step.
     pub fn marked_instant(&self) -> Option<Instant> {
         let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
         let mut checks = steps.filter(|(step, _)| step.action == Action::Check);

@@ -71,7 +71,7 @@ impl Embed {
         }
     }
 
-    /// Returns the instructions on where to paste the snippet and, if it has a picture, where to upload that.
+    /// Returns instructions that tell the author where to paste the snippet, and where to upload its picture if it has one.
     pub fn instructions(&self, text: &Text) -> String {
         let (platform, file) = (self.form.platform, self.picture_file_name());
         let note = if self.is_netlify_embed() {
@@ -139,8 +139,8 @@ impl Embed {
         widget::read(&self.widget_url(attributes)).collapsed_heights()
     }
 
-    /// A CSS length that equals the wide or the narrow reserved height, depending on the width of the nearest
-    /// container.
+    /// Returns the reserved height as a CSS length. It switches between the wide and the narrow height according to the
+    /// container's width.
     pub(super) fn css_height(&self) -> String {
         match self.reserved_heights() {
             [wide, narrow] if wide == narrow => format!("{wide}px"),

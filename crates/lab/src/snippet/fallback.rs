@@ -17,7 +17,7 @@ pub fn gallery_picture_path(id: &str, locale: Locale, narrow: bool) -> String {
 }
 
 impl Embed {
-    /// Uses the hosted pictures of the gallery's figure `id` as the fallback.
+    /// Uses the gallery's pictures of the figure `id` as the fallback, so that the author need not upload one.
     pub fn with_gallery_picture(self, id: &str) -> Embed {
         let gallery_id = Some(id.to_owned());
         Embed { gallery_id, ..self }
@@ -34,8 +34,8 @@ impl Embed {
         self
     }
 
-    /// Returns the figure as lines of text: its table of outcomes, its prediction question or the run's outcome, or else
-    /// a description of its diagram.
+    /// Summarizes the figure as lines of text. Uses the first of these that the figure has: a table of outcomes, a
+    /// prediction question, the run's answer, or a diagram.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.run_widget(session);
         if let Some(outcomes) = outcomes {
@@ -69,8 +69,8 @@ impl Embed {
     /// reserves the widget's height.
     pub(super) fn fallback_html(&self) -> String {
         let (platform, height, link) = (self.form.platform, self.css_height(), self.run_url());
-        // Make content taller than the reserved height scroll. Otherwise the element would shrink when the widget
-        // loads.
+        // Let content scroll if it exceeds the reserved height. Otherwise it would stretch the element, which would then
+        // shrink when the widget loads.
         let reserve = [
             ("display", "block"),
             ("min-height", height.as_str()),
@@ -130,8 +130,8 @@ impl Embed {
         ))
     }
 
-    /// Returns the escaped URL that opens the run: in the lab, or in the author's own widget files if no public lab is
-    /// known.
+    /// Returns the escaped URL that opens the run in the lab. If the lab has no public address and the author hosts the
+    /// widget files, the URL opens their `embed.html` instead.
     fn run_url(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {

@@ -29,7 +29,7 @@ pub struct EmbedForm {
     /// The lesson step that the Share dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
     pub platform: Platform,
-    /// The figure's content. A table's rows and columns are kept while another kind of figure is chosen.
+    /// The figure's display options. A table's rows and columns are kept even if the author switches to another kind.
     pub figure: FigureSpec,
     /// The figure's timeline view: Story, Steps or Charts.
     pub style: Style,
@@ -63,8 +63,8 @@ impl EmbedForm {
         }
     }
 
-    /// Creates the form and the session of an existing figure, such as the gallery's, from the query of its
-    /// `embed.html`.
+    /// Rebuilds the session and the form of an existing figure, such as one in the gallery. `query` is the query of the
+    /// figure's `embed.html` URL.
     pub fn of_widget(query: &str, locale: Locale) -> (Session, EmbedForm) {
         let options = link::widget::read(query);
         let session = Session::from_link(&options.link);
@@ -98,8 +98,8 @@ impl EmbedForm {
         of_lesson.flatten().chain(FigureKind::RUN_KINDS).collect()
     }
 
-    /// Switches to a kind of figure and resets the options to its defaults: one diagram, and at most the toggles that
-    /// change the run's outcome.
+    /// Switches to a kind of figure and resets the options to that kind's defaults. If the kind offers toggles, only those
+    /// that change the run's outcome are selected.
     pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
@@ -176,7 +176,7 @@ impl EmbedForm {
         self.platform = platform;
     }
 
-    /// Copies the figure's playhead and choice of view into `view`, from which its link is written.
+    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's link.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.style == Style::Steps

@@ -1,4 +1,4 @@
-//! The URLs from which a published figure loads its files, and the validation of those that the author types.
+//! Resolves the URLs from which a published figure loads its files, and validates the URLs that the author types.
 
 use highwater_i18n::{Text, say};
 
@@ -69,8 +69,8 @@ impl Hosting {
         }
     }
 
-    /// The URL at which readers can open the lab: `site`, the URL of this copy of Highwater, or the typed address if
-    /// `site` is a loopback address. `None` if that address is needed but empty.
+    /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this copy of Highwater. If
+    /// `site` is a loopback address, it is the address that the author typed, or `None` if they typed none.
     pub fn public_site(&self, site: &str) -> Result<Option<String>, AddressError> {
         match self.address.trim() {
             _ if !is_loopback(site) => Ok(Some(site.to_owned())),

@@ -12,8 +12,8 @@ use crate::link::Playhead;
 use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
-/// The maximum size of a run, in events, that is rerun to find the toggles that change its outcome. Rerunning a larger
-/// one would stall the Share dialog, so all its toggles are offered.
+/// The Share dialog reruns a script to find the toggles that change its outcome. Above this number of events, that would
+/// stall the dialog, so every toggle is assumed to matter.
 const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
@@ -80,8 +80,8 @@ impl FigureKind {
     }
 }
 
-/// Finds the toggles that alone change the run's outcome, each with the most serious result that it changes: data,
-/// copies, writes or reads. For a run above [`MAX_EVENTS_TO_RERUN`], returns every toggle with [`Part::Data`].
+/// Finds the toggles that change the run's outcome on their own. Each is paired with the most serious result it affects.
+/// If the run has more than [`MAX_EVENTS_TO_RERUN`] events, every toggle is paired with [`Part::Data`].
 pub(super) fn relevant_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
     let changed_part = |toggle: Toggle| {

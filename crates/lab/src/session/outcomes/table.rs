@@ -67,10 +67,10 @@ impl Outcomes {
         }
     }
 
-    /// Builds a grid with a cell for each run. If the ISR depends only on the column, or only on the row, it goes in
-    /// those headings instead of the cells.
+    /// Builds a grid with a cell for each run. If the runs of every column have the same ISR, it is shown in the column
+    /// headings instead of the cells. Failing that, the same is tried for rows.
     fn grid_table(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
-        // Start every cell with the same result: the first of data, writes, reads and copies in which the runs differ.
+        // Lead every cell with a result in which the runs differ. Prefer data, then writes, reads and copies.
         let first = self.runs[0].result.answer();
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
         parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
