@@ -100,7 +100,7 @@ pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
     since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
-/// The offset below which a broker's records are committed: some broker has the same records below its HW.
+/// The end of the committed records in a broker's log. A record counts as committed if any broker has it below its HW.
 pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
     let ends =
         (cluster.brokers.iter()).map(|other| other.hw().min(common_prefix_end(broker, other)));
@@ -123,7 +123,7 @@ pub enum LegendSample {
     Fill(Fill),
     /// The bar of a follower's HW lag.
     LagBar,
-    /// The highlighted number of a Story scene that is a cause of the run's result.
+    /// The highlighted scene number with which the Story view marks a cause of the run's result.
     Cause,
     /// The entry has no symbol, because it explains an abbreviation or a notation.
     Notation,
@@ -140,7 +140,7 @@ pub struct LegendEntry {
 }
 
 impl LegendEntry {
-    /// Builds an entry without a glossary term for each `(is_drawn, sample, meaning)` that is drawn.
+    /// Builds an entry for each `(is_drawn, sample, meaning)` whose `is_drawn` is true. The entries have no glossary term.
     pub(crate) fn for_drawn_samples(
         text: &Text,
         candidates: &[(bool, LegendSample, Key)],

@@ -12,7 +12,7 @@ pub struct OutcomeTable {
     pub columns: Vec<(OutcomeHeading, u32)>,
     /// Each row's heading and cells.
     pub rows: Vec<(OutcomeHeading, Vec<OutcomeCell>)>,
-    /// A sentence that states the results that all runs share, shown below the table. May be empty.
+    /// A sentence below the table with the results that are the same in all runs. May be empty.
     pub common: String,
 }
 

@@ -26,9 +26,9 @@ pub enum PartView {
 }
 
 impl PartView {
-    /// The views whose figure parts a widget's `show` attribute lists.
+    /// A widget's `show` attribute can list the parts of these views.
     pub const IN_SHOW_ATTRIBUTE: &[Self] = &[Self::Timelines, Self::Diagrams];
-    /// The views whose figure parts a widget's `hide` attribute lists.
+    /// A widget's `hide` attribute can list the parts of these views.
     pub const IN_HIDE_ATTRIBUTE: &[Self] = &[
         Self::Nodes,
         Self::Cluster,
@@ -36,7 +36,7 @@ impl PartView {
         Self::Table,
         Self::Heading,
     ];
-    /// The views that contain the figure parts of the cluster view: its nodes and its details.
+    /// The two groups of parts that make up the cluster view: its nodes and its details.
     pub const IN_CLUSTER_VIEW: &[Self] = &[Self::Nodes, Self::Cluster];
 }
 
@@ -63,13 +63,13 @@ figure_parts! {
     Requests: Diagrams, "messages", Key::TabMessages;
     Producer: Nodes, "producer", Key::ClusterProducer;
     Consumer: Nodes, "consumer", Key::ClusterConsumer;
-    /// The controller's box. Hiding it also hides the brokers' "fenced" and "ELR" labels.
+    /// The controller's box. Hiding it also hides related labels, such as "fenced", "ELR" and the quorum voters.
     Controller: Nodes, "controller", Key::ClusterController;
     Followers: Cluster, "followers", Key::PartFollowers;
     /// Connections, messages in flight and waiting fetches.
     Messages: Cluster, "messages", Key::PartMessages;
     Leo: Cluster, "leo", Key::PartLeo;
-    /// Each log's HW line. Hiding it also hides the last stable offset (LSO).
+    /// Each log's HW line. Hiding it also hides the LSO, the HW in messages, and which records are committed.
     Hw: Cluster, "hw", Key::PartHw;
     Isr: Cluster, "isr", Key::PartIsr;
     Epochs: Cluster, "epochs", Key::PartEpochs;
@@ -194,8 +194,8 @@ impl Parts {
         self
     }
 
-    /// With at most three replicas, arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. With more, whose
-    /// followers would not fit side by side on a phone, arranges it in rows.
+    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. With more than three replicas it uses rows
+    /// instead, because the followers would not fit side by side on a phone.
     pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
         let crowded_out = HIDDEN_IN_TREE.into_iter().filter(|_| tree);

@@ -12,7 +12,7 @@ use crate::steps::labels::duration;
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
 const MAX_TRIGGER_AGE: Millis = Millis(100);
 
-/// Describes the timer that led to `event` and so ended the idle period that began at `from`. Returns `None` if no
+/// Describes the timer that ended an idle period. The period began at `from` and ended with `event`. Returns `None` if no
 /// known timer is among the event's recent triggers.
 pub fn describe_ending_timer(
     text: &Text,
@@ -46,8 +46,8 @@ pub fn describe_ending_timer(
         })
 }
 
-/// If `last` answers a fetch whose maximum wait expired, describes how many of that node's fetches have expired since
-/// `from`. Returns `None` for any other event, or if only one has.
+/// Describes how often a node's fetches reached their maximum wait between `from` and `last`. Returns `None` unless
+/// `last` answers such a fetch and there were at least two.
 fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {

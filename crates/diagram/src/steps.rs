@@ -111,7 +111,7 @@ pub struct Label {
 /// The style of a label's emphasized part: either styled text, or text in a rounded box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Tone {
-    /// Bold text, for names of records and for script steps.
+    /// Bold text in the normal colour, such as a record's name or a script step.
     #[default]
     Plain,
     /// Grey text, for HW lag.
@@ -120,7 +120,7 @@ pub enum Tone {
     Wait,
     /// Amber text on its own line, for the name of a Kafka error.
     Error,
-    /// Red text, for records that were readable and then lost, and for an outage that never ends.
+    /// Red text, for harm that lasts: readable records that are then lost, or an outage that never ends.
     Severe,
     /// An outlined box, for records in a log.
     Record,
@@ -169,7 +169,7 @@ pub enum Line {
     Wait,
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
-    /// An amber line through the Story scenes that a write or read outage overlaps.
+    /// An amber line in the Story view, which marks the scenes during a write or read outage.
     Stopped,
 }
 

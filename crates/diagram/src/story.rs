@@ -103,11 +103,11 @@ pub struct SceneHeading {
     pub isr: String,
     /// The abbreviations that the heading uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
-    /// How the scene contributes to the run's result: as context, as a cause or as the loss itself.
+    /// The scene's part in the run's result, such as a cause or the loss itself.
     pub role: Role,
     /// Whether the scene is highlighted as a cause of the run's result.
     pub is_cause: bool,
-    /// Whether records are lost in this scene, or a broker drops records here and the scene is a cause of the run's loss.
+    /// Whether the scene shows data loss: either the loss itself, or a cause of it in which a broker drops records.
     pub shows_data_loss: bool,
 }
 
@@ -136,12 +136,13 @@ pub struct ReplicaCell {
     pub role: String,
     /// The broker's LEO and HW as text. Empty if it is down or the story shows no offsets.
     pub offsets: String,
-    /// The longest period that began in this scene in which the follower's HW was behind the leader's. `None` if there
-    /// is none or lag bars are hidden.
+    /// A bar that shows how long the follower's HW lagged behind the leader's. `None` if no lag began in this scene or lag
+    /// bars are hidden.
     pub lag: Option<HwLagBar>,
 }
 
-/// A bar for the longest period that began in a scene in which a follower's HW was behind the leader's.
+/// A bar that shows how long a follower's HW lagged behind the leader's. If several lags began in the scene, it shows the
+/// longest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HwLagBar {
     /// The label below the bar, such as "HW 5 ms late".

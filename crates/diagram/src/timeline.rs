@@ -308,8 +308,8 @@ impl Timeline {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
-    /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few round trips). Time
-    /// after the timeline's end does not count.
+    /// Whether `hold` lasts at most 10 ms (a few round trips). A hold is a period in which a write waits for one reason.
+    /// Time after the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)

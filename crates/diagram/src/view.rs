@@ -67,7 +67,7 @@ pub(crate) fn all_brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> 
     all.filter(|broker| seen.insert(*broker)).collect()
 }
 
-/// The choice of timelines, time range and expanded idle periods for Steps and Charts.
+/// The display options of the Steps and Charts views.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TimelineOptions {
     /// The figure parts that select which timelines (acks, HW lag, visibility) to show.

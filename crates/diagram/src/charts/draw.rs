@@ -26,7 +26,7 @@ const TITLE_FONT: Font = Font {
 const PLOT_SIZES: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS_HEIGHT: i32 = 90;
-/// The most sends for which a compact chart shows labelled bars instead of a plot.
+/// In compact mode, a chart with at most this many sends shows labelled bars instead of a plot.
 const MAX_COMPACT_SENDS_AS_ROWS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
@@ -233,8 +233,8 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Records the plot's vertical range and shades the incidents of [`WARNING_CLASS`]. They share one SVG path, so
-    /// that overlaps are not darker.
+    /// Records the plot's vertical range, and shades the time of each incident that has [`WARNING_CLASS`].
+    /// All shading is one SVG path, so that overlaps are not darker.
     fn begin_plot(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
         let waits = incidents
             .iter()

@@ -14,7 +14,7 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class of an incident that delays or fails writes or reads, and of a send without a measured latency.
+/// The CSS class for warnings: an incident that disrupts writes or reads, or a send that has no latency to show.
 pub const WARNING_CLASS: &str = "chart-warning";
 
 /// A label and the time intervals that its bar covers, in order. A bar shows an incident (such as a crash), a send or a

@@ -10,8 +10,8 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
-/// Returns a labelled bar for each send, as long as its `latency`. `class` colours a send that has a latency and whose
-/// records were not lost.
+/// Returns a labelled bar for each send, whose length is the send's `latency`. Bars get the CSS class `class`,
+/// unless the send was lost or has no latency.
 pub fn send_rows(
     sends: &[&SendLatency],
     latency: fn(&SendLatency) -> Result<Millis, Missing>,

@@ -13,7 +13,7 @@ use crate::view::Panel;
 const BROKER_COLOUR_COUNT: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
-/// The most sends for which a chart shows labelled bars instead of a plot.
+/// A chart with at most this many sends shows labelled bars instead of a plot. Compact mode has a lower limit.
 pub const MAX_SENDS_AS_ROWS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -26,7 +26,7 @@ const MARK_LINE_HEIGHT: i32 = 14;
 const GUTTER_WIDTH: i32 = 72;
 /// The maximum width of a log cell, including its margins.
 const MAX_CELL_PITCH: i32 = 58;
-/// The space in px between a zone's box and the boxes of its brokers.
+/// The gap in px below each node's box, and between a zone's border and its brokers' boxes.
 const ZONE_INSET: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
 const CONNECTION_Y_OFFSET: i32 = 18;

@@ -24,17 +24,17 @@ pub use status::{role_labels, status_labels, topic_labels, zone_voter_labels};
 pub enum Tone {
     /// Plain text, for secondary information.
     Quiet,
-    /// The main text colour, for the leader and for messages that carry records.
+    /// The main text colour, for emphasis, such as the leader or a message that carries records.
     Strong,
-    /// Blue, for in-sync replicas and committed records.
+    /// Blue, for normal information, such as the ISR, the HW or a setting.
     Info,
     /// Green, for acknowledged writes.
     Good,
-    /// Grey, for a node that is down or impaired.
+    /// Grey, for a fault inside the cluster, such as a broker that is down, and for a timeout's countdown.
     Offline,
     /// Amber, for a delay, failure or risk that affects the producer or the consumer.
     Warning,
-    /// Red, for a loss.
+    /// Red, for a lost write. Also marks a message that reports a failure, which the views draw in amber or grey.
     Bad,
 }
 

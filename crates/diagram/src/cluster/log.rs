@@ -15,7 +15,7 @@ use crate::marks::{RecordMark, committed_end, is_in_open_transaction};
 
 /// Logs with up to this many offsets get one column for each offset.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
-/// The most log columns that leader epoch boundaries may create. Beyond this limit, the oldest epochs share a column.
+/// Each leader epoch starts a new log column, up to this many columns in total. The oldest epochs then share a column.
 const MAX_EPOCH_COLUMNS: u64 = 10;
 
 /// One box in the drawing of a log. It represents one offset or a range of offsets.

@@ -117,8 +117,7 @@ pub struct ClusterSnapshot {
     /// replication factor.
     pub needed_isr: u32,
     pub acks: Acks,
-    /// The in-sync followers that have not yet replicated the oldest write waiting at the leader, according to their last
-    /// fetch.
+    /// The in-sync followers that the leader's oldest pending write is waiting for.
     pub awaited_followers: BrokerSet,
     pub reads_committed: bool,
     /// The replicas. Their order never changes during a run.
@@ -348,8 +347,8 @@ impl ClusterSnapshot {
         rows
     }
 
-    /// Whether to show leader epochs: the logs hold more than one epoch, and also diverge, were truncated or hold records
-    /// from before the run.
+    /// Whether leader epochs are worth showing. The logs must hold more than one epoch. They must also have diverged,
+    /// have been truncated, or hold records from before the run.
     pub fn are_epochs_relevant(&self) -> bool {
         let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);
         let differ = |a: &Cell, b: &Cell| a.epoch.zip(b.epoch).is_some_and(|(a, b)| a != b);

@@ -16,8 +16,8 @@ pub enum TimerKind {
     Lag,
 }
 
-/// A broker's session or replica lag timeout that is counting down. Kafka checks it periodically, so it takes effect
-/// shortly after the deadline.
+/// A running countdown of a broker's session timeout or replica lag timeout. Kafka checks these periodically, so one
+/// takes effect shortly after its deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
     pub kind: TimerKind,

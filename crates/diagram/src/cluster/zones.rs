@@ -24,8 +24,8 @@ pub struct Zone {
 pub struct Zones {
     /// The zones in display order.
     pub all: Vec<Zone>,
-    /// Each controller quorum voter, and whether it is available: it runs, responds and is not cut off from the
-    /// majority.
+    /// Each controller quorum voter, and whether it is available. An available voter is running, responds and can reach
+    /// the majority.
     pub voters: Vec<(Voter, bool)>,
     /// The active controller, if the script names it.
     pub active: Option<Voter>,

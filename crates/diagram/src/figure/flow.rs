@@ -21,7 +21,7 @@ pub struct TextStyle {
 }
 
 impl TextStyle {
-    /// Large bold text, for the title of a picture or of a run.
+    /// Large bold text, for titles, such as a run's name or a question.
     pub const TITLE: TextStyle = TextStyle::new("x-ink", 14, true);
     /// Text slightly larger than the body, for the sentence that explains a run's result.
     pub const LEAD_SENTENCE: TextStyle = TextStyle::new("x-ink", 13, false);
@@ -29,7 +29,7 @@ impl TextStyle {
     pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);
     /// Emphasized text, such as the heading of a column.
     pub(super) const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
-    /// Grey text, for times and settings.
+    /// Grey text, for secondary information, such as times and settings.
     pub const NOTE: TextStyle = TextStyle::new("x-quiet", 12, false);
     pub const LINK: TextStyle = TextStyle::new("x-link", 12, true);
 

@@ -7,7 +7,7 @@ use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
-/// The minimum table width in px at which a row's heading is beside its cells instead of above them.
+/// From this table width on (in px), a row's heading goes beside its cells instead of above them.
 const MIN_WIDTH_FOR_HEADING_COLUMN: u32 = 560;
 /// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
 const ROW_HEADING_WIDTH_SHARE: u32 = 38;

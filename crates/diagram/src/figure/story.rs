@@ -22,7 +22,7 @@ const MIN_LANE_WIDTH: u32 = 84;
 const BROKER_WIDTH_SHARE: u32 = 4;
 /// The minimum width in px of the column of scene titles.
 const MIN_TITLE_WIDTH: u32 = 170;
-/// The minimum picture width in px at which a scene's title is beside its cells instead of above them.
+/// From this picture width on (in px), a scene's title may go beside its cells instead of above them.
 const MIN_WIDTH_FOR_TITLE_COLUMN: u32 = 480;
 
 const OFFSETS_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
@@ -145,7 +145,7 @@ impl Grid {
     }
 }
 
-/// Draws the timelines of a story that `panels` selects, with their headings and legend.
+/// Draws a story with its headings and legend. `panels` selects the timelines to include.
 pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| match column {

@@ -78,8 +78,8 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// Whether a line may break between two adjacent characters: at least one is Chinese, `before` is not an opening （ or “,
-/// and `after` is not closing punctuation such as ， or 。.
+/// Whether a line may break between two adjacent characters, at least one of which must be Chinese. It never breaks
+/// after an opening （ or “, or before closing punctuation such as ， or 。.
 fn can_break_chinese(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);

@@ -30,13 +30,13 @@ impl From<&ClusterStatus> for BrokerRoles {
 pub struct NoteWriter {
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
     follower_leos: Map<(BrokerId, BrokerId), Offset>,
-    /// The LEO before the first of several batches that one fetch appends, until their shared note is written.
+    /// The LEO before a fetch appended its first batch. It is kept until the last batch, so that all share one note.
     append_start: Option<Offset>,
 }
 
 impl NoteWriter {
-    /// Whether the message that has just arrived is a follower's fetch that reports a higher LEO, which confirms
-    /// replication to the leader. `later` holds the events after the arrival.
+    /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a higher LEO to the leader.
+    /// `later` holds the events after the arrival.
     pub fn acts_as_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {

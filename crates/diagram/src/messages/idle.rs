@@ -113,8 +113,8 @@ impl MessageIndex {
         }
     }
 
-    /// Makes a request and its response both significant if either is. Skips a lost response, and an insignificant
-    /// response to a fetch that waited at the broker.
+    /// Marks a request and its response as significant if either is, unless the response was lost. A fetch that waited
+    /// at the broker does not make its response significant.
     fn share_significance_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
@@ -132,8 +132,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a request and its response as idle if the previous response of that category on the connection had the
-    /// same error (for a produce response, about the same send).
+    /// Marks a request and its response as idle if the response only repeats an error. It is compared with the previous
+    /// response of its category on the same connection. Produce responses must also be about the same send.
     fn mark_repeated_errors_idle(&mut self, run: &Run) {
         let mut last = Map::default();
         for record in &run.messages {
@@ -154,7 +154,7 @@ impl MessageIndex {
     }
 }
 
-/// Returns a response's error. Ignores heartbeats, and produce errors after which the batch may have been appended.
+/// Returns a response's error. Ignores heartbeats, and ignores a produce error if the batch may have been appended.
 fn rejection_error(body: &Body) -> Option<KafkaError> {
     match body {
         Body::ProduceResponse(response) => response

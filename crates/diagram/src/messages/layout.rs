@@ -14,12 +14,12 @@ use crate::figure::{Font, wrap};
 use crate::part::Parts;
 use crate::view::Source;
 
-/// The font of notes and times. At 12 px, it stays legible when a phone scales the picture down.
+/// The font of notes, pauses and times. At 12 px, it stays legible when a phone scales the picture down.
 pub(super) const FONT: Font = Font {
     size: 12,
     bold: false,
 };
-/// The font of messages and headings.
+/// The font of messages, script steps and headings.
 pub(super) const BOLD_FONT: Font = Font { bold: true, ..FONT };
 pub(super) const LINE_HEIGHT: u32 = 15;
 /// The space to the left and to the right of a label.
@@ -59,7 +59,7 @@ pub struct Diagram {
     pub rows: Vec<MessageRow>,
     /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
-    /// Whether any idle message (polling, a heartbeat or a repeated failure) in the time range is left out.
+    /// Whether the diagram leaves out any idle message in its time range. See [`MessageIndex::is_idle`].
     pub omits_idle: bool,
     pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.

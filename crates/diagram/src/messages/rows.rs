@@ -20,8 +20,8 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// A message that travels longer than this shows when it was sent. A pause longer than this gets a row if it hides idle
-/// messages.
+/// The longest delay that the diagram ignores. A slower message shows when it was sent, and a longer pause gets a row if
+/// it contains idle messages.
 const MAX_UNLABELLED_DELAY: Millis = Millis(20);
 /// A pause longer than this gets a row even if it hides no messages.
 const LONG_PAUSE: Millis = Millis(300);
@@ -37,7 +37,7 @@ pub struct MessageRow {
     pub bottom: u32,
     /// The first event that the row shows. For a pause, the event that ends it.
     pub event: EventId,
-    /// The brokers that are leader or down at this row, which decides how their vertical lines are drawn.
+    /// The brokers' roles at this row, which decide how their vertical lines are drawn.
     pub roles: BrokerRoles,
     pub(super) at: Millis,
 }
@@ -50,8 +50,8 @@ pub enum RowKind {
     Note(BrokerId),
     /// A script step or a decision of the controller.
     Step,
-    /// A pause between two rows. Holds the idle period of the [`Clock`] that a click expands, if the pause has idle
-    /// messages and lies in one.
+    /// A pause between two rows. If it contains idle messages, holds the [`Clock`]'s idle period at that time, if there
+    /// is one. A click on the row expands that period.
     Pause(Option<Segment>),
 }
 
@@ -101,8 +101,8 @@ impl MessageRow {
     }
 }
 
-/// Returns the brokers' roles at the start of the layout's range, the rows without their positions, and whether any
-/// idle message was left out.
+/// Returns three values: the brokers' roles at the start of the layout's range, the rows (not yet positioned), and
+/// whether any idle message was left out.
 pub fn build_rows(
     text: &Text,
     source: &Source<'_>,
@@ -132,7 +132,7 @@ pub fn build_rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message was idle or involved a hidden node. If so, a fetch that then waits at the broker gets no note.
+    // Whether the last message was idle or involved a hidden node. Such a fetch gets no note when it waits at the broker.
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {

@@ -7,8 +7,8 @@ use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_summary::scenes::{Opening, Role, Scene};
 
-/// Whether a scene is a cause of the run's result and opens with a fault, a timeout or a similar step. Ordinary sends
-/// and fetches, and recovery steps, do not count.
+/// Whether a scene is a fault that helped to cause the run's result. It must open with a timeout or a disruptive step.
+/// Ordinary sends, fetches and recovery steps do not count.
 pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,
@@ -31,8 +31,8 @@ pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
 }
 
-/// Returns `(broker, time)` for each truncation of a follower to its own HW, in the scenes that contribute to the run's
-/// result.
+/// Returns `(broker, time)` for each time that a follower truncated its log to its own HW. Only scenes that contribute
+/// to the run's result are searched.
 pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
     let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
     let events = involved

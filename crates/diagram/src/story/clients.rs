@@ -15,7 +15,7 @@ use crate::steps::labels::{
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
-/// The shortest ack or read latency that counts as unusually long. Normal replication takes less.
+/// The Story view shows an ack or read latency only if it is at least this long. Normal replication takes less.
 const LONG_WAIT: Millis = Millis(200);
 
 /// Builds the producer's and the consumer's cell. `was_offline` is true if no leader served clients at the end of the
@@ -49,12 +49,12 @@ pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCel
     ]
 }
 
-/// Returns the records lost in a scene that were acknowledged or sent with `acks=0`.
+/// Returns the records that were lost in this scene. Only acknowledged and `acks=0` records count.
 pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
-/// The numbers of the records that share an outcome in a scene, and their longest ack or read latency.
+/// A group of records with the same outcome in a scene. Holds their numbers and their longest ack or read latency.
 #[derive(Default)]
 struct RecordGroup {
     records: Vec<u64>,
@@ -62,7 +62,7 @@ struct RecordGroup {
 }
 
 impl RecordGroup {
-    /// Collects the records of the scene's point events in `lane` for whose kind `wanted` returns true.
+    /// Collects the records from the scene's marks in `lane`. `wanted` selects the kinds of mark to include.
     fn of(
         context: &SceneContext<'_>,
         lane: Lane,
@@ -88,8 +88,8 @@ impl RecordGroup {
         group
     }
 
-    /// Builds a label from the locale message `key`, filled with the records' names, and `rest`. Returns `None` for an
-    /// empty group.
+    /// Builds a label from the locale message `key`, which names the group's records, followed by `rest`. Returns `None`
+    /// for an empty group.
     fn to_label(&self, text: &Text, tone: Tone, key: Key, rest: &str) -> Option<Label> {
         let names = [(slot::records, Arg::RecordList(&self.records))];
         (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), rest.to_owned()))
@@ -181,7 +181,7 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     hidden.first()?;
     let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
     Some(match by {
-        // Omit a reason that is a missing leader, because the cell already has a "no leader" label.
+        // If the reason is a missing leader, omit it, because the cell already has a "no leader" label.
         None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
         Some(by) => {
             let reason = unreadable_reason(text, context.index(), by, context.end.at);
@@ -190,7 +190,7 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     })
 }
 
-/// Returns the records whose wait has not ended by the end of the scene, and the reason for the first one's wait.
+/// Returns the records that are still waiting at the end of the scene, and why the first one waits.
 /// `wait_of` selects the wait: for the ack, or to become readable.
 fn waiting_records<'a>(
     context: &SceneContext<'a>,

@@ -118,8 +118,8 @@ fn consequence_phrases(
     phrases
 }
 
-/// If the scene opens with a `then` step that waited at least [`LONG_PAUSE`] for an earlier send's result, explains the
-/// delay.
+/// Explains why a scene's opening `then` step was delayed: it waited for an earlier send's result. Returns `None` if
+/// there was no such wait of at least [`LONG_PAUSE`].
 fn describe_script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let (run, Opening::Step(step)) = (context.run(), scene.opening) else {
         return None;
@@ -158,7 +158,7 @@ fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String>
         .map(without_full_stop)
 }
 
-/// Describes how a script step on a quorum voter or a zone affected the controller, such as a failover or a lost quorum.
+/// Describes the effect on the controller, such as a failover, of a script step that acts on a quorum voter or a zone.
 fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.quorum_steps.iter();
     let actions = Vec::from_iter(steps.map(|step| &run.scenario.steps[*step as usize].action));
@@ -174,8 +174,8 @@ fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<Strin
     })
 }
 
-/// Describes the first append that may surprise the reader: by a follower that has just been removed from the ISR, or by a
-/// paused follower whose last fetch was still pending.
+/// Describes the first time that a follower appends records unexpectedly. Either it has just been removed from the ISR,
+/// or it is paused but its last fetch was still pending.
 fn describe_unexpected_replication(
     text: &Text,
     run: &Run,

@@ -22,14 +22,14 @@ pub struct SceneContext<'a> {
     pub end: Instant,
     /// The time at which the next scene opens, or `None` if the story shows no later scene.
     pub next: Option<Millis>,
-    /// The period that the row covers: from the start of its scene to the start of the next, or for the last row to the
-    /// last time that the story shows.
+    /// The period that the row covers, from the start of its scene to the start of the next. The last row extends
+    /// through [`SceneContext::limit`].
     pub times: Range<Millis>,
     /// The last time that the story shows.
     pub limit: Millis,
     /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
-    /// `(broker, time)` for each truncation of a follower to its own HW that contributes to a loss.
+    /// `(broker, time)` for each time that a follower truncated to its own HW. Only those that contribute to a loss count.
     pub stale_hw_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
@@ -57,8 +57,8 @@ impl<'a> SceneContext<'a> {
         &self.run().events[self.events.start as usize..self.events.end as usize]
     }
 
-    /// Whether the row shows each broker's LEO, HW and role, and any ISR change: offsets are enabled and HW lag bars
-    /// are hidden.
+    /// Whether the row shows each broker's LEO, HW and role, and any ISR change. This needs offsets to be enabled and HW
+    /// lag bars to be hidden.
     pub fn shows_offsets(&self) -> bool {
         self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }

@@ -12,10 +12,10 @@ use super::context::SceneContext;
 use crate::marks::{RecordMark, committed_end, common_prefix_end};
 use crate::steps::labels::marker_name;
 
-/// The fewest consecutive log entries in the same state that are drawn as one block, such as "m1–3". Entries named with
-/// their leader epoch merge from two on.
+/// At least this many consecutive entries in the same state are drawn as one block, such as "m1–3". Two are enough if
+/// their name includes the leader epoch.
 const MIN_ENTRIES_PER_RANGE: u64 = 3;
-/// The most blocks drawn for one log, including the "…" that replaces the earliest ones of a longer log.
+/// The most blocks drawn for one log. In a longer log, the first block is a "…" that replaces the earliest entries.
 const MAX_BLOCKS: usize = 6;
 
 /// Consecutive log entries in the same state, which can be drawn as one block.
@@ -120,8 +120,8 @@ fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<
     }
 }
 
-/// Returns the batches that the broker dropped in this scene and did not fetch again. Only the first truncation or broker
-/// stop that drops such batches counts.
+/// Returns the batches that the broker dropped in this scene and did not fetch again. If it lost batches more than once
+/// (by truncating or stopping), returns only the first loss.
 fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
     let (run, mut before) = (context.run(), None);
     for event in context.events() {

@@ -33,8 +33,8 @@ pub fn outages_overlapping_row<'a>(
         })
 }
 
-/// Labels each outage of `service` that begins or ends in a row. An ongoing outage is labelled again in the last row,
-/// or if `repeats` is set. `offline` says why no leader serves clients; it is moved into the first unfinished outage's label.
+/// Labels each outage of `service` that begins or ends in a row, and an ongoing one in the last row or if `repeats` is set.
+/// `offline` says why no leader serves clients. It is moved into the first label of an unfinished outage.
 pub fn outage_labels(
     context: &SceneContext<'_>,
     service: Service,

@@ -17,8 +17,8 @@ use crate::part::{FigurePart, Parts};
 use crate::steps::labels::duration;
 use crate::view::Panel;
 
-/// The most scenes of one run that get a row, because each row replays the run to its scene. A longer story keeps its
-/// first and last scenes and those that cause the run's result.
+/// The most scenes of one run that get a row. Each row is costly, because it replays the run up to its scene.
+/// [`shown_scenes`] chooses among the scenes of a longer run.
 const MAX_SCENES: usize = 60;
 
 impl Story {
@@ -194,8 +194,8 @@ fn build_rows(
     rows
 }
 
-/// Returns the indexes of the scenes from `first` on that get a row: at most [`MAX_SCENES`], preferring the first, the
-/// last and the causes.
+/// Chooses up to [`MAX_SCENES`] scenes from `first` on, and returns their indexes in order. It keeps three at each end,
+/// then prefers those with the most important [`Role`].
 fn shown_scenes(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {

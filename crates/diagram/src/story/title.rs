@@ -107,8 +107,8 @@ fn title_of_sends(
     })
 }
 
-/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2" if every step cuts a link between one broker and
-/// others.
+/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2". Every step must cut a link between brokers, and
+/// one broker must be on all of those links.
 fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let link = |step: &u32| match run.scenario.steps[*step as usize].action {
         Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),

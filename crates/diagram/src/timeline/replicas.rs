@@ -77,7 +77,7 @@ fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> V
     replicas
 }
 
-/// Returns the broker whose log or role an event changes, or from which the consumer reads.
+/// Returns the broker that an event is about, if the event changes a log or a role, or is a read by the consumer.
 fn broker_of(kind: &EventKind) -> Option<BrokerId> {
     match *kind {
         EventKind::Appended { broker, .. }
@@ -98,8 +98,8 @@ fn broker_of(kind: &EventKind) -> Option<BrokerId> {
     }
 }
 
-/// For each state of a replica that has changed, ends its interval at `at` and starts a new one. `open` holds the
-/// indexes in `spans` of each replica's unfinished intervals.
+/// Updates the replicas' intervals: where a state has changed, ends its interval at `at` and starts a new one. `open`
+/// holds the indexes in `spans` of each replica's unfinished intervals.
 fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,

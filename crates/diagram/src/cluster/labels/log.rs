@@ -12,8 +12,8 @@ use crate::part::{FigurePart, Parts};
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The record's name (or its offset if names are hidden), `C` or `A` for a commit or abort marker, or `⋯` for
-    /// several offsets.
+    /// The record's name (or its offset if names are hidden), or `C` or `A` for a commit or abort marker.
+    /// A cell of several offsets shows `⋯`, followed by its epoch if epochs are shown.
     pub name: String,
     /// The cell's offset or range of offsets, shortened to fit.
     pub offset: String,

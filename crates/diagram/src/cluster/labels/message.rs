@@ -10,8 +10,8 @@ use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
 use crate::part::{FigurePart, Parts};
 
-/// The label of a message in the cluster view: its [`short_label`], and whether it is held back or lost. A failed, held or lost
-/// message is amber if a client sends or receives it, and otherwise grey.
+/// The label of a message in the cluster view: its [`short_label`], with a note if it is held back or lost.
+/// A failed, held or lost message is grey, or amber if it is to or from a client.
 pub fn flight_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {

@@ -306,7 +306,7 @@ fn broker_status_labels(
     labels
 }
 
-/// Labels for the ISR size that a write needs (only under `acks=all`), and for the followers that a write is waiting for.
+/// Labels that show the ISR size required by `acks=all`, if that is set, and the followers that a write is waiting for.
 fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
     let needs = (snapshot.acks == Acks::All)
         .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
