@@ -69,7 +69,7 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Formats one part of an answer for a table of runs, which has no column for the cause. The Writes cell therefore also says
+/// Formats one part of an answer for a table of runs. The table has no column for the cause, so the Writes cell also says
 /// why writes were blocked. The notes on lost records and on a permanent outage of reads are omitted.
 pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);

@@ -5,7 +5,7 @@ use highwater_core::clients::Client;
 use crate::{Text, say};
 
 const ELR: &str = "eligible.leader.replicas";
-/// The name prefixes of the script settings that only control the simulation, and have no Kafka config.
+/// Script settings whose names start with one of these only control the simulation. Kafka has no config for them.
 const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",
     "isr",

@@ -13,7 +13,7 @@ pub fn java_logic_note(text: &Text, client: Client) -> Option<String> {
     (client != Client::Java).then(|| say!(text, ClientJavaLogic, name = client.name()))
 }
 
-/// Describes each known difference between the client library `client` and the Java client that would change this run.
+/// Describes how `client` would behave differently from the Java client in this run, with one message per known difference.
 pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     if client == Client::Java {
         return Vec::new();
@@ -64,7 +64,7 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     found
 }
 
-/// Whether the client library `client` would use up retries in this run where the Java client only waits for a leader.
+/// Whether `client` would use up retries while this run has no reachable leader. The Java client only waits in that case.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
     spends_retries_on_failed_connections(client, run) && writes().iter().any(waited_for_leader)

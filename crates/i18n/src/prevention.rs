@@ -1,5 +1,4 @@
-//! Describes the setting changes that prevent data loss, duplicates, skipped records or a lasting outage, and their
-//! side effects.
+//! Describes the changes of settings that prevent a run's damage, such as data loss, and the side effects of each change.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
@@ -102,7 +101,7 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
     text.sentences(gain.into_iter().chain(withheld).chain(costs))
 }
 
-/// Describes how a change of settings altered one record's outcome or wait without altering the run's answer.
+/// Describes how a change of settings altered one record's outcome or wait. Used when the run's answer stayed the same.
 pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {

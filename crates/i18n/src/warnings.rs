@@ -14,8 +14,8 @@ use crate::{Text, kafka_names, other_clients, say};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WarningSeverity {
-    /// The run did not follow the script, Kafka would reject its settings, or the script's client library would behave
-    /// differently.
+    /// The run may not match what the script asks for. For example, it ended early, Kafka would reject or lack a setting,
+    /// or the script's client library would behave differently.
     Warning,
     /// The run is valid, and the message explains a setting or the Kafka release.
     Note,
@@ -50,7 +50,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
     let missing = missing_features(scenario).into_iter().map(|missing| {
         let (name, since) = (missing.name, missing.feature.since().name());
         match name {
-            // The ZooKeeper controller supported these settings in earlier releases than the KRaft controller.
+            // ZooKeeper mode had these settings before KRaft did, so the warning names KRaft.
             "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
                 if scenario.settings.rules.controller == ControllerKind::KRaft =>
             {

@@ -50,9 +50,9 @@ pub struct Answer {
     pub data: Data,
     /// The broker that leads at the end, if leadership moved during the run.
     pub new_leader: Option<BrokerId>,
-    /// The fewest replicas that held a record when its ack was sent. `None` without an ack.
+    /// The number of copies that the least replicated record had at its ack. `None` if no record was acknowledged.
     pub copies: Option<Copies>,
-    /// The record number and `acks` of the record with the fewest copies, if its `acks` differs from the setting.
+    /// The number and `acks` of the least replicated record. `None` unless its send overrode the `acks` setting.
     pub acks_exception: Option<(u64, Acks)>,
     /// The periods in which the producer could get no ack, and the longest delay from a send to its ack.
     pub writes: Availability,
@@ -64,15 +64,15 @@ pub struct Answer {
     pub all_rejected: bool,
     /// The broker's error for the last failed send, if writes stay stopped because the ISR is below min ISR.
     pub rejection: Option<KafkaError>,
-    /// The condition that blocked writes for the longest uninterrupted time within their longest service stop.
+    /// The main blocker of the longest outage of writes. See [`ServiceStop::blocker`].
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether a send was acknowledged during the longest outage of writes, which therefore blocked only `acks=all` sends.
+    /// Whether the longest outage of writes blocked only `acks=all` sends. True if another send was acknowledged during it.
     pub only_acks_all: bool,
     /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
     pub cut_off: bool,
-    /// Whether the run ends before an open transaction's timeout, which will make the records behind it readable.
+    /// Whether a transaction is still open at the end and will time out later. That makes the records behind it readable.
     pub(crate) awaits_transaction_timeout: bool,
-    /// The few findings that explain the worst problem, and any service stop that outlasts the run.
+    /// The few findings that explain the worst problem. They also give the cause of an outage that outlasts the run.
     pub reasons: Vec<Finding>,
     /// Every finding about the run.
     pub full: FullVerdict,
@@ -92,8 +92,8 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The broker's error for the last send that failed during the last partition outage. `None` unless `stop` lasts until an
-/// operator acts, and is caused by an ISR below `min.insync.replicas`.
+/// The error with which the broker last rejected a send during the final partition outage. Returns `None` unless `stop` is
+/// permanent and is caused by an ISR below `min.insync.replicas`.
 fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
     let is_below_min_isr = stop.causes.iter().any(|found| {
         matches!(

@@ -82,7 +82,7 @@ pub enum Cause {
         offset: Offset,
         timed_out: bool,
     },
-    /// This broker became the leader without the marker that ended a transaction, which left the LSO at `offset`.
+    /// This broker became the leader without having the transaction's commit or abort marker, so the LSO stays at `offset`.
     MarkerLost {
         number: u32,
         offset: Offset,
@@ -125,7 +125,7 @@ pub enum Cause {
     /// The record was readable, but the broker held the consumer's fetch for all of `fetch.max.wait.ms`.
     ConsumerFetchWait,
     Network,
-    /// The batch was queued in the producer, for another reason than a retry back-off.
+    /// The batch was queued in the producer, for example behind earlier batches. A retry back-off is `RetryBackoff`.
     ProducerQueue,
 }
 
@@ -234,9 +234,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// Returns the causes of a wait, the most important first: the longest, and others that took at least a second or a
-/// quarter of the wait. If the first is a client timeout about as long as the wait, it is the only one. A wait without
-/// an end has only the cause that applies at the end of the run.
+/// Returns the causes of a wait, the most important first: the longest cause, and others that pass [`is_major_share`].
+/// A client timeout that ranks first and is about as long as the wait is returned alone. If the wait outlasts the run,
+/// only the cause that applies at the end is returned.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -252,8 +252,8 @@ pub(crate) fn causes_of(
         let (by, mut time) = (span.by.clone(), Millis(0));
         for part in intervals.extract_if(.., |part| part.by == by) {
             time = time.plus(part.length());
-            // Retries split one wait into many intervals. They are joined, because the event that explains the wait is
-            // at the end of the last.
+            // Retries split one wait into many intervals. Join them, because the event that explains the wait comes at the
+            // end of the last one.
             if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start)
             {
                 span.end = part.end;
@@ -264,8 +264,8 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A client's timeout overlaps the leader's session timeout, so it is ranked by its own share of the time plus the
-    // session timeout's share.
+    // A client's timeout also runs while the leader's session is expiring. To rank it, add the session timeout's share of
+    // the time to its own.
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()
@@ -289,7 +289,7 @@ pub(crate) fn causes_of(
     causes
 }
 
-/// Whether `time` is at least a second or a quarter of `total`, the threshold for reporting a further cause of a wait.
+/// Whether a cause that took `time` of a wait of `total` is worth reporting. It needs a second or a quarter of the wait.
 pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }

@@ -33,7 +33,7 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     facts.impact.writes.iter().filter_map(wait).collect()
 }
 
-/// The waits from each record's append until the consumer's first read after it became readable.
+/// Each record's wait for the consumer. It starts at the append, and ends at the first read once the record is readable.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
@@ -64,8 +64,8 @@ pub fn longest<'a>(
     waits.rev().max_by_key(|wait| wait.period.length())
 }
 
-/// The longest wait of at least `SHORTEST_STALL`. Ignores a wait if more than half of it lies within the service stops
-/// of any one list in `stops`.
+/// The longest wait that outages do not explain, if it lasts at least `SHORTEST_STALL`. `stops` has one list of outages per
+/// service. A list explains a wait if it covers more than half of it.
 pub fn longest_outside_stops<'a>(
     waits: &[RecordWait<'a>],
     stops: &[&[ServiceStop]],

@@ -17,8 +17,8 @@ use crate::interval::Interval;
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
-/// The shortest wait that is reported as a delay. It exceeds one default retry back-off, because even a planned leader
-/// change can delay a producer that long.
+/// The shortest wait of a client that counts as a stall. It exceeds one default retry back-off, because even a planned
+/// leader change can delay a client that long.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
 /// The inputs from which an answer is computed: a run, its index, its verdict and its impact.
@@ -65,7 +65,7 @@ impl<'a> Facts<'a> {
         &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
     }
 
-    /// The periods in which `blocker` returns `Some` for the cluster's status, each with the returned reason.
+    /// Returns the periods in which a client is blocked. `blocker` maps a cluster status to the reason, or to `None`.
     pub fn blocked_intervals(
         self,
         blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>,
@@ -95,8 +95,8 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
-    /// Among `records`, takes the record that was appended most often, and returns the most copies of it in any replica's
-    /// final log, but at least 2.
+    /// Counts the copies of a duplicated record, choosing the one of `records` that was appended most often. Returns the
+    /// highest count in any replica's final log, but at least 2.
     pub fn most_copies_in_a_log(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();

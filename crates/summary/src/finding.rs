@@ -16,17 +16,18 @@ use crate::stops::HypotheticalSend;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// A record's wait or a service stop of at least this length has [`Severity::Warning`].
+/// A wait or an outage of at least this length counts as long. This threshold decides whether it gets
+/// [`Severity::Warning`], and which further outages and causes are worth reporting.
 pub const LONG_WAIT: Millis = Millis(1_000);
 
 /// How serious a part of an answer is, which decides its colour. Later variants compare as greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// Nothing was sent, or nothing was confirmed.
+    /// Neither good nor bad. For example, nothing was sent or confirmed, a delay was brief, or the result is not known yet.
     Neutral,
-    /// Nothing was lost, and clients were served without interruption.
+    /// No problem. Depending on the part, nothing was lost, every ack had several copies, or no delay was noticeable.
     Good,
-    /// Nothing acknowledged was lost, but something else went wrong.
+    /// Something went wrong, but less than a loss. Examples are a duplicate, a failed send and a long wait.
     Warning,
     /// Something was lost, or writes or reads stay stopped until an operator acts.
     Loss,
@@ -107,7 +108,7 @@ pub enum Finding {
         hypothetical: Option<HypotheticalSend>,
         is_longest: bool,
     },
-    /// The longest wait of a record outside the service stops, either for its ack or for the consumer.
+    /// The longest wait of a record, for its ack or for the consumer. Waits that an outage explains do not count.
     Waited {
         part: Part,
         record: u64,
@@ -115,8 +116,8 @@ pub enum Finding {
     },
     /// A cause of the outage or record wait that the preceding finding reports.
     Because(WaitCause),
-    /// The cause of an outage that outlasts the run. The `Part` says whether writes or reads are affected, because no
-    /// earlier finding reports the outage.
+    /// The cause of an outage that outlasts the run. Unlike `Because`, it follows no finding about the outage, so its
+    /// `Part` says whether writes or reads are stopped.
     StillStoppedBecause(Part, WaitCause),
     /// The remaining time of an outage or record wait, which the preceding causes do not account for.
     OtherWaits(Millis),
@@ -135,7 +136,7 @@ pub enum Finding {
     ReassignmentStuck(BrokerSet),
     /// No controller is running at the end.
     ControllerDown,
-    /// An open transaction keeps the LSO at `offset` until it ends or `expires`.
+    /// An open transaction keeps the LSO at `offset` until the producer ends it, or until it times out at `expires`.
     TransactionOpen {
         number: u32,
         offset: Offset,

@@ -24,7 +24,7 @@ use crate::stops::Stops;
 pub struct RunIndex {
     /// The periods in which the producer could get no ack, or the consumer no committed record.
     pub stops: Stops,
-    /// The lost transaction markers and the lost records that predate the script, each with the event that lost them.
+    /// The losses of transaction markers and of records that predate the script. Each has the event in which it happened.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     pub(crate) hanging_transaction: Option<HangingTransaction>,
     /// The periods in which no controller ran.

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold, Wait};
 
-/// The time that represents the end of a period that outlasts the run.
+/// Stands in for the end time of a period that outlasts the run.
 pub const FOREVER: Millis = Millis(u64::MAX);
 
 /// A half-open period of a run.

@@ -9,7 +9,7 @@ use highwater_core::sim::{Impact, RecordVerdict, Run};
 
 use crate::facts::{Facts, is_missing};
 
-/// Lost entries of the log that are not the script's records, and so have no name like m1.
+/// Lost log entries that have no name like m1, because the script did not send them as records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnnamedLoss {
     /// The records at these offsets (the end is exclusive), which were committed before the script's first step.
@@ -21,8 +21,8 @@ pub enum UnnamedLoss {
     },
 }
 
-/// The event in which a record was lost. `None` unless the record is gone although it was acknowledged, readable or
-/// sent with `acks=0`.
+/// The event in which a record was lost, or `None` if it was not. A missing record counts as lost only if it was
+/// acknowledged, readable or sent with `acks=0`.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
         // If no election lost the record, the verdict dates the loss to the run's last event, which may be unrelated.
@@ -72,7 +72,7 @@ fn affects_logs(kind: &EventKind) -> bool {
     )
 }
 
-/// Finds the lost transaction markers and the lost records that predate the script, each with the event that lost them.
+/// Finds the losses of transaction markers and of records that predate the script, and the event in which each happened.
 pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
     let run = facts.run;
     let loss = |offsets: &Range<Offset>| {

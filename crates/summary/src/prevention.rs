@@ -29,9 +29,9 @@ const MAX_SEARCH_EVENTS: usize = 600_000;
 pub struct Prevention {
     /// The worst damage that remains when the original run ends.
     pub harm: Harm,
-    /// The smallest changes of settings that prevent the damage, the one with the mildest side effects first.
+    /// The smallest changes of settings that prevent the damage. They are sorted by their side effects, the mildest first.
     pub remedies: Vec<Remedy>,
-    /// False if an event limit left a change of settings untried or ended its run early, so that more remedies may exist.
+    /// Whether every candidate change was run to its end. If an event limit prevented that, more remedies may exist.
     pub is_complete: bool,
 }
 

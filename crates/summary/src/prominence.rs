@@ -12,7 +12,7 @@ pub enum Prominence {
     Explanation,
     /// An action that may lead to a visible change, such as a request that the producer sends.
     Activity,
-    /// A change of state that the cluster view shows.
+    /// A change of state, such as an append or an election. Every event that fits no lower level has this one.
     Change,
 }
 

@@ -27,8 +27,8 @@ pub fn has_steady_traffic(run: &Run) -> bool {
     sends.count() > MAX_SENDS_WITH_OWN_SCENES
 }
 
-/// The shortest [`Scene::pause`] that Story labels. A gap this long also keeps similar steps from sharing a scene, and
-/// gives resumed writes or reads a scene of their own.
+/// A gap of at least this length counts as a long pause. Story and playback point it out, and a step, timer or recovery
+/// that follows it usually opens a new scene.
 pub const LONG_PAUSE: Millis = Millis(2_000);
 
 /// The scenes of a run, in order. There is at least one.
@@ -50,7 +50,8 @@ pub struct Scene {
     pub start: Instant,
     /// The instant from which nothing visible changes until the next scene.
     pub end: Instant,
-    /// The time since the previous scene's opening or last step.
+    /// The time between the previous scene's last step and this scene's start. Without such a step, it counts from the
+    /// previous scene's start.
     pub pause: Millis,
     /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
@@ -58,7 +59,7 @@ pub struct Scene {
     pub zone: Option<(ZoneChange, String)>,
 }
 
-/// An action on a whole zone that gets one scene. Other zone actions are grouped like steps on single brokers.
+/// An action on a whole zone. All of its steps share one scene. Zone actions not listed here are grouped like other steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ZoneChange {
     Kill,
@@ -136,8 +137,8 @@ impl Scenes {
         (over.last().map(|s| s.end), later.first().map(|s| s.end))
     }
 
-    /// Returns each scene's position in the script: the last step that opened a scene, and the number of timer and
-    /// recovery scenes since. Scenes of two runs of one script correspond if their positions are equal.
+    /// Returns a position for each scene, by which the scenes of two runs of one script can be matched. It consists of the
+    /// last step that opened a scene, and the number of timer and recovery scenes since that step.
     pub fn script_positions(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
         self.0.iter().scan((None, 0), |place, scene| {
             *place = match scene.opening {

@@ -40,9 +40,9 @@ pub struct ServiceStop {
     pub period: Period,
     /// Whether the outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had, if this is an outage of writes during which no send was in progress.
+    /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The condition that blocked the client for the longest uninterrupted time within the outage.
+    /// The main reason for the outage. Of the conditions that blocked the client, it lasted longest without a break.
     pub blocker: Option<Blocker>,
     /// The outage's causes, the most important first. An outage that outlasts the run has only the cause that applies at
     /// the end of the run.

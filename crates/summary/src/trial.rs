@@ -58,7 +58,7 @@ impl SettingsChange {
     }
 }
 
-/// Whether a result of one run, such as its lost records or a delay, is better or worse than that of another run.
+/// How one result of a run, such as a delay, compares with the same result of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RelativeOutcome {
     /// The result has improved, for example by fewer lost records or a shorter wait.
@@ -149,8 +149,8 @@ impl AnswerDiff {
     }
 }
 
-/// Returns a key that is greater for a worse outcome: its kind, the count of affected records, their numbers and a
-/// tie-breaker. It ignores which brokers still have a lost record.
+/// Returns a sort key that is greater for a worse outcome. It compares the kind of outcome first, then how many records
+/// are affected, then which. It ignores which brokers still have a lost record.
 fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {

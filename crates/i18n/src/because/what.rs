@@ -29,7 +29,7 @@ impl Narrator<'_> {
             .unwrap_or_default()
     }
 
-    /// Describes an incident, or an event for which the usual caption of its kind would be misleading.
+    /// Describes an incident. Also handles the special cases in which an event's usual caption would be misleading.
     fn incident_or_override_caption(&self, event: &Event) -> Option<String> {
         let (text, rule) = (self.text, event.cause.rule);
         Some(match &event.kind {

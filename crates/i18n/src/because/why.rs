@@ -78,8 +78,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a produce response by the broker event that completed or rejected the request. A not-leader error with
-    /// no retries left is blamed on the producer's cached metadata instead.
+    /// Explains a produce response through the event in which the broker completed or rejected the request. If the error was
+    /// not-leader and no retries were left, it blames the producer's cached metadata instead.
     fn why_broker_responded(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {

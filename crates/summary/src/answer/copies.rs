@@ -9,12 +9,12 @@ use highwater_core::sim::{RecordVerdict, Run};
 
 use crate::facts::Facts;
 
-/// The smallest number of replicas that held a record when the leader acknowledged it, over all records of a run.
+/// How well the run's least replicated record was replicated when the leader acknowledged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copies {
-    /// The number of replicas whose log held the least replicated record when the leader acknowledged it.
+    /// The number of replicas that had the record at its ack.
     pub fewest: usize,
-    /// The number of replicas assigned to the partition when the leader acknowledged the least replicated record.
+    /// The number of replicas that were assigned to the partition at that ack.
     pub replicas: usize,
 }
 
@@ -25,7 +25,7 @@ impl Copies {
     }
 }
 
-/// The ack that was sent when the fewest replicas held its record. In a tie, the earliest such ack.
+/// The ack of the record that had the fewest copies when it was acknowledged. In a tie, the earliest ack.
 #[derive(Clone, Copy)]
 pub(super) struct WeakestAck {
     pub record: u64,
@@ -52,7 +52,7 @@ impl WeakestAck {
     }
 }
 
-/// The smallest number of logs that held a record at its ack, that record, and the event that sent the ack.
+/// Finds the [`WeakestAck`]. Returns the number of copies, the record's number, and the event that sent the ack.
 fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
     let run = facts.run;
     let records = facts.verdict.records.iter();

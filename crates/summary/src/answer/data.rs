@@ -18,7 +18,7 @@ pub enum Data {
         initial: u64,
         /// Whether all of `records` had been acknowledged.
         acknowledged: bool,
-        /// The brokers whose final log has the largest number of the lost records. Empty if no broker has any.
+        /// The brokers that still have lost records at the end. If they have different ones, only those that have the most.
         kept_by: BrokerSet,
         /// The lost records that every broker in `kept_by` still has.
         kept: Records,
@@ -32,7 +32,7 @@ pub enum Data {
     },
     /// A simulation limit ended the run early, and nothing had been lost by then.
     Incomplete,
-    /// These records are in the log more than once. The number is the most copies that one of them has.
+    /// These records are in the log more than once. The number counts the copies of the one that was appended most often.
     Duplicated(Records, usize),
     /// These records are in the log after a record that was sent later.
     Reordered(Records),

@@ -69,8 +69,8 @@ impl FullVerdict {
     }
 }
 
-/// The finding that says that nothing was lost, worded as strongly as the run justifies. `None` after a loss or in an
-/// incomplete run. `uneventful` means that the run has no other problem.
+/// Chooses the strongest true way to say that nothing was lost. Returns `None` after a loss or in an incomplete run.
+/// `uneventful` means that the run has no other problem.
 fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
     let records = &facts.verdict.records;
     let dropped_some =
@@ -88,8 +88,8 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     })
 }
 
-/// Returns the findings for the longest service stop, then for the others of a second or more. Omits a stop if the
-/// overlapping stops in `reported` already have all of its causes.
+/// Reports the longest outage, then the others of a second or more. `reported` holds outages that are already reported.
+/// An outage is omitted if it overlaps some of those and adds no new cause.
 fn service_stop_findings(
     service: &ServiceDelays<'_>,
     reported: &[ServiceStop],
@@ -116,8 +116,8 @@ fn service_stop_findings(
         .collect()
 }
 
-/// Reports a record's longest wait for an ack and its longest wait for the consumer. Ignores waits that lie mostly
-/// within service stops, which are reported separately.
+/// Reports the longest wait for an ack and the longest wait for the consumer. Ignores waits that lie mostly within
+/// outages, because outages are reported separately.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,

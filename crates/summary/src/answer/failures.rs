@@ -16,7 +16,7 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
 }
 
-/// Groups unacknowledged records by their send's result, and returns the findings for each group whose sends failed.
+/// Reports the failed sends. Records whose sends failed in the same way share one group of findings.
 pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
@@ -77,8 +77,8 @@ fn explain_failure(
         }
         _ => return None,
     }
-    // The cause of the send's wait is omitted after a broken connection, which the wait did not cause, and during an
-    // outage of writes, whose causes are reported separately.
+    // Say why the send waited, with two exceptions. A broken connection is not the result of the wait, and an outage of
+    // writes has its causes reported separately.
     let is_connection_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)

@@ -10,7 +10,7 @@ use highwater_core::sim::impact::Blocker;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
-/// The causes of all losses. `vanished` are the `acks=0` records that are missing and never became readable.
+/// Explains all losses. `vanished` lists the `acks=0` records that went missing before they became readable.
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let mut causes = Vec::from_iter(explain_uncommitted_loss(facts));
     causes.extend(explain_committed_loss(facts).into_iter().flatten());

@@ -1,4 +1,4 @@
-//! The full verdict's findings on topics other than data, copies, writes and reads, such as reassignments.
+//! Builds the findings on side topics, such as reassignments, transactions and latency.
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{ChangeReason, EventKind, QueryAnswer};
@@ -85,7 +85,7 @@ pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     )
 }
 
-/// Reports the replicas that were missing from the smallest ISR with which an `acks=all` write was committed.
+/// Finds the `acks=all` write that was committed with the smallest ISR, and reports the replicas outside that ISR.
 pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
     let writes = facts
         .verdict

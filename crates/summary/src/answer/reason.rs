@@ -18,8 +18,8 @@ use crate::interval::Period;
 /// The maximum number of causes that the answer gives for one problem. The full verdict has the others.
 const MAX_CAUSES: usize = 2;
 
-/// Chooses the causes of `problem`, the worst problem with records, and of a service stop that outlasts the run. If
-/// there is no such problem or it has no causes, chooses those of the longest stop or wait.
+/// Chooses the findings that explain `problem`, the worst problem with records, or else the longest outage or wait.
+/// An outage that outlasts the run is explained in either case.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
@@ -77,8 +77,8 @@ fn explain_delay(
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    // If the main cause took at least three quarters of the time, it is the only one reported, unless the second cause
-    // is a timeout that took at least a second and at least a tenth of the time.
+    // Report the main cause alone if it took at least three quarters of the time. The exception is a second cause that is
+    // a timeout: it stays if it took at least a second and a tenth of the time.
     let is_timeout = |cause: &WaitCause| {
         cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
     };
@@ -128,7 +128,7 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
     causes.chain(rest).collect()
 }
 
-/// Chooses the most informative finding for a run with no damage to records and no delay to explain.
+/// Chooses the most informative finding when no loss, outage or delay has supplied a reason.
 fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let failure = failed_send_findings(facts).into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
@@ -143,7 +143,7 @@ fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Find
         .or(facts.has_no_records().then_some(Finding::SendHint))
 }
 
-/// Explains why the leader could send `ack` with the number of copies that its record had then.
+/// Explains why the leader did not wait for more copies before it sent `ack`.
 fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
     let WeakestAck { record, copies, .. } = ack;
     match ack.acks {

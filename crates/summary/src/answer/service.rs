@@ -19,14 +19,14 @@ pub struct Availability {
     pub stop: Option<Period>,
     /// Whether the longest outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had during the longest outage. `None` for reads, or if a real send overlapped it.
+    /// What would have happened to a send during the longest outage. `None` for reads, or if a real send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of outages of a second or more.
     pub count: usize,
     /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
     pub longest_wait: Option<Period>,
-    /// The timeout that decided the length of the longest outage. Without an outage, the timeout that decided the longest
-    /// record wait, if that wait took at least 200 ms.
+    /// The timeout that decided how long the longest outage lasted. If there was no outage, it is the timeout behind
+    /// [`Availability::wait_longer_than_stop`].
     pub limit: Option<Limit>,
 }
 
@@ -45,8 +45,8 @@ impl Availability {
         })
     }
 
-    /// The length of [`Availability::wait_longer_than_stop`] or else of the longest outage. Zero if there is neither, and
-    /// `u64::MAX` ms if it outlasts the run.
+    /// The worst delay: the length of [`Availability::wait_longer_than_stop`], or else of the longest outage. It is zero if
+    /// there is neither, and `u64::MAX` ms if it outlasts the run.
     pub fn delay(self) -> Millis {
         let worst = self.wait_longer_than_stop().or(self.stop);
         worst.map_or(Millis(0), Period::length)

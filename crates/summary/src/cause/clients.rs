@@ -91,8 +91,7 @@ pub fn explain_stopped_reads(facts: Facts<'_>, interval: &Interval) -> Option<Wa
     Some(Cause::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
 }
 
-/// Attributes the time between a record becoming readable and its delivery to `fetch.max.wait.ms`, if a fetch waited
-/// that long.
+/// Explains why a readable record reached the consumer late, if the broker held the fetch for all of `fetch.max.wait.ms`.
 pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let limit = fetch_wait_limit(facts);
     (limit.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Consumer))

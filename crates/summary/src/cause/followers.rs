@@ -86,7 +86,7 @@ fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Follo
     }
 }
 
-/// The rule by which the leader itself proposed to remove one of `brokers` during the interval.
+/// If the leader itself proposed to remove one of `brokers` from the ISR during the interval, returns the rule it applied.
 fn shrink_rule(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Option<Rule> {
     let events = facts.events_during(interval).iter();
     let mut shrinks = events.filter(|event| {
@@ -103,7 +103,8 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }
 
-/// The fetch wait or fetch back-off setting, if it delayed the follower until the second half of the interval.
+/// Returns `replica.fetch.wait.max.ms` or `replica.fetch.backoff.ms` if that timeout delayed the follower's fetch. It must
+/// have expired in the second half of the interval.
 fn timeout_that_delayed_fetch(
     facts: Facts<'_>,
     interval: &Interval,

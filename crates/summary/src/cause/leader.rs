@@ -50,8 +50,8 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
     Cause::NoController { quorum }.into()
 }
 
-/// Whether an interval lasted until the blocking broker's session expired. This includes a quickly restarted broker,
-/// which cannot register until its old session expires.
+/// Whether an interval lasted until the session of the broker that caused it expired. This includes a quickly restarted
+/// broker, which cannot register until its old session expires.
 pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let is_expiry = |event: &Event| {
@@ -63,8 +63,8 @@ pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
             || was_refused_registration(facts, interval))
 }
 
-/// Whether the controller refused to register a blocking broker during the interval. It does so until a restarted broker's
-/// old session expires.
+/// Whether the controller refused to register a broker that the interval waits for. The controller refuses a restarted
+/// broker until its old session expires.
 pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let mut events = facts.events_during(interval).iter();

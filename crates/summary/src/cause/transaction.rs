@@ -21,7 +21,8 @@ pub struct HangingTransaction {
     pub lost_marker: Option<LostMarker>,
 }
 
-/// An election whose winner had a transaction's records but not its commit or abort marker, which was below the HW.
+/// The loss of a transaction's commit or abort marker in an election. The marker was already below the HW, but the new
+/// leader had only the transaction's records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostMarker {
     number: u32,
@@ -91,7 +92,7 @@ pub fn explain_held_lso(
     cause.limited_by(limit)
 }
 
-/// Finds the last election up to `until` that dropped the marker of the transaction that begins at `offset`.
+/// Finds the last election that dropped a transaction's marker, up to time `until`. `offset` is the transaction's start.
 fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
     let (mut producer, mut marker, mut is_committed, mut lost) = (None, None, false, None);
     for event in run.events.iter().take_while(|event| event.at <= until) {

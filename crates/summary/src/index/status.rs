@@ -15,13 +15,13 @@ pub struct ClusterStatus {
     pub partition: PartitionState,
     /// The brokers that act as leader. A replaced leader keeps doing so until it receives the new metadata.
     pub leaders: BrokerSet,
-    /// The ISR according to the leader that the controller elected. It can lag behind the controller's ISR.
+    /// The ISR as the elected leader knows it. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
-    /// The brokers that the controller replaced as leader, and that have neither learned of the replacement nor restarted.
+    /// The former leaders that do not know yet that the controller replaced them. A restart takes a broker out of this set.
     pub replaced: BrokerSet,
     /// The brokers that are not running.
     pub down: BrokerSet,
-    /// The brokers that are down without having shut down cleanly in this run.
+    /// The brokers that are down after an unclean stop. A broker that was down from the start of the run is not included.
     pub crashed: BrokerSet,
     /// The brokers that still run, but have begun a controlled shutdown.
     pub stopping: BrokerSet,
@@ -191,7 +191,7 @@ impl ClusterStatus {
                 if how != Stop::Clean {
                     self.crashed.insert(broker);
                 }
-                // A controlled shutdown that has begun stays in progress across the unclean stop of a `bounce` step.
+                // A `bounce` step stops the broker uncleanly, but does not cancel a controlled shutdown that has begun.
                 if how == Stop::Clean || !matches!(action, Some(Action::Bounce { .. })) {
                     self.stopping.remove(broker);
                 }

@@ -17,10 +17,10 @@ pub(super) struct Candidate {
     pub change: SettingsChange,
 }
 
-/// The changes of settings to try, smallest first. Among the values of one setting, the closest to the current is first.
+/// The changes of settings to try, smallest first. For each setting, the values closest to the current one come first.
 ///
-/// Every change is tried alone. Only changes that can help are combined: those for availability against a lasting outage,
-/// otherwise those for durability, and the newest Kafka release.
+/// Every change is tried alone, but only the promising ones are combined. Against a lasting outage, those are the changes
+/// that favour availability, and otherwise those that favour durability. The newest Kafka release always counts as one.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     let (mut helpful, mut opposite) =
         (durability_changes(settings), availability_changes(settings));
@@ -98,8 +98,8 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     changes
 }
 
-/// The change that enables idempotence and any missing prerequisites. `None` if the settings already ask for all of it,
-/// so that only the Kafka release lacks support.
+/// The change that enables idempotence and sets any missing prerequisites. `None` if there is nothing to change, which
+/// means that the Kafka release does not support idempotence.
 fn idempotence_change(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {

@@ -18,13 +18,13 @@ pub enum ChangeCost {
     Refused(Records),
     /// These records are no longer lost, duplicated or skipped, but the producer gets no ack for them.
     Unacknowledged(Records),
-    /// Records are lost, duplicated, reordered or skipped in another way. The value is the new [`Answer::data`].
+    /// The change causes a different loss, duplication, reordering or skip. The value is the new [`Answer::data`].
     Data(Data),
     /// Writes, reads or both are delayed or stopped for longer.
     Slower(Traffic, Slowdown),
     /// A record in the log never becomes readable.
     Hidden,
-    /// This many more records fail to send than in the original run, besides those in `Refused` and `Unacknowledged`.
+    /// The number of additional records whose sends fail. Records in `Refused` and `Unacknowledged` are not counted again.
     FailedSends(u64),
     /// The least replicated record has fewer copies at its ack than in the original run.
     FewerCopies(Copies),
@@ -170,8 +170,8 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
         || (before.elr_enabled() && !after.elr_enabled())
 }
 
-/// Returns two subsets of `harmed`: the records that are rejected with the changed settings, and the others that get no
-/// ack. Neither subset has a record that is in the final log and had no ack in the original run either.
+/// Returns the `harmed` records that are rejected after the change of settings, then the others that get no ack.
+/// A missing ack is ignored if the record is in the final log and had no ack before the change either.
 fn refused_and_unacknowledged(
     harmed: &[u64],
     [before, after]: [&Verdict; 2],

@@ -54,8 +54,8 @@ impl Harm {
         }
     }
 
-    /// Whether the run that `other` describes certainly lacks this damage. [`Answer::data`] has only the worst outcome, so
-    /// the result is false if a worse outcome could conceal this damage.
+    /// Whether this damage is certainly absent from the run of `other`. [`Answer::data`] has only the worst outcome, so the
+    /// result is false if a worse outcome could conceal this damage.
     pub fn is_absent_from(&self, other: &Answer) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,

@@ -77,7 +77,7 @@ fn is_same_kind(a: &Action, b: &Action) -> bool {
     }
 }
 
-/// The action and the zone's name, if a statement acts on a whole zone in a way that gets one scene.
+/// If the statement is a [`ZoneChange`], returns it with the zone's name.
 fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
     let StepOrigin::Zone { name, action, .. } = statement.origin() else {
         return None;
@@ -113,12 +113,12 @@ struct SceneBuilder<'a> {
     script: &'a Script,
     has_steady_traffic: bool,
     scenes: Vec<Scene>,
-    /// When the current scene opened or, if later, had its last step.
+    /// The time of the current scene's latest step, or of its opening if that is later.
     last_action: Millis,
     /// Whether the partition or a log has changed since `last_action`, which puts the next step in a new scene.
     has_changed: bool,
-    /// Whether the producer and the consumer have timed out since the last scene that was not a send. Only a client's
-    /// first timeout opens a scene.
+    /// Whether the producer (index 0) and the consumer (1) have timed out already. Only a client's first timeout opens a
+    /// scene. A scene resets both flags, unless a send or a client timeout opened it.
     has_timed_out: [bool; 2],
 }
 

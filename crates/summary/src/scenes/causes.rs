@@ -68,8 +68,8 @@ pub fn assign_roles(
     }
 }
 
-/// For each broker that `cause` blames, the last event up to the start of the delay in which it left the ISR or, for a
-/// follower that held the HW back, in which its fetching was paused.
+/// Finds the event that led up to `cause`, for each broker that it blames. This is the broker's last exit from the ISR
+/// before the delay began. For a follower that held the HW back, it is the last pause of its fetching.
 fn origin_events<'a>(
     run: &'a Run,
     answer: &Answer,

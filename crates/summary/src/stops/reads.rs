@@ -43,7 +43,7 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     stops
 }
 
-/// The permanent outage of a `read_committed` consumer at a transaction that has ended, but that no marker will close.
+/// The permanent outage of reads that a [`HangingTransaction`] causes. Only a `read_committed` consumer has one.
 fn hanging_transaction_stop(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
     let HangingTransaction {
         number,
@@ -153,7 +153,7 @@ fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     replica.filter(|id| status.is_unresponsive(*id))
 }
 
-/// The time of the first fault during the consumer's request that could keep broker `target` from answering it.
+/// When the first fault occurred that could keep broker `target` from answering the consumer's `request`.
 fn first_fault_time(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
     let link = [Node::Consumer, Node::Broker(target)];
     let is_fault = |event: &&Event| match event.kind {

@@ -50,8 +50,8 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
         .collect()
 }
 
-/// The periods without an ack that count as service stops. The shorter a period, the stronger the evidence of a partition
-/// outage or fault that it needs.
+/// Finds the periods without an ack, and keeps those that count as outages of writes. A short period counts only if a
+/// partition outage or a fault explains it.
 fn gaps_counting_as_stops(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
@@ -111,8 +111,8 @@ fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The periods in which followers kept an `acks=all` record uncommitted although its send had failed. The next send would
-/// have waited behind it, so the failure does not end the outage. Empty with manual fetching.
+/// The periods after a failed `acks=all` send in which followers still kept its record uncommitted. The next send would
+/// have waited behind that record, so the failure does not end the outage. Empty with manual fetching.
 fn uncommitted_after_failure_intervals(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
@@ -174,7 +174,7 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().end_or_forever());
-    // Count only a broker that was the elected leader until it was replaced, not one that outdated metadata made leader.
+    // Outdated metadata can also make a broker act as leader. Count only one that was elected and then replaced.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
     // Check the leader's status too: while the controller is down, the blocker is the controller even if the leader is
     // unresponsive.

@@ -20,8 +20,8 @@ pub enum RecordChange {
 }
 
 impl RecordChange {
-    /// The first record whose outcome differs or, without one, the first whose wait differs noticeably. Each array has the
-    /// run before the change of settings, then the run after it.
+    /// Finds the first record whose outcome differs. If there is none, finds the first whose wait differs noticeably. Each
+    /// array has the run before the change of settings, then the run after it.
     pub fn find_first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
         let [before, after] = verdicts.map(|verdict| &verdict.records);
         let other_outcome = (0..before.len().max(after.len())).find(|&index| {
