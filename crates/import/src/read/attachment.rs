@@ -7,8 +7,8 @@ use crate::entry::Scope;
 use crate::problem::UncertainConfig;
 use crate::reading::Reading;
 
-/// Marks the settings of an unused MSK configuration, or of a cluster whose configuration is missing, as unverified,
-/// and drops their MSK defaults. If the input has no cluster at all, every configuration is assumed to be in use.
+/// Handles MSK configurations that no cluster uses, and clusters whose configuration is missing: their settings become
+/// unverified and their MSK defaults are dropped. If the input has no cluster, every configuration counts as used.
 pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);

@@ -9,7 +9,7 @@ use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
 use crate::reading::{Format, Reading};
 
-/// The number of words at the start of a line that are searched for a config heading. It allows for a logger's prefix.
+/// How many words of a line are searched for a config heading. The limit leaves room for a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
 
 /// The settings below a heading such as `ProducerConfig values:` in a log, or `All configs for` in `kafka-configs.sh`.

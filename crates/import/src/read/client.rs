@@ -12,7 +12,7 @@ use crate::location::Location;
 use crate::reading::{Format, Reading};
 use crate::software::{self, MIRROR_MAKER, QUARKUS};
 
-/// The start of the config literal for kafka-go's `NewWriter`, which treats `RequiredAcks: 0` as `all`.
+/// The start of a kafka-go `WriterConfig` literal. Its `acks` defaults to `all`, and `RequiredAcks: 0` selects that default.
 pub const WRITER_CONFIG_MARKER: &str = "kafka.WriterConfig{";
 
 /// Substrings of source code or dependency lists, and the client library that each indicates.
@@ -113,7 +113,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a line contains a client library's `mark` with no `_` after it, which excludes `confluent_kafka_topic`.
+/// Whether a line contains a library's `mark`. A match followed by `_`, as in `confluent_kafka_topic`, does not count.
 fn mentions_library(text: &str, mark: &str) -> bool {
     // `contains` is several times faster than `split` on the many lines without the mark.
     text.contains(mark) && text.split(mark).skip(1).any(|rest| !rest.starts_with('_'))
@@ -142,8 +142,8 @@ fn blank_zero_acks_lines(lines: &mut [Line]) {
     }
 }
 
-/// Records each `acks` that is followed by a valid literal, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Stops and
-/// returns false at the first mention of `acks` without one.
+/// Records the literal value after each `acks` in `code`, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Stops and
+/// returns false at the first `acks` that has no valid literal.
 pub fn read_literal_acks(
     code: &str,
     at: Location,
@@ -194,8 +194,8 @@ pub fn is_ignored_by_spring(path: &str) -> bool {
     }
 }
 
-/// Sets the profile, channel and Spring precedence in the `layer` of a Spring or Quarkus key, and records the profiles
-/// and defaults that the key implies.
+/// Reads a Spring or Quarkus key. Stores its profile, channel and Spring precedence in `layer`, and records any profiles
+/// and defaults that it implies.
 pub fn read_framework(
     path: &str,
     key: &str,
@@ -244,7 +244,7 @@ pub fn read_framework(
         && !software::is_variable(key)
         && context.applications.contains(&&QUARKUS)
     {
-        // A channel that is declared only in code has the connector's default too.
+        // The application may declare its Quarkus channels only in code. They still get the connector's defaults.
         has_default = true;
     } else {
         return;

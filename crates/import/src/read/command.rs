@@ -29,8 +29,8 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
 pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| words(command).skip_while(|word| *word != name).nth(1);
-    // The image of a `docker run` without `KAFKA_` variables is ignored, because it probably runs a command-line tool
-    // and may differ from the brokers' image.
+    // A `docker run` without `KAFKA_` variables probably runs a command-line tool. Its image is ignored, because the
+    // brokers may use a different one.
     if let Some((image, tag)) = words(command).find_map(Image::parse)
         && (command.contains("KAFKA_") || !has("run"))
     {

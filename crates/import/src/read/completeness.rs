@@ -6,7 +6,7 @@ use super::line::Line;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// The beginnings of error messages from Kafka's tools, kcat, the JVM, kubectl, Docker and ssh.
+/// Line prefixes that show that a command failed or was interrupted, as printed by Kafka's tools, the shell, ssh and others.
 const ERROR_STARTS: [&str; 13] = [
     "^C",
     "Error ",
@@ -33,7 +33,7 @@ const ERROR_PHRASES: [&str; 9] = [
     "Broken pipe",
     "closed by remote host",
 ];
-/// Substrings of a `kafka-topics.sh --describe` command line that show that it lists only some topics.
+/// If a `kafka-topics.sh --describe` command contains one of these, its output may omit topics.
 const TOPIC_FILTER_MARKERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
 /// The programs that drop no line of their input. Any other program in a pipeline may be a filter.
 const PASS_THROUGH_PROGRAMS: [&str; 7] =
@@ -152,8 +152,8 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, reading: 
     }
 }
 
-/// Warns about topics with fewer partitions than their header states, partitions without a header, and topics that
-/// appear only in `kafka-configs.sh` output while others are described.
+/// Warns if a topic has fewer partitions than its header states, or if partitions have no header. Also warns if
+/// `kafka-configs.sh` lists a topic that the partition listings omit.
 pub fn warn_incomplete_topics(reading: &mut Reading) {
     let mut numbers: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for (_, partition) in reading

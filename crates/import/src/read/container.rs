@@ -12,7 +12,7 @@ const TOOL_COMMAND_MARKERS: [&str; 6] = [
     "tail ",
 ];
 
-/// The startup scripts with which known broker images and Bitnami's Helm chart turn environment variables into settings.
+/// The startup scripts of known broker images and of Bitnami's Helm chart. They turn environment variables into settings.
 const START_SCRIPTS: [&str; 6] = [
     "/docker/run",
     "/docker/configure",
@@ -47,7 +47,7 @@ pub fn image_name(node: &Node) -> Option<&str> {
         .filter(|name| !name.is_empty())
 }
 
-/// The known image that a container or Helm chart runs as a broker, its tag, and the YAML node that contains the tag.
+/// Returns the image, its tag, and the YAML node that holds the tag, if a container or Helm chart runs a known broker image.
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     let name = image_name_node(node)?;
     let (image, inline_tag) = Image::parse(name.scalar()?)?;

@@ -17,10 +17,10 @@ pub struct Context {
     pub layer: Layer,
     /// The software that the current text configures, or `None` if it is unknown. Each file starts as Kafka's own config.
     pub software: Option<&'static Software>,
-    /// The length in bytes of the dotted path to the map at which the config of `software` starts.
+    /// Where the config of `software` starts in the document, as a byte offset into the dotted paths of its keys.
     pub root: usize,
-    /// If the current text is a string inside a document, the string's dotted path from the top of the config of
-    /// `software`.
+    /// The dotted path of the current text within the config of `software`. It is set for a string inside a document, and
+    /// is `env` for the variables of a `docker run`.
     pub prefix: Option<Rc<str>>,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
@@ -48,7 +48,7 @@ impl Context {
         self.software.is_some_and(|own| own.name == software.name)
     }
 
-    /// Converts a dotted path from the top of the document to one from the top of the config of `software`.
+    /// Makes a dotted document path relative to the config of `software`.
     pub fn relative_path(&self, path: &str) -> String {
         let own = path.get(self.root..).unwrap_or_default();
         join_dotted(
@@ -57,13 +57,13 @@ impl Context {
         )
     }
 
-    /// The dotted path of the map or string that holds `key`, from the top of the config of `software`.
+    /// The dotted path of the map or string that holds `key`, relative to the config of `software`.
     pub fn parent_path(&self, path: &str, key: &str) -> String {
         self.relative_path(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// A key's parent path as an application such as Spring sees it: `parent` in a plain file, empty for a container's
-    /// environment variable, and `None` anywhere else.
+    /// A key's parent path as an application such as Spring sees it. This is `parent` in a plain file, and empty for a
+    /// container's environment variable. Returns `None` anywhere else, because the application cannot see the key.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is_software(&PLATFORM) {
@@ -98,7 +98,7 @@ impl Context {
             .is_some_and(|software| software.holds_config(&self.relative_path("")))
     }
 
-    /// The known software for which the map at this path defines a topic.
+    /// The software that treats the map at `path` as a topic definition, if any.
     pub fn software_defining_topic(&self, path: &str) -> Option<&'static Software> {
         let applications = self
             .applications

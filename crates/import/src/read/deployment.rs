@@ -30,8 +30,7 @@ pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
     pub context: &'a mut Context,
     pub reading: &'a mut Reading,
-    /// The software whose config starts at this map. `None` if the map is nested in such a config, or is not
-    /// recognized.
+    /// The known software whose config starts at this map. `None` for all other maps, including those inside that config.
     pub identified: Option<&'static Software>,
     /// The name under which Terraform or CloudFormation declares the map that is being read.
     pub resource_name: &'a str,
@@ -291,7 +290,7 @@ impl Deployment<'_> {
         DeploymentId::Single((self.locate)(node))
     }
 
-    /// A Kubernetes resource's name. An unnamed resource gets its section's number, so that it differs from all others.
+    /// A Kubernetes resource's name. An unnamed resource uses its section number, so that the name is unique.
     fn name(&self, node: &Node) -> String {
         node.text("metadata/name")
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)

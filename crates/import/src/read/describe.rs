@@ -84,8 +84,8 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
         offset += part.len();
         let before = part.strip_suffix(':')?.trim_end();
         let word = before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()?;
-        // Joining wrapped lines can attach a label to the previous value, so a word may end in a label. A capitalized
-        // word after a space, such as `PreferredLeader`, is a different column instead.
+        // Joining wrapped lines can attach a label to the previous value, so a label also matches at the end of a word.
+        // The exception is a capitalized word after a space, such as `PreferredLeader`, which is a column of its own.
         let is_column = word.starts_with(char::is_uppercase)
             && before[..before.len() - word.len()].ends_with([' ', '\t']);
         let follows_value = before.trim_start().len() > word.len();
@@ -201,8 +201,8 @@ fn read_partition(
     record.add_to(reading, Format::Describe, at, topic);
     reading.expect_header(at, topic);
     infer_release(record, at, reading);
-    // The listed configs include inherited values unless `kafka-topics.sh` ran with `--zookeeper`. A version that is
-    // new enough to print the ELR lacks that option.
+    // The listed configs include inherited values unless `kafka-topics.sh` ran with `--zookeeper`. An ELR column rules
+    // that out, because the option was removed before the column was added.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ShownConfigs::Overrides
         && (uses_bootstrap_server || record.get(Field::Elr).is_some())

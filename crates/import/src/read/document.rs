@@ -17,7 +17,7 @@ use crate::software::{KAFKA, PLATFORM, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
 const MAX_DEPTH: usize = 60;
-/// Keys are truncated to this length, which no setting's key exceeds.
+/// Longer keys are truncated to this length. No setting has a key this long.
 const MAX_KEY_BYTES: usize = 250;
 const FACTOR_KEYS: [&str; 5] = [
     "replicationFactor",
@@ -75,8 +75,8 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     .visit(root, &context);
 }
 
-/// Whether a document may be a Helm `values.yaml`: it has the keys of a Kafka chart, or it has nested maps and no
-/// top-level key of another known format.
+/// Whether a document may be a Helm `values.yaml`. It qualifies if it has a Kafka chart's keys. Any document with nested
+/// maps also qualifies, unless a top-level key indicates another format.
 fn may_be_helm_values(root: &Node) -> bool {
     let others = [
         "services",
@@ -294,8 +294,8 @@ impl<'a> Visitor<'a> {
             .add_topic(name.or(own_key.and_then(topic_name)), ShownConfigs::Hidden);
     }
 
-    /// Reads the topics that Bitnami's Helm chart creates. They default to `provisioning.replicationFactor`, or to 1,
-    /// not to the brokers' default.
+    /// Reads the topics that Bitnami's Helm chart creates. Their replication factor defaults to
+    /// `provisioning.replicationFactor`, or else to 1. The brokers' default does not apply.
     fn visit_provisioning(&mut self, node: &'a Node, context: &Context) {
         if node.text("enabled") == Some("false") {
             return;

@@ -24,8 +24,8 @@ pub enum Field {
     Other,
 }
 
-/// The field labels in topic and partition listings. A label must precede any shorter label that it ends with, because
-/// the first match wins.
+/// The field labels in topic and partition listings. The first match wins, so a label such as `Offline Replicas` must
+/// precede its suffix, `Replicas`.
 pub const LABELS: [(&str, Field); 25] = [
     ("Topic", Field::Topic),
     ("Partition", Field::Partition),

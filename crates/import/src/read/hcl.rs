@@ -1,5 +1,5 @@
-//! Parses Terraform into a document tree. Only literals, and locals and variable defaults in the same file, are
-//! evaluated.
+//! Parses Terraform into a document tree. It evaluates only literals and references to the same file's locals and
+//! variable defaults.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -25,7 +25,7 @@ pub enum MapSoftware {
     Inherited,
     /// The map is the top of this software's config.
     Known(&'static Software),
-    /// The map configures an unrecognized Helm chart, Kubernetes operator or container image.
+    /// The map configures software whose behavior is unknown, such as an unrecognized Helm chart or a customized container.
     Unknown,
 }
 
@@ -44,14 +44,14 @@ pub fn identify_software(keys: &[&str], node: &Node) -> MapSoftware {
         [] if is_kafka_helm_values(node) => identify_helm_chart(node).into(),
         [] if container::image_name(node).is_some() => MapSoftware::Unknown,
         ["cp-kafka"] => identify_cp_helm(node).into(),
-        // The components of Confluent's umbrella Helm chart other than `cp-kafka` run no broker.
+        // In Confluent's umbrella Helm chart, only `cp-kafka` runs brokers.
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
             MapSoftware::Known(&known::TOOLS)
         }
         ["services", _] if node.has_any(&["image", "build", "environment"]) => {
             identify_container(node)
         }
-        // A Compose file of the first version has no `services`.
+        // Version 1 of the Compose format puts services at the top level.
         [_] if node.has_any(&["environment"])
             && node.has_any(&["container_name", "depends_on", "links"]) =>
         {
@@ -184,7 +184,7 @@ fn identify_helm_chart(node: &Node) -> Option<&'static Software> {
     }
 }
 
-/// Whether a Helm chart's values or a Kubernetes resource name either no image or the `wanted` one.
+/// Whether `node` uses the `wanted` image or names no image.
 fn has_no_image_other_than(node: &Node, wanted: Image) -> bool {
     container::image_name(node)
         .is_none_or(|name| Image::parse(name).is_some_and(|(image, _)| image == wanted))

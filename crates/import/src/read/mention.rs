@@ -72,8 +72,8 @@ const OTHER_COMPONENT_WORDS: [&str; 18] = [
     "dfs",
 ];
 
-/// The key prefixes before `.replication.factor` for the topics of tiered storage, Connect, MirrorMaker and Schema
-/// Registry.
+/// Identifies the internal topics of tiered storage, Connect, MirrorMaker and Schema Registry, and the topics that Connect
+/// creates. Each entry is the part of a key before `.replication.factor`.
 const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "remote.log.metadata.topic",
     "topic.creation.default",
@@ -87,7 +87,7 @@ const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "kafkastore.topic",
 ];
 
-/// The entry of [`COMPONENT_TOPIC_KEY_PREFIXES`] whose replication factor a dotted key sets.
+/// If a dotted key ends in `PREFIX.replication.factor`, returns that entry of [`COMPONENT_TOPIC_KEY_PREFIXES`].
 pub fn component_topic(key: &str) -> Option<&'static str> {
     let prefix = key.strip_suffix(".replication.factor")?;
     COMPONENT_TOPIC_KEY_PREFIXES

@@ -23,7 +23,7 @@ const BROKER_IDENTIFYING_KEYS: [&str; 5] = [
 ];
 const CLIENT_IDENTIFYING_KEYS: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
 
-/// The prefixes of the imported broker settings, used to guess which one a misspelt key meant.
+/// Maps the start of a misspelt key to the broker setting that was probably meant.
 const BROKER_KEY_PREFIXES: [(&str, &str); 7] = [
     ("offset", keys::OFFSETS_FACTOR),
     ("transaction", keys::TRANSACTIONS_FACTOR),
@@ -50,7 +50,7 @@ impl Pair<'_> {
         self.context.parent_path(self.path, self.key)
     }
 
-    /// The key without Quarkus's `%profile.` prefix, and without the object name of a Go or C# field such as
+    /// The key without its qualifier, which is Quarkus's `%profile.` or the object in a Go or C# field such as
     /// `config.Acks`.
     fn bare_key(&self) -> &str {
         let profile = self
@@ -64,8 +64,8 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// Returns whether the surrounding software reads or ignores this key, which resembles `setting`, and records that
-    /// software in `reading`.
+    /// Returns whether the surrounding software reads or ignores this key, and records that software in `reading`.
+    /// `setting` is the setting that the key resembles.
     fn record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> KeyUsage {
         let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent_path(),
@@ -154,8 +154,8 @@ pub fn read(
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
     if is_misspelt || client::is_ignored_by_spring(path) || usage == KeyUsage::Ignored {
-        // An ignored client key other than `acks` gets no warning, because brokers have a few settings with the same
-        // name as a client's, such as `retry.backoff.ms`.
+        // Brokers share a few setting names with clients, such as `retry.backoff.ms`. So if the software ignores a client
+        // key, only `acks` gets a warning.
         if usage != KeyUsage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             reading.formats.insert(context.format);
             reading.warn(at, Problem::IgnoredKey(name.to_owned()));
@@ -221,7 +221,7 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
     keys::find(path).or_else(by_own_key)
 }
 
-/// Reads the keys that identify a config as a broker's or a client's, and a node's id, rack and roles.
+/// Checks whether a key shows that the config is a broker's or a client's. Also reads a node's id, rack and roles.
 fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let Pair {
         value, context, at, ..

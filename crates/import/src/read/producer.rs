@@ -10,7 +10,7 @@ use crate::reading::Reading;
 
 /// The producer constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
-/// Substrings of code that creates a producer or a config whose default may not be `acks=all`.
+/// Substrings of code that creates a producer or its config, in client libraries that may not default to `acks=all`.
 const CONSTRUCTOR_MARKERS: [&str; 4] = [
     PYTHON_CONSTRUCTOR,
     "kafka.Writer{",
@@ -42,7 +42,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         }
-        // If the section sets `acks`, record the first producer without it, unless that is the only producer: its
+        // If the section sets `acks`, record the first producer that lacks it. A sole producer is exempt, because its
         // `acks` may precede its constructor. If the section never sets `acks`, record the first Python producer, whose
         // default depends on the library version.
         let without_acks = producers.iter().find(|(line, is_set)| {

@@ -23,8 +23,8 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             text.pop();
             text += next.text.trim();
         }
-        // After the end of a code block or a TOML or INI heading, a repeated key may belong to another config, so it
-        // must not replace the earlier value.
+        // A closing bracket or a TOML or INI heading may separate two configs. If a key is repeated after that, it must
+        // not replace the earlier value.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             reading.concatenated_sections.insert(line.section);
         }
@@ -99,7 +99,7 @@ impl NestingTracker {
 fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
-    // A tool's "Replication factor" row needs no warning once partitions were read: their replica lists show it.
+    // If partitions were already read, a "Replication factor" row needs no warning: the replica lists show the factor.
     let repeats_factor = !unread.is_empty()
         && !reading.partitions.is_empty()
         && keys::dotted(text).starts_with(keys::REPLICATION_FACTOR);

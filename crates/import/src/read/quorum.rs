@@ -34,8 +34,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a KRaft follower's `delay` in milliseconds exceeds the default fetch timeout. If the delay is unknown, any
-/// `lag` other than 0 records counts as behind.
+/// Whether a KRaft follower is behind, which means that its `delay` in milliseconds exceeds the default fetch timeout.
+/// If the delay is unknown, the follower is behind unless its `lag` is 0 records.
 fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > QUORUM_FETCH_TIMEOUT_MS)
 }
@@ -128,7 +128,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     }
 }
 
-/// When a node was last caught up, in milliseconds: since 1970, or with `--human-readable` a negative offset from now.
+/// When a node was last caught up, in milliseconds since 1970. With `--human-readable`, it is a negative offset from now.
 fn last_caught_up_ms(row: &Line) -> Option<i64> {
     let mut cells = row.text.split_whitespace().rev().skip(1);
     match cells.next()? {

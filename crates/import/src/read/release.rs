@@ -39,8 +39,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Clients log this line too. It gives the brokers' release only in a broker's log, or if it has no logger's
-            // prefix and so was typed by the user.
+            // Clients log this line too. It gives the brokers' release only if a broker logged it, or if the user typed it
+            // without a logger's prefix.
             if text.trim_start().starts_with("Kafka version")
                 || (has_broker_log && text.contains("AppInfoParser)"))
             {
@@ -77,8 +77,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Records what a broker setting implies about the Kafka release, the protocol version, the controller type, combined
-/// nodes or ELR. `key` is normalized by `keys::dotted`.
+/// Records what a broker setting implies about the cluster: its protocol version, ZooKeeper or KRaft mode, combined
+/// nodes, and ELR. `key` is normalized by `keys::dotted`.
 pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
         record_zookeeper_mode(at, reading);

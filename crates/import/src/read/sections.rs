@@ -1,4 +1,4 @@
-//! Adjusts the recorded settings once all sources are read and each section's profile, node roles and software are known.
+//! Adjusts the recorded settings after all sources are read, when each section's profile, roles and software are known.
 
 use std::collections::BTreeSet;
 use std::mem::take;
@@ -36,8 +36,8 @@ fn drop_ignored_keys(reading: &mut Reading) {
             };
             reading.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
-        // A dedicated controller creates no internal topics, so its image's defaults for the settings outside the
-        // simulator's model are dropped.
+        // A dedicated controller creates no internal topics, so its image's defaults for them are dropped. So are its
+        // defaults for other settings that the simulator does not model.
         let is_unused = layer.scope == Scope::SoftwareDefault
             && keys::is_outside_model(entry.name)
             && reading.controllers.contains_key(&layer.section);
@@ -76,7 +76,7 @@ fn record_unknown_software(reading: &mut Reading) {
     }
 }
 
-/// Adds Kafka's default for a container or a controller that omits a setting which another node states.
+/// If one node sets `name` but a container or a controller omits it, records that the latter uses Kafka's default.
 fn add_default_for_omitting_node(name: &'static str, reading: &mut Reading) {
     let entries = reading.entries.iter();
     let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);

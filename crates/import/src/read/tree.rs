@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-/// The placeholder for a value that only a template engine or Terraform can compute.
+/// The placeholder for a value that is known only at deployment, such as a template expression or a Kubernetes `valueFrom`.
 pub const EXPRESSION: &str = "${}";
 
 #[derive(Clone)]

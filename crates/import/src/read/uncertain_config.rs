@@ -1,4 +1,4 @@
-//! Finds config for known software that may not take effect, such as a value of the wrong type.
+//! Finds settings that known software may not apply, such as a value of the wrong type.
 
 use std::collections::BTreeSet;
 
@@ -16,14 +16,14 @@ use crate::software::{
     ValueType, join_dotted,
 };
 
-/// Keys of Bitnami's Helm chart, each with the first Kafka release whose charts support it.
+/// Keys of Bitnami's Helm chart. Each is paired with the Kafka release that the chart shipped when the key was added.
 const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
     ("extraConfig", Version::V3_5),
     ("extraConfigYaml", Version::V3_7),
     ("overrideConfiguration", Version::V4_0),
 ];
 
-/// The first node in the map at `path` that may not take effect, and the reason.
+/// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the map's dotted path.
 pub fn find<'a>(
     map: &'a Node,
     path: &str,
@@ -74,8 +74,8 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
     })
 }
 
-/// Finds the value of a repeated YAML key that holds a collection or may hold config. Parsers either keep the last
-/// value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
+/// Finds a repeated YAML key and returns its second value, if that is a collection or may hold config. Parsers either keep
+/// the last value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
 fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     let entries = map.entries().iter();

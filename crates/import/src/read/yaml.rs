@@ -10,8 +10,8 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// A syntax error is reported only in text that has one of these substrings, because prose and code with a colon also
-/// look like YAML.
+/// Substrings that suggest that a text is Kafka config. Syntax errors are reported only for such text, because prose and
+/// code with a colon also look like YAML.
 const KAFKA_CONFIG_MARKERS: [&str; 12] = [
     "kafka:",
     "kafka\"",
@@ -55,7 +55,7 @@ fn parse_document(
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
-    // After `---` the JSON cannot be a mapping key, so the parser does not buffer it.
+    // The parser buffers a line while it could still be a mapping key. A leading `---` rules that out for JSON.
     let start = if is_json { "--- " } else { "" };
     let text = lines
         .iter()

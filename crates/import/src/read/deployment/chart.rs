@@ -119,7 +119,7 @@ impl Deployment<'_> {
             ),
         }
 
-        // A setting that only one group of nodes states leaves the other group at Kafka's default.
+        // If only one group of nodes sets a value, the other group uses Kafka's default.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
         for name in DECIDED_BY_CONTROLLER {

@@ -29,8 +29,8 @@ impl Deployment<'_> {
         if count.is_none() && version.is_none() {
             let configuration = resource(Some(self.resource_name));
             self.reading.msk_configurations.push(configuration);
-            // This is a configuration resource. MSK's defaults depend on the cluster, so the riskier ones are added
-            // with the lowest precedence, and a cluster in the input overrides them.
+            // This is a configuration resource. MSK's defaults depend on the cluster, so assume the riskier ones. They get
+            // the lowest precedence, so that a cluster in the input overrides them.
             for (name, value) in msk_defaults(0, false) {
                 self.add_default(node, Scope::Inferred, name, value);
             }
