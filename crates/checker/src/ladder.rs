@@ -13,8 +13,8 @@ use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::{fix, unacknowledged};
 
-/// The limits on records and epochs in every search. Two records are needed, because the second lets the ISR shrink
-/// after the first was acknowledged.
+/// The limits on records and epochs in each of the ladder's searches. Two records are needed, because the second lets the
+/// ISR shrink after the first was acknowledged.
 pub const BOUNDS: Bounds = Bounds {
     records: 2,
     epochs: 6,
@@ -58,9 +58,9 @@ pub struct Ladder {
     report: LadderReport,
     /// The changes of settings that are left to try as fixes, each with the settings that result from it.
     candidates: std::vec::IntoIter<(Query, Settings)>,
-    /// The changes that give the most durable plausible settings. See [`Ladder::with_most_durable`].
+    /// The changes that turn `settings` into the most durable plausible ones. See [`Ladder::with_most_durable`].
     most_durable_changes: Query,
-    /// A loss that is reported only if a search with `most_durable_changes` applied finds one too.
+    /// A loss that awaits confirmation. It is reported only if the most durable settings lose a record too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
@@ -73,7 +73,7 @@ struct Task {
 }
 
 impl Task {
-    /// The maximum counterexample length for this search. Only the confirmation of a loss by a single fault has one.
+    /// The maximum counterexample length for this search. Set only when confirming a loss that a single fault causes.
     ///
     /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A longer
     /// search would rarely matter: the result is [`Outcome::DependsOn`] whether it gives up or proves them safe.
@@ -124,8 +124,8 @@ impl Ladder {
         }
     }
 
-    /// For settings that are partly unknown: treats those given to [`Ladder::new`] as the least durable plausible values, and
-    /// the same with `changes` applied as the most durable.
+    /// Handles settings that are partly unknown. The settings given to [`Ladder::new`] count as the least durable plausible
+    /// ones, and applying `changes` to them gives the most durable.
     ///
     /// A failure's result is then a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
     pub fn with_most_durable(self, changes: Query) -> Ladder {

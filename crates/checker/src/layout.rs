@@ -42,7 +42,7 @@ pub(crate) fn broker_zones(cluster: &Script) -> Vec<&str> {
     zones
 }
 
-/// Returns all of the brokers' zones. If there are fewer than three, pads them with the voters' zones, then with new ones.
+/// Returns every zone that holds a broker, padded to at least three with the voters' zones and then with new ones.
 fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
     let mut unused = Vec::from_iter(ZONE_NAMES.into_iter().filter(|zone| !zones.contains(zone)));
@@ -61,8 +61,8 @@ pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
 }
 
-/// The values of `broker.rack` that the settings form offers, each with its replicas per zone as a label, such as "2 + 1". If
-/// every broker has a rack, the current value replaces the generated one with the same label.
+/// The `broker.rack` values that the settings form offers. Each has a label that counts the replicas per zone, such as "2 +
+/// 1". If every broker has a rack, the current value replaces the choice that has the same label.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
         let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
@@ -96,7 +96,7 @@ pub(crate) fn replicas_by_zone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     zones.filter_map(with_replicas).collect()
 }
 
-/// A value for `voters` that makes up to three brokers the quorum's voters, in different zones where possible.
+/// Returns a `voters` value that lists up to three brokers, from different zones where possible.
 pub fn voters_on_brokers(cluster: &Script) -> String {
     let placement = cluster.placement();
     let is_first_in_zone = |broker: BrokerId| {

@@ -25,8 +25,8 @@ pub struct InvalidParameter {
     pub error: SettingError,
 }
 
-/// Name-value pairs: settings, named as in scripts, plus `faults`, `records`, `epochs` and `property`. Invalid values are
-/// kept.
+/// A list of name-value pairs. A name is a setting, as scripts spell it, or `faults`, `records`, `epochs` or `property`.
+/// Values are not validated until they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Query(Vec<(String, String)>);
 
@@ -123,7 +123,7 @@ impl Query {
         Ok(self.cluster()?.settings().clone())
     }
 
-    /// Returns a script without steps that has the query's settings, voters and client library.
+    /// Returns the cluster that the query describes (settings, voters and client library), as a script without steps.
     pub fn cluster(&self) -> Result<Script, InvalidParameter> {
         let (cluster, error) = self.resolve();
         error.map_or(Ok(cluster), Err)
@@ -146,7 +146,7 @@ impl Query {
         })
     }
 
-    /// Returns a script without steps that has every valid setting, and the error of the first invalid one.
+    /// Like [`Query::cluster`], but skips invalid settings. Also returns the error for the first of them.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.apply_valid_settings();
         match error.as_ref().and_then(|_| self.with_implied_brokers()) {
@@ -155,8 +155,8 @@ impl Query {
         }
     }
 
-    /// Builds the cluster after adding the brokers that only `voters` or `broker.rack` mention, as in `rf=2
-    /// voters=1,2,3`. Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
+    /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`, such as broker 3 in
+    /// `rf=2 voters=1,2,3`. Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
     fn with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));

@@ -8,8 +8,8 @@ use highwater_core::kafka::settings::{FetchMode, Settings};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, parse, print};
 use highwater_core::sim;
 
-/// Simplifies the script that replays a loss, and applies `settings`. Returns `None` if `replay` is invalid or does not
-/// script its fetches, or if no simplified script loses an acknowledged record.
+/// Simplifies `replay`, the exact script of a loss, into one that runs with `settings`. Returns `None` if `replay` is
+/// invalid or does not script its fetches, or if no simplified script loses an acknowledged record.
 pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
@@ -111,7 +111,7 @@ fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     idle
 }
 
-/// The simplified script under construction, with the brokers that its steps so far have paused or crashed.
+/// The simplified script under construction. It tracks which brokers are paused or down after the steps so far.
 #[derive(Default)]
 struct SimplifiedScript {
     scenario: Scenario,

@@ -32,7 +32,7 @@ pub enum Outcome {
     DependsOn(Vec<String>),
 }
 
-/// The condition on the followers under which the injected faults lose a record.
+/// How the followers must have fallen behind for the injected faults to lose a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LossCondition {
     /// Running followers fell behind and left the ISR.
@@ -77,7 +77,7 @@ pub struct SearchReport {
     pub bytes: u64,
     /// The search's result. `None` until its last report.
     pub outcome: Option<Outcome>,
-    /// The condition on the followers under which the shortest counterexample occurs. `None` if there is no such condition.
+    /// How the followers fell behind in the shortest counterexample. `None` if they did not, or if no script was built.
     pub condition: Option<LossCondition>,
 }
 

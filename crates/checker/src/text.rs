@@ -92,8 +92,8 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     })
 }
 
-/// States the limits of the searches: their bounds and whether KRaft replaced ZooKeeper. Under acks=0, states only that they
-/// are about sent records.
+/// States the limits of the searches: their bounds, and whether they modelled ZooKeeper as KRaft. Under acks=0, states only
+/// that they check sent records instead of acknowledged ones.
 pub fn caveats(text: &Text, report: &LadderReport) -> String {
     if report.unacknowledged {
         return say!(text, LadderSentRecords);

@@ -27,7 +27,7 @@ use crate::query::{InvalidParameter, Query};
 use crate::retell::simplify_replay;
 use crate::search::Outcome;
 
-/// The table's row for one failure. It holds scripts rather than their runs, because the worker sends it to the page.
+/// The table's row for one failure. It holds scripts instead of their runs, to keep the worker's message to the page small.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfRow {
     pub incident: Incident,
@@ -39,7 +39,7 @@ pub struct WhatIfRow {
     pub worst_reads: Option<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
     pub silent: Option<String>,
-    /// For a failure of a zone, the outcome if the followers in the other zones had already left the ISR.
+    /// For a zone failure, what happens if the followers in the other zones have already left the ISR.
     pub lagging: Option<LaggingOutcome>,
 }
 
@@ -62,8 +62,8 @@ impl WhatIfRow {
         })
     }
 
-    /// Returns `worst_writes` for [`Part::Writes`] and `worst_reads` for [`Part::Reads`]. `None` means that `script` is the
-    /// worst run, or that `part` is neither.
+    /// The script that is worst for writes or for reads, as `part` selects. `None` if that is `script` itself, or if `part`
+    /// is neither [`Part::Writes`] nor [`Part::Reads`].
     pub fn worst_script_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
@@ -73,7 +73,7 @@ impl WhatIfRow {
     }
 }
 
-/// The rows, search results and advice of the What if table that have been computed so far.
+/// The results so far of the What if table: its rows, searches and advice.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfReport {
     /// The finished rows, in the order of [`Incident::ALL`].

@@ -104,8 +104,8 @@ pub fn analyze(
     Ok(ImportReport { profiles, ..report })
 }
 
-/// Invents a healthy partition for each topic of which the input has only settings, and for each undescribed internal topic
-/// at risk. If the input names no topic, invents one for a new topic, unless it describes only the quorum.
+/// Invents a healthy partition for each topic that has settings but no described partitions, and for such an internal topic
+/// if it is at risk. An input without topics gets one for a new topic, unless it describes only the quorum.
 fn example_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described

@@ -39,7 +39,7 @@ pub enum Reason {
     Quorum(QuorumTrigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
-    /// This many topics, of which the input has only settings, would not survive the loss of one broker.
+    /// This many topics would not survive the loss of one broker, judging by their settings alone.
     WeakTopics(usize),
     /// One crash or network partition can lose a record.
     LosesRecord,

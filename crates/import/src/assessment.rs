@@ -85,8 +85,8 @@ impl Assessment {
         }
     }
 
-    /// Adds the reason why a file's settings may have no effect: the first [`Problem::UncertainConfig`] if there is one,
-    /// because it is more specific, and otherwise the unknown software at `at`.
+    /// Adds a reason that says a file's settings may have no effect. It names the first [`Problem::UncertainConfig`], which
+    /// is more specific, or else the unknown software at `at`.
     fn add_unverified_reason(&mut self, report: &ImportReport, at: Location) {
         let uncertain = report
             .problems

@@ -22,9 +22,9 @@ pub struct Cluster {
     pub quorum: Quorum,
     /// The rack of each node whose rack is known.
     pub racks: BTreeMap<u32, String>,
-    /// The nodes that host a replica or vote in the quorum, and whose rack is not known. Ascending.
+    /// The nodes without a known rack, ascending. Only nodes that host a replica or vote in the quorum count.
     pub without_rack: Vec<u32>,
-    /// The line of a rack that was read from a file of unknown software, and so may have no effect.
+    /// The first line on which a file of unknown software sets a rack. That rack may have no effect.
     pub unverified_rack: Option<Location>,
     /// Whether controlled shutdown is disabled.
     pub stops_abruptly: bool,
@@ -96,8 +96,8 @@ impl Cluster {
     }
 }
 
-/// Warns if a deployment has fewer brokers than the highest replication factor, or a quorum that cannot lose a voter.
-/// `largest` is that factor and its topic.
+/// Warns if a deployment has too few brokers for its topics, or too few voters to lose one. `largest` is the highest
+/// replication factor and its topic.
 fn check_deployment(
     id: &DeploymentId,
     pools: &[Pool],

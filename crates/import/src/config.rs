@@ -21,7 +21,7 @@ use crate::setting::{Edit, Origin, SettingRow, Target};
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
 const DURABILITY_SETTINGS: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
-/// The replication factor assumed for a typical topic. It is also Kafka's default for internal topics.
+/// The replication factor assumed for a topic when the input gives none. It is also Kafka's default for internal topics.
 pub const TYPICAL_REPLICAS: usize = 3;
 
 #[derive(Default)]
@@ -31,17 +31,17 @@ pub struct Config {
     shared: BTreeMap<String, usize>,
     /// The indexes in `rows` of the settings that each topic overrides.
     topics: BTreeMap<String, Vec<usize>>,
-    /// For each min ISR row on which brokers disagree, the lowest value, by the row's index.
+    /// Where min ISR values disagree, the row holds the highest. This maps the row's index to the lowest.
     lowest_min_isr: BTreeMap<usize, u32>,
     /// The indexes in `rows` of the settings whose values come only from unknown software.
     unverified: BTreeSet<usize>,
     /// The oldest Kafka release that fits the input. `None` if the input or the user states the release.
     pub oldest_release: Option<Version>,
-    /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
+    /// The settings with an unreadable value, if they can change the answer and the user has not set them.
     pub unread: Vec<String>,
 }
 
-/// One topic's values of the settings that can differ between topics, apart from its replicas.
+/// The min ISR and unclean election settings that apply to one topic, and which of its settings are unknown.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub struct TopicSettings<'a> {
     min_isr: &'a str,
@@ -50,7 +50,7 @@ pub struct TopicSettings<'a> {
     pub unknown_min_isr: bool,
     pub unknown_factor: bool,
     pub unknown_unclean: bool,
-    /// Whether this is an internal topic, written with `acks=all`, while the application's `acks` may be weaker.
+    /// Whether `acks=all` replaces the application's `acks`, which may be weaker. True only for an internal topic.
     pub overrides_acks: bool,
 }
 
@@ -225,7 +225,7 @@ impl Config {
             .is_some_and(|row| row.origin == Origin::Unknown)
     }
 
-    /// Whether this setting can change the answer, has an unreadable value in the input, and was not set by the user.
+    /// Whether this setting is in [`Config::unread`].
     fn is_unread(&self, name: &str) -> bool {
         self.unread.iter().any(|other| other == name)
     }
@@ -338,8 +338,8 @@ impl Config {
         }
     }
 
-    /// Whether an internal topic has fewer than three replicas, no more replicas than its min ISR, or more replicas
-    /// than there are brokers.
+    /// Whether an internal topic's replication factor is a risk: it is below three, is not above the topic's min ISR, or
+    /// exceeds the number of brokers.
     pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, reading: &Reading) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
@@ -357,7 +357,7 @@ impl Config {
             || (is_certain && reading.fewest_brokers().is_some_and(|count| count < factor))
     }
 
-    /// The settings in use whose values come only from unknown software.
+    /// The names of the settings that the answer uses but that only files of unknown software state.
     pub fn unverified_settings(&self, findings: &[PartitionHealth]) -> Vec<String> {
         let is_used = |index: usize, row: &SettingRow| match row.name.as_str() {
             MIN_ISR | UNCLEAN => findings.iter().any(|finding| {

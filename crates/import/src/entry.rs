@@ -39,8 +39,8 @@ pub enum Scope {
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// The key as written, in formats where a later line with the same key replaces this one. For a setting in a command,
-    /// the topic that the command names.
+    /// Identifies the values that replace each other: the later of two with the same key wins. It is the key as written or,
+    /// for a setting in a command, the command's topic.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,
@@ -50,7 +50,7 @@ pub struct Layer {
     pub spring_rank: Option<u8>,
     /// Whether a broker would ignore the key as written.
     pub is_ignored_by_broker: bool,
-    /// Whether the key is not known to be read by any software, so that it may have no effect.
+    /// Whether the value may have no effect, because no known software is sure to apply it.
     pub is_unverified: bool,
     /// Whether the software's default differs between versions. The value is then the least safe of those defaults.
     pub is_uncertain: bool,

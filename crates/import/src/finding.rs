@@ -50,7 +50,7 @@ pub enum OutageEffect {
     NotSimulated,
     /// Another replica becomes the leader, and no record is lost.
     LeaderMoves,
-    /// The outage changes neither the partition's leader nor its availability.
+    /// The outage changes neither the partition's leader nor its availability. The partition may be offline already.
     Unchanged,
 }
 
@@ -81,7 +81,7 @@ pub struct PartitionHealth {
 }
 
 impl PartitionHealth {
-    /// Whether the partition is invented, to stand in for a topic of which the input has only settings.
+    /// Whether the partition is invented. An example stands in for a topic whose partitions are not in the input.
     pub fn is_example(&self) -> bool {
         self.at.is_none()
     }

@@ -40,7 +40,7 @@ pub struct InternalTopic {
     pub name: &'static str,
     /// The name of the setting for the topic's replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The name of the setting for the topic's min ISR. Its value defaults to 2, unless it is `min.insync.replicas` itself.
+    /// The name of the setting for the topic's min ISR. Such settings default to 2, except for `min.insync.replicas`.
     pub min_isr: &'static str,
 }
 
@@ -79,7 +79,7 @@ pub fn is_min_isr(name: &str) -> bool {
     INTERNAL_TOPICS.iter().any(|topic| topic.min_isr == name)
 }
 
-/// Longer replica lists are treated as garbled input.
+/// The most entries in a list of replicas or voters, and the highest replication factor. More is treated as garbled input.
 pub const MAX_LISTED_REPLICAS: usize = 100;
 
 /// The component that a setting configures.
@@ -135,8 +135,8 @@ const ALIASES: [(&str, &str); 4] = [
     ("message.timeout.ms", "delivery.timeout.ms"),
 ];
 
-/// The words that may precede a setting's name in a key. After any other word the key is a different setting, such as
-/// `config.storage.replication.factor`.
+/// The words that may come directly before a setting's name in a key. Any other word usually makes it a different setting,
+/// as in `config.storage.replication.factor`.
 const PARENT_WORDS: [&str; 14] = [
     "streams",
     "kafka",
@@ -186,7 +186,7 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
     })
 }
 
-/// Whether a key that ends in a setting's name is that setting, given the dotted words before the name.
+/// Whether the key `<prefix>.<name>` means the setting `name`, and not another setting that ends the same way.
 fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
@@ -230,7 +230,7 @@ pub fn affects_answer(name: &str) -> bool {
         )
 }
 
-/// A client library's default `acks`, and each other default in which it differs from the Java client.
+/// Returns a client library's defaults where they differ from the Java client's. `acks` is always included.
 pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();

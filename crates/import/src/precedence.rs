@@ -11,11 +11,11 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// The least safe and the safest of a setting's values in force. The two are equally safe if all values agree.
+/// The least safe and the safest value of one setting, among those that precedence does not override.
 pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
-    /// Whether known software reads at least one of the setting's values in force.
+    /// Whether at least one of those values is in a key that known software reads.
     pub is_verified: bool,
 }
 

@@ -4,20 +4,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::keys::{ACKS, MIN_ISR};
 
-/// A way of configuring known software whose effect is not known, so that the settings in it may not apply.
+/// Why a config may not take effect, even though its software is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UncertainConfig {
     /// The settings are given as a string, a list or a map, but the software expects another of these types.
     WrongType,
     /// A key is repeated or replaces another, so the settings under one of them may be dropped.
     CompetingKeys,
-    /// A Helm value that the chart may be too old to read, judging by the Kafka release of the image.
+    /// The Helm chart may be too old to read this key, judging by the Kafka release of its image.
     NewerKey,
     /// A Kubernetes resource whose status shows that it has not been applied.
     NotReady,
-    /// An MSK configuration that no cluster in the input uses, or a cluster without one while another cluster has one.
+    /// No MSK cluster in the input uses this configuration, or this cluster has no configuration while another has one.
     Unattached,
-    /// An MSK cluster that uses a configuration, or a revision of one, which is not in the input.
+    /// An MSK cluster uses a configuration, or a revision of one, that is not in the input.
     UnseenConfiguration,
     /// An image that may ignore the voters and start every node as a separate single-voter quorum.
     OwnQuorum,
@@ -91,8 +91,8 @@ pub enum Problem {
     TooFewForInternal(String, usize, usize),
     /// A Compose file has one broker, but a topic needs this many brokers. The others are assumed to run on other hosts.
     OtherBrokersAssumed(usize),
-    /// A topic of a component such as Connect has one replica. The string is its key's prefix, such as
-    /// `config.storage`.
+    /// An internal topic of a component such as Connect has one replica. The string is the prefix of the topic's settings,
+    /// such as `config.storage`.
     SingleReplica(String),
     NoQuorumLeader,
     /// The controller quorum has only this many voters, so losing one loses the majority.

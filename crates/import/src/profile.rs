@@ -45,8 +45,8 @@ impl Profile {
             add(REPLICATION_FACTOR, &[&replicas.to_string(), "1"]);
         }
         if topic.unknown_min_isr {
-            // Values between 2 and the replication factor are not tried, because each gives the same answer as one of
-            // these.
+            // Values between 2 and the replication factor are not tried, because each gives the same answer as 2 or the
+            // factor.
             add(MIN_ISR, &["1", "2", &replicas.max(2).to_string()]);
         }
         if topic.unknown_unclean {
@@ -134,8 +134,8 @@ impl Profile {
         variants
     }
 
-    /// The unknown settings for which changing only that setting changes the result. `results` has one result for each of
-    /// the [`Profile::variants`].
+    /// The unknown settings that decide the result: changing one of them alone flips it. `results` has one result for each
+    /// of the [`Profile::variants`].
     pub(crate) fn deciding_settings(&self, results: &[bool]) -> BTreeSet<&str> {
         let variants = self.variants();
         let with = |wanted| {

@@ -20,26 +20,26 @@ pub const MIN_VOTERS: usize = 3;
 pub enum Majority {
     /// No more than half of the voters run.
     Lost,
-    /// There is a majority only with a voter that is behind, and that voter may be down.
+    /// The majority depends on a voter that is behind, and so may be down.
     InDoubt,
-    /// The majority depends on which brokers vote, and the input does not name them.
+    /// The majority cannot be counted, because the input does not say which nodes are voters.
     Uncounted,
     /// More than half of the voters run, or the input has no information about the quorum.
     Kept,
 }
 
-/// The facts about the quorum that the readers collect, apart from the voters, which are a setting.
+/// The facts about the quorum that the readers collect. The list of voters is stored as a setting instead.
 #[derive(Default)]
 pub struct QuorumReading {
-    /// Whether the input has the output of `kafka-metadata-quorum.sh`.
+    /// Whether the output of `kafka-metadata-quorum.sh` in the input lists the voters.
     pub is_described: bool,
     /// The voters that `kafka-metadata-quorum.sh describe --replication` shows as behind.
     pub lagging: BTreeSet<u32>,
     pub fenced: BTreeSet<u32>,
-    /// The quorum's leader in each `kafka-metadata-quorum.sh describe --status` output that reports a lagging follower.
-    /// `None` if the output does not name the leader.
+    /// The leader named by each `kafka-metadata-quorum.sh describe --status` output that reports lag. Such output does not
+    /// say which follower lags. An entry is `None` if the leader is not named either.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
-    /// The line and the number of addresses of the longest `controller.quorum.bootstrap.servers`. The number is 0 if the
+    /// The longest `controller.quorum.bootstrap.servers` list: its line and its number of addresses. The number is 0 if the
     /// value is a variable.
     pub bootstrap: Option<(Location, usize)>,
     /// The `process.roles` of each node.
@@ -55,13 +55,14 @@ pub struct Quorum {
     /// The voters' node ids. Empty if the input does not name them.
     pub voters: Vec<u32>,
     pub down: Vec<u32>,
-    /// The voters that lag behind the quorum's leader, are fenced, or host replicas and are in no ISR.
+    /// The voters that are not known to be down but may be. Each lags behind the quorum's leader, is fenced, or is missing
+    /// from the ISRs of its partitions.
     pub behind: Vec<u32>,
     /// At least one of these voters is behind, and the input does not show which.
     pub suspects: Vec<u32>,
     /// Whether the input shows the voters' lag.
     pub shows_lag: bool,
-    /// The brokers that are down or behind. `None` unless some brokers are voters and the input does not show which.
+    /// The brokers that are down or behind. Set only if some brokers are also voters but the input does not say which.
     absent_brokers: Option<Vec<u32>>,
     /// Whether the input does not list the voters, and there may be fewer than three.
     may_be_small: bool,
@@ -161,8 +162,8 @@ impl Quorum {
     }
 }
 
-/// Returns the brokers that are known to be down, and those that host replicas but are not in the ISR of any partition
-/// that has a leader.
+/// Returns two sets: the brokers that are known to be down, and those that are out of sync. A broker is out of sync if it
+/// hosts replicas but is in no ISR. The ISR of a leaderless partition does not count.
 fn absent_brokers(
     reading: &Reading,
     findings: &[PartitionHealth],

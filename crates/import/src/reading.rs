@@ -19,8 +19,8 @@ use crate::software::Software;
 
 /// The most warnings of one kind that are kept. More would tell the user nothing new.
 const MAX_WARNINGS: usize = 1_000;
-/// For [`InputLimit::Values`], a string counts as one extra value per this many bytes, because every reference to it reads it
-/// again.
+/// A string counts towards [`InputLimit::Values`] by its length: one extra value per this many bytes. Long strings cost more
+/// because each reference to one reads it again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -81,8 +81,7 @@ pub enum DeploymentId {
 }
 
 impl DeploymentId {
-    /// Whether the deployment may be only one host's part of a cluster, which is assumed of a Compose file with one
-    /// broker.
+    /// Whether the deployment may be only one host's part of a cluster. This is assumed of a Compose file with one broker.
     pub fn may_be_partial(&self, brokers: usize) -> bool {
         matches!(self, DeploymentId::Compose(_)) && brokers == 1
     }
@@ -149,7 +148,7 @@ pub struct Reading {
     pub broker_sections: BTreeSet<Section>,
     /// The sections that hold several blocks, or several files without a separator.
     pub concatenated_sections: BTreeSet<Section>,
-    /// The keys that occur once per file, such as `broker.id`, with their sections. A repeat shows that files were
+    /// The once-per-file keys, such as `broker.id`, seen so far in each section. A repeat shows that several files were
     /// joined.
     pub signatures: BTreeSet<(Section, &'static str)>,
     /// The containers that run a broker and have all of its settings in their environment.
@@ -171,12 +170,12 @@ pub struct Reading {
     pub msk_configurations: Vec<MskResource>,
     /// The named volumes of the current Compose file that start empty, and so cannot hold a config file.
     pub empty_volumes: BTreeSet<String>,
-    /// The line on which a container mounts a `server.properties`.
+    /// The first line on which a container takes its settings from a file, such as a mounted `server.properties`.
     pub mounted_config: Option<Location>,
-    /// The first StatefulSet without a known image. It may be the program that reads a `server.properties` in the
+    /// The first StatefulSet without a known broker image. It may be the program that reads a `server.properties` in the
     /// input.
     pub unknown_stateful_set: Option<Location>,
-    /// The first workload without a known image. It may be the program that reads a `server.properties` in a ConfigMap.
+    /// The first workload without a known broker image. It may be what reads a `server.properties` in a ConfigMap.
     pub unknown_workload: Option<Location>,
     /// Whether a ConfigMap or a Secret holds a `server.properties`.
     pub has_config_map_properties: bool,
@@ -259,7 +258,7 @@ impl Reading {
         self.add_unknown_software(at);
     }
 
-    /// The number of brokers in the smallest deployment, not counting those that [`DeploymentId::may_be_partial`].
+    /// The number of brokers in the smallest deployment. Skips any for which [`DeploymentId::may_be_partial`] is true.
     pub fn fewest_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
             let pools = pools.values().filter(|pool| pool.roles.is_broker);
@@ -438,7 +437,7 @@ impl Reading {
         }
     }
 
-    /// Records Kafka's default for a node that omits a setting which another node states.
+    /// Records Kafka's default for a node that omits a setting. Another node's stated value does not override it.
     pub fn add_default(&mut self, at: Location, name: &'static str, value: &str) {
         self.add_entry(at, Layer::default(), name, value);
     }

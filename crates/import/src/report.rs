@@ -70,14 +70,13 @@ pub struct ImportReport {
     /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
     pub unread_settings: Vec<String>,
     pub basis: Basis,
-    /// The name of each known piece of software in the input, and the code or documentation in which its behaviour was looked
-    /// up.
+    /// The known software in the input. Each entry is its name and the code or documentation that describes its behaviour.
     pub software: Vec<(String, String)>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: Vec<usize>,
-    /// The settings in use whose values come only from unknown software.
+    /// The names of the settings that the answer uses but that only files of unknown software state.
     pub unverified_settings: Vec<String>,
     /// The effect of losing each zone, worst first. Zones do not affect the assessment.
     pub zones: Vec<ZoneLoss>,

@@ -11,7 +11,7 @@ use crate::location::Location;
 pub enum Target {
     /// The value for brokers and clients. Topics that set their own keep it.
     Cluster,
-    /// Each topic's override of the setting, where the input gives that override this value.
+    /// The topic overrides to which the input gives this value. They share one row.
     Topics(String),
     /// The cluster-wide value and every topic's override.
     Everywhere,

@@ -39,7 +39,7 @@ pub struct Simulator<'a> {
     /// For each profile, the settings of each variant, if the model supports them.
     settings: Vec<Vec<Option<Settings>>>,
     effects: BTreeMap<OutageShape, Rc<[OutageEffect]>>,
-    /// The index of each profile whose [`Profile::variants`] gave different results, with the result of each variant.
+    /// Each case in which [`Profile::variants`] disagreed, as the profile's index and the result of each variant.
     disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
 
@@ -232,8 +232,8 @@ fn classify_effect(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     }
 }
 
-/// Whether the scenario falls below min ISR when rerun with acks=all, the only case in which a verdict reports that. It
-/// matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing.
+/// Whether the partition ends below min ISR. A verdict reports that only under acks=all, so this reruns the scenario with
+/// it. It matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing.
 fn rejects_acks_all(scenario: &Scenario) -> bool {
     let mut scenario = scenario.clone();
     scenario.settings.acks = Acks::All;

@@ -1,4 +1,4 @@
-//! The software whose handling of settings was read from its source or documentation.
+//! The software that the import knows, and how each handles settings according to its source or documentation.
 //!
 //! A config file can be "safe" only if it belongs to a [`Software`] defined here, and that software reads every key that
 //! decides the answer. Paths are [`keys::dotted`], start at the root of the software's own document, and may contain `*`.
@@ -27,7 +27,7 @@ pub struct Software {
     keys: PathPatterns,
     /// The software's own keys for client settings.
     client_keys: PathPatterns,
-    /// The prefixes under which the software passes settings to a Java client by Kafka's names.
+    /// The key prefixes for a Java client's settings. The rest of such a key is Kafka's own name for the setting.
     client_configs: PathPatterns,
     /// The paths of the maps that define a topic.
     topics: PathPatterns,
@@ -47,7 +47,7 @@ pub struct Software {
     markers: &'static [&'static str],
 }
 
-/// Whether the software applies a key as a setting, is known not to, or has no rule for it in this module.
+/// Whether the software reads a key as a setting or ignores it. `Unknown` if this module has no rule for the key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyUsage {
     Read,
@@ -110,7 +110,7 @@ pub const TOOLS: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A broker's container that starts from the user's `server.properties` instead of from its variables.
+/// A broker's container that reads the user's `server.properties` instead of its environment variables.
 pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     name: "A container with its own server.properties",
     source: "apache/kafka: Kafka.getPropsFromArgs; bitnami/charts: README.md, \"To 24.0.0\"",
@@ -119,8 +119,8 @@ pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A ConfigMap, a Secret, or a container without a known image. It passes files and variables to one of the
-/// [`APPLICATIONS`].
+/// A ConfigMap, a Secret, or a container without a known image. It reads no settings itself, but may pass files and
+/// variables to one of the [`APPLICATIONS`].
 pub const PLATFORM: Software = EMPTY_BASE;
 
 // Images
@@ -414,7 +414,7 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
 
 // Clients and frameworks
 
-/// The software that a file may belong to if it is not Kafka's own.
+/// The applications, frameworks and libraries whose keys may appear in any file.
 pub const APPLICATIONS: [&Software; 7] = [
     &SPRING,
     &CLOUD_STREAM,
@@ -448,8 +448,8 @@ const SPRING: Software = Software {
     ..EMPTY_BASE
 };
 
-/// Cloud Stream's default `acks` was 1 up to 5.0.1 and has been `all` since, and its files do not show the version. A
-/// named binder's `environment` is left out, because it does not apply to the other binders.
+/// Spring Cloud Stream. Its default `acks` was 1 up to 5.0.1 and `all` since, and its files do not show the version. Keys
+/// under a named binder's `environment` are not listed, because they do not apply to the other binders.
 const CLOUD_STREAM: Software = Software {
     name: "Spring Cloud Stream",
     source: "spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties, BindingUtils",
@@ -618,7 +618,8 @@ impl Software {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }
 
-    /// Whether `variable` is `KAFKA_`, the software's infix and `setting` with underscores. An alias may omit the infix.
+    /// Whether the software reads the environment variable as `setting`. The form is `KAFKA_`, the infix, then the setting's
+    /// name with underscores. A setting in `aliases` may omit the infix.
     fn maps_variable_to_setting(&self, variable: &str, setting: &str) -> bool {
         let names_setting = |rest: &str| rest.replace('_', ".").eq_ignore_ascii_case(setting);
         variable.strip_prefix("KAFKA_").is_some_and(|rest| {

@@ -12,19 +12,19 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// The limit on missing brokers that get a sentence each. Above it they share one sentence, except for a broker that is
-/// missing at least twice as often as the next.
+/// The most missing brokers that are reported as one cause each. With more, they share [`CommonCause::ManyBehind`]. The
+/// first still gets its own cause if it is missing at least twice as often as the next.
 const MAX_SEPARATE_BROKERS: usize = 2;
 
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommonCause {
-    /// A broker that is down, and the number of partitions with a replica on it that is down or out of sync.
+    /// A broker that is down, and the number of partitions that miss its replica as a result.
     Down(u32, usize),
     /// A broker, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// The brokers that are missing from ISRs and have no cause of their own. The one missing from the most partitions at
-    /// risk is first.
+    /// The remaining brokers that are missing from ISRs, when there are too many to report one by one. They are sorted by
+    /// how many at-risk partitions they affect, most first.
     ManyBehind(Vec<u32>),
     /// These topics, sorted, have one replica. An empty name stands for new topics.
     SingleReplica(Vec<String>),
@@ -48,7 +48,7 @@ pub struct ImportSummary {
 }
 
 impl ImportSummary {
-    /// Summarizes the answer about the shutdown `stop`, or without one, about the crash of any one node.
+    /// Summarizes the findings for the shutdown `stop`. If `stop` is `None`, summarizes those for the crash of any one node.
     pub fn new(report: &ImportReport, stop: Option<&PlannedShutdown>) -> ImportSummary {
         let affected = affected_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
@@ -90,8 +90,8 @@ fn unclean_cause(report: &ImportReport) -> CommonCause {
     }
 }
 
-/// The indexes in [`ImportReport::findings`] of the partitions that are or may be at risk, from the shutdown if there is one.
-/// The worst come first.
+/// The partitions that are or may be at risk, worst first, as indexes in [`ImportReport::findings`]. With `stop`, these are
+/// the ones that the shutdown endangers, then those already unavailable.
 fn affected_indexes(report: &ImportReport, stop: Option<&PlannedShutdown>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();

@@ -1,4 +1,4 @@
-//! Finds the smallest changes of settings that prevent a loss or an outage, and the rows that each makes worse.
+//! Finds the smallest change of settings that prevents a loss or an outage, and lists the rows that the change makes worse.
 //!
 //! Each change is tested by applying it on top of the user's settings, exactly as `--set` or a link would.
 
@@ -100,8 +100,8 @@ pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query
     candidates.filter_map(placed).collect()
 }
 
-/// Every combination of the changes of settings that may prevent the outage, each with the resulting cluster. The smallest
-/// come first, and those that drop replicas last.
+/// Returns every combination of the changes that may prevent the outage, each with the resulting cluster. Smaller changes
+/// come first, but any that drops replicas comes last.
 fn outage_fix_candidates(
     query: &Query,
     cluster: &Script,
@@ -156,8 +156,8 @@ fn outage_fix_candidates(
     all.split_off(1)
 }
 
-/// Removes a redundant `brokers` from `change`, and adds the [`MAIN_SETTINGS`] that it alters indirectly. Returns it with the
-/// resulting cluster, or `None` if that cluster is invalid.
+/// Applies `change`, and returns it with the resulting cluster, or `None` if that is invalid. The returned change omits a
+/// redundant `brokers`, and names any of the [`MAIN_SETTINGS`] that changed as a side effect.
 fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;

@@ -5,8 +5,8 @@ use highwater_core::scenario::{Script, names};
 
 use crate::query::{InvalidParameter, Query};
 
-/// The settings that decide what can be lost. The What if table defaults them to the commonly recommended values, whatever
-/// the release.
+/// The settings that decide what can be lost. The What if table always lists them, and defaults them to the commonly
+/// recommended values, whatever the release.
 pub(super) const MAIN_SETTINGS: [&str; 5] = [
     "acks",
     "min.insync.replicas",
@@ -31,8 +31,8 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// The release's default for each of the [`MAIN_SETTINGS`], except the replication factor, that the user left unset and that
-/// the What if table sets to another value.
+/// Returns the release's defaults that the table replaces with its own. It covers the [`MAIN_SETTINGS`] that the user left
+/// unset, but never the replication factor.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());

@@ -61,8 +61,8 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
     effects
 }
 
-/// Whether a row's failure can lose a record. `None` if its search is undecided or no search covers it, except that a
-/// zone failure without a deciding search gives `Some(false)`.
+/// Whether a row's failure can lose a record. `None` if its search is undecided or it has no search. A zone failure counts
+/// as safe if it has no [`Incident::deciding_search`] and its lagging run lost nothing.
 fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(LaggingOutcome::Lost(_))) {
         return Some(true);

@@ -10,8 +10,8 @@ use super::scripts::{recovery_time, with_preferred_leader};
 use super::simulated::Simulated;
 use crate::layout::{brokers_without_rack, format_ids, replicas_by_zone};
 
-/// The outcome for a record that is acknowledged while the followers in other zones lag. Each `String` is a script that
-/// shows the outcome.
+/// What a zone's failure does to a record that was acknowledged while the followers in other zones lagged. Each `String` is
+/// a script that shows the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LaggingOutcome {
@@ -24,8 +24,8 @@ pub enum LaggingOutcome {
 }
 
 impl LaggingOutcome {
-    /// Returns `None` if `incident` is not the failure of a zone, if unknown racks leave the outcome open, or if the
-    /// partition stays available with nothing lost while a zone is cut off.
+    /// Simulates the failure of each zone that can acknowledge a record alone. Returns `None` if `incident` is not a zone
+    /// failure, if unknown racks leave the outcome open, or if cutting a zone off causes neither an outage nor a loss.
     pub(super) fn new(incident: Incident, cluster: &Script) -> Option<LaggingOutcome> {
         let verb = match incident {
             Incident::Zone => "kill",

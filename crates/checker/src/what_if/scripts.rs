@@ -14,8 +14,8 @@ use crate::layout::format_ids;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
-/// A final step that runs the script past `metadata.max.age.ms`. Until their metadata expires, clients keep using a
-/// replaced leader that still acts as leader.
+/// A final step that runs the script past `metadata.max.age.ms`. Until their metadata expires, clients keep using the old
+/// leader, which does not know that it was replaced.
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
@@ -30,8 +30,8 @@ pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
     scripts.map(make_failed_voter_active).collect()
 }
 
-/// Under KRaft, if the script fails a voter, makes that voter the active controller, whose loss takes longest to recover
-/// from. Any other script is returned unchanged.
+/// Under KRaft, makes a voter that the script fails the active controller, because that case takes longest to recover from.
+/// Any other script is returned unchanged.
 fn make_failed_voter_active(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
@@ -152,8 +152,8 @@ pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> 
     )
 }
 
-/// Returns a script for `fault`, in which the session of the lowest id in `brokers` expires first. With several brokers,
-/// adds one that delays that broker's heartbeats, because Kafka expires sessions in no fixed order.
+/// Returns the scripts for `fault`, which fails `brokers`. Kafka expires sessions in no fixed order, so with several brokers
+/// there are two scripts: the lowest id expires first in one, and later in the other.
 fn scripts_for_both_expiry_orders(
     cluster: &Script,
     brokers: &[BrokerId],
@@ -193,8 +193,8 @@ fn rolling_restart_script(cluster: &Script) -> String {
     format!("{cluster}at 0ms produce\n{restarts}then produce\n")
 }
 
-/// Whether a broker is the preferred leader, a replica, a voter and the consumer's read replica. Failing brokers with
-/// the same roles has the same effect.
+/// Four flags for a broker's roles: preferred leader, replica, voter, and the consumer's read replica. Brokers with the same
+/// roles are interchangeable in a failure.
 fn role_flags(cluster: &Script, broker: BrokerId) -> [bool; 4] {
     let settings = cluster.settings();
     [
@@ -219,7 +219,7 @@ fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     settings.replicas.iter().chain(spare).copied().collect()
 }
 
-/// One broker for each distinct value of [`role_flags`], except for brokers without a role.
+/// One broker for each combination of roles ([`role_flags`]) in the cluster. Brokers without a role are left out.
 fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
     unique_by_key(brokers_with_roles(cluster), |broker| {
         role_flags(cluster, *broker)

@@ -7,8 +7,8 @@ use highwater_core::sim::{self, Run};
 use highwater_summary::trial::RelativeOutcome;
 use highwater_summary::{Answer, Part};
 
-/// The delay used to rank records that never become readable: longer than any outage that ends, and shorter than one that
-/// does not.
+/// The read delay assigned to a run in which some record never becomes readable. It ranks the run as worse than any outage
+/// that ends, and better than one that never ends.
 const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script, its simulated run and the outcome.
@@ -70,14 +70,14 @@ impl Simulated {
         self.answer.writes.is_still_stopped()
     }
 
-    /// Whether the voters have no majority at the end. A failure's script stops the controller for no other reason.
+    /// Whether the voters have no majority at the end. In the table's scripts, only that leaves the controller stopped.
     pub fn lacks_voter_majority(&self) -> bool {
         !self.run.last().cluster().controller.running
     }
 }
 
-/// Returns the script with the worst answer, ranked by loss, then by the delay of writes, then by that of reads. Also
-/// returns the scripts that are worse than it for writes alone and for reads alone, if there are any.
+/// Returns the script with the worst run, ranked by loss, then by write delay, then by read delay. If another script delays
+/// writes or reads for longer, the array holds it: first for writes, then for reads.
 pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
     let measure = |script: &String| {
         let run = Simulated::of(script)?;

@@ -17,7 +17,7 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 use crate::summary::has_unclean_election;
 
-/// Returns the label of an answer. `None` for "safe" without partition state, which config files alone cannot prove.
+/// Returns the label of an answer. `None` for "safe" if the input has no partitions, since files alone cannot prove safety.
 pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
@@ -37,8 +37,8 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
     }
 }
 
-/// States the assumptions behind "no risk found" for config files, including the assumed producer and topic. `None` for
-/// any other answer.
+/// States what was assumed when config files alone show no risk, including the producer and the topic. `None` for any other
+/// answer.
 pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
     let parts = [premises(text, report), say!(text, ImportFilesAssumed)];

@@ -109,8 +109,8 @@ fn disable_unclean_step(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
-/// Describes the changes of settings that give these partitions at least three replicas, a min ISR above 1, and a replica to
-/// spare.
+/// Describes how to make these partitions durable: at least three replicas, and a min ISR that is above 1 but below the
+/// number of replicas.
 fn replication_step<'a>(
     text: &Text,
     report: &ImportReport,

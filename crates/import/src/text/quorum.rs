@@ -64,8 +64,8 @@ pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// States which nodes are voters, or that the quorum was not checked, and lists the voters that are down or behind unless a
-/// reason already does. Empty for ZooKeeper.
+/// States which nodes are voters, or that the quorum was not checked. Also names the voters that are down or behind, unless
+/// a reason in `assessment` already does. Empty for ZooKeeper.
 pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);

@@ -17,7 +17,7 @@ use crate::report::{Basis, ImportReport};
 use crate::summary::CommonCause;
 use crate::zone::ZoneLoss;
 
-/// Formats a reason, followed by the location of the warning that it repeats, if there is one.
+/// Formats a reason. If the reason comes from a warning, appends that warning's location.
 pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
     let sentence = describe_reason(text, report, cause);
     match report
@@ -118,8 +118,8 @@ pub fn warnings_by_kind(
     kinds.into_iter().map(line).collect()
 }
 
-/// States whether the answer rests on a cluster or on files, the assumed producer and topic unless [`assumptions`] states
-/// them, and how far the quorum was checked.
+/// States the evidence for the answer: whether it is a cluster or files, and how far the quorum was checked. Also names the
+/// assumed producer and topic, unless [`config_only_assumptions`] does.
 pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),
@@ -170,7 +170,7 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// States that zones were not checked or only partly, or else lists those that can be lost without an outage. May be empty.
+/// Lists the zones that can be lost without an outage. If zones were not fully checked, states that instead. May be empty.
 pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);

@@ -34,7 +34,7 @@ pub struct CellText {
     pub severity: Option<Severity>,
     /// The untitled script that demonstrates this cell, if it needs a script of its own.
     pub script: Option<String>,
-    /// Whether the cell shows no duration, because it depends on the logic of a client library other than Java's.
+    /// Whether the duration is withheld. It would depend on how a non-Java client behaves, which is not simulated.
     pub depends_on_client: bool,
 }
 
@@ -65,7 +65,7 @@ pub struct RowText {
     pub writes: CellText,
     /// The cell for how long reads stop.
     pub reads: CellText,
-    /// The sentences that name the timeouts that decide the durations in `writes` and `reads`. May be empty.
+    /// Sentences that say which timeouts cause the durations in `writes` and `reads`. May be empty.
     pub timeouts: String,
     /// Sentences on how the cluster's client library would act differently from Java's in this run.
     pub(super) client: Vec<String>,
@@ -113,7 +113,8 @@ impl RowText {
         })
     }
 
-    /// Returns the Data cell: the result so far of the search that decides this failure, or else that of the simulated runs.
+    /// Returns the Data cell. It shows the current result of this failure's search. It shows the simulated runs instead if
+    /// no search decides the failure, or if they already lose a record in a zone failure.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
         let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
         let Some(rung) = (self.incident.deciding_search(ladder)).filter(|_| !shows_zone_loss)
@@ -229,8 +230,8 @@ fn availability_cell(
     (cell, limit.map(|limit| describe_timeout(text, run, limit)))
 }
 
-/// Describes a timeout. A new active controller restarts every session, so after a controller failover the text puts
-/// the election time before the session timeout.
+/// Describes the timeout that decides a duration. After a controller failover, the session timeout is described as following
+/// the election, because the new active controller restarts every session.
 fn describe_timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     let words = headline::describe_limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();

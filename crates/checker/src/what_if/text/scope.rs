@@ -72,7 +72,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     all.chain(no_rack).collect()
 }
 
-/// The ways in which the client library would differ from the Java client in any row, then the table's assumptions.
+/// Returns the caveats for the table: first how the chosen client library differs from Java's, then the table's assumptions.
 pub fn caveats(
     text: &Text,
     cluster: &Script,
