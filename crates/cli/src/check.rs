@@ -88,8 +88,8 @@ impl Args {
         })
     }
 
-    /// Returns the counterexamples to print: one per violated `--property` or, without that option, only the one that
-    /// loses an acknowledged record.
+    /// Returns the counterexamples to print, one for each violated `--property`. Without that option, only a
+    /// counterexample that loses an acknowledged record is printed.
     fn reported_violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
         let question = checker.question();
         checker
@@ -126,8 +126,8 @@ fn search(question: Question, max_states: Option<u64>) -> Result<Checker> {
     Ok(checker)
 }
 
-/// Returns the fewest faults that violate the property. The shortest counterexample may use more than necessary, so
-/// smaller budgets are searched too.
+/// Returns the fewest faults needed to violate the property. The shortest counterexample may use more faults than
+/// necessary, so this searches again with smaller budgets.
 fn fewest_faults(question: &Question, counterexample: &Counterexample) -> u8 {
     let is_enough = |faults: &u8| {
         let question = Question {

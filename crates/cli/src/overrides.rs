@@ -20,8 +20,7 @@ impl Overrides {
         self.apply_pairs_with(|pairs| names::set_all(settings, pairs))
     }
 
-    /// Applies the `--set` pairs to a script and expands its zones and voters again. Fails if a pair or the resulting
-    /// scenario is invalid.
+    /// Applies the `--set` pairs to a script and rebuilds its scenario. Fails if a pair or the new scenario is invalid.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
         self.apply_pairs_with(|pairs| script.set_all(pairs))?;
         let scenario = script.scenario();

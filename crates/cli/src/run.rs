@@ -101,8 +101,8 @@ impl Args {
         )
     }
 
-    /// Formats a run as text: its title, its scenes (`--story`) or its events and verdict, the effect on data, writes
-    /// and reads, and any warnings.
+    /// Formats a run as text: the title, the events and verdict, the effect on data, writes and reads, and any warnings.
+    /// `--story` prints scenes instead of the events and verdict, and adds what would have prevented the harm.
     fn format_run(&self, script: &Script, run: &sim::Run) -> String {
         let text = Text::bundled(self.lang);
         let title = &run.scenario.title;

@@ -1,4 +1,4 @@
-//! Claims about Kafka's behaviour that the site's evidence page publishes. Each must hold both in its
+//! The claims about Kafka's behaviour on the site's evidence page. Each must hold both in its
 //! cluster recordings and in the simulator's replay of them.
 //!
 //! Versions, records and brokers in the text come from the recordings. A refuted claim fails the build; one without

@@ -1,4 +1,4 @@
-//! How long writes and reads stop when one of three combined broker-controller nodes fails, on Kafka and in the model.
+//! Compares write and read outages on Kafka and in the model when one of three nodes fails. Each is broker and controller.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,10 +15,9 @@ use crate::files;
 /// The output of `cargo xtask record --failover`, relative to the repository root.
 pub const FILE: &str = "crates/evidence/failover.json";
 
-/// The model's outage length may differ from Kafka's median by this percentage, or by [`TOLERANCE`] if that is more.
+/// The relative tolerance between the model's outage length and Kafka's median, as a percentage of the median.
 pub const TOLERANCE_PERCENT: u64 = 20;
-/// The difference between the model's outage length and Kafka's median that is always allowed. [`TOLERANCE_PERCENT`] of
-/// the median applies instead if that is more.
+/// The absolute tolerance between the model's outage length and Kafka's median. The larger of the two tolerances applies.
 pub const TOLERANCE: Millis = Millis(1_500);
 
 /// The failover measurements taken on one real Kafka cluster. Times are in milliseconds.
@@ -29,7 +28,7 @@ pub struct FailoverRecording {
     pub kafka: String,
     /// The number of processor cores of the machine that ran the cluster.
     pub cores: u32,
-    /// The machine's highest one-minute load average at the end of a measurement.
+    /// The machine's one-minute load average. It is sampled after each measurement, and this is the highest sample.
     pub load: u32,
     /// The topic's `min.insync.replicas`.
     pub min_isr: u32,
@@ -98,7 +97,7 @@ pub struct FailoverCase {
     pub writes: OutageTimes,
     /// How long reads stopped.
     pub reads: OutageTimes,
-    /// A known reason for the model's outage lengths to differ from Kafka's by more than the tolerance, if any.
+    /// A known reason why the model's outage lengths may differ from Kafka's for this kind of failure, if any.
     pub difference: Option<KnownDifference>,
 }
 
@@ -122,7 +121,7 @@ pub enum KnownDifference {
 pub struct OutageTimes {
     /// The outage lengths measured on Kafka, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The outage length in the simulation that the What if page runs for this failure.
+    /// The outage length in the model. It comes from the same simulation that the What if page runs.
     pub model: Millis,
 }
 

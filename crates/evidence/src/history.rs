@@ -80,8 +80,7 @@ impl Replay {
     }
 }
 
-/// Returns `state` reduced to the fields that the evidence page uses, without the values that the recording lacks at
-/// this step.
+/// Returns the fields of `state` that the evidence page uses. Values that were not recorded at this step are dropped.
 fn comparable_values(state: &Observation, known: &Known) -> Observation {
     let seen = &known.state;
     let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);

@@ -5,8 +5,7 @@ use highwater_core::scenario::Action;
 use highwater_core::scenario::trace::{Ack, Trace};
 use highwater_core::sim;
 
-/// The id prefix of the recordings of zone failures. Each fails a zone, sends a record, and waits for the send's
-/// result.
+/// The id prefix of zone-failure recordings. Such a recording fails a zone, sends a record and waits for the result.
 const RECORDING_ID_PREFIX: &str = "zone-";
 
 /// The time from a zone's failure to the next ack in one recording. A time is `None` if the send failed.

@@ -10,7 +10,7 @@ use highwater_checker::{Query, Search, SearchReport};
 use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
-/// The state limit of each What if search with four or five replicas. It keeps a search to several seconds.
+/// The state limit of a What if search with four or more replicas. It keeps a search to several seconds.
 const MAX_WHAT_IF_STATES: u64 = 1_500_000;
 /// The state limit of a [`Request::Search`]. It keeps the search within the memory that browsers give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;

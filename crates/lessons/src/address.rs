@@ -95,7 +95,7 @@ impl Address {
     }
 }
 
-/// Builds the query string that opens `step`. Of the current query `search`, it keeps only `embed` and `theme`.
+/// Builds the query string that opens `step`. Only `embed` and `theme` are carried over from `search`, the current query.
 pub fn query_for_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
     let mut query = format!("?step={step}");
     query.extend(retry.map(|retry| format!("&retry={}", retry.parameter_value())));

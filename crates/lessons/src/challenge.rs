@@ -182,8 +182,8 @@ pub fn present(result: &RunResult) -> Instant {
     result.settle(result.times.last().copied().unwrap_or_default())
 }
 
-/// Whether a start, stop, kill, pause-fetch or resume-fetch would find the broker already in that state. False for
-/// every other action.
+/// Whether `action` would change nothing, such as starting a running broker. Only start, stop, kill, pause-fetch and
+/// resume-fetch are checked; every other action returns false.
 pub fn has_no_effect(action: &Action, cluster: &ClusterSnapshot) -> bool {
     let replica = |id| cluster.replica(Node::Broker(id));
     match *action {

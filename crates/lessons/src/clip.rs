@@ -10,7 +10,7 @@ use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
-/// The maximum wall-clock time in ms for playing the outcome of an answer or of a challenge's move.
+/// The maximum wall-clock time in ms for playing a lesson step's outcome, or one move of a challenge.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 
 /// A way to look at a run.
@@ -50,25 +50,25 @@ impl From<Cue> for Instant {
 pub struct LessonClip {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
-    /// The instant at which the timelines start. Used only if they are the main view.
+    /// The instant at which the timelines view starts. Ignored unless that is the main view.
     pub from: Option<Cue>,
     /// The instant at which playback waits for the reader. In a step without playback it equals `outcome` and `end`.
     pub pause: Cue,
     /// The instant that the step is about, where playback stops.
     pub outcome: Cue,
-    /// The last instant that the reader can play to after answering.
+    /// The last instant that the reader can play to. Until the reader answers or starts playback, the limit is `pause`.
     pub end: Cue,
     /// The highlighted record.
     pub record: Option<u64>,
     /// The main view, then the views that start collapsed.
     pub views: Vec<View>,
-    /// The figure parts to show in the cluster view and, if they are the main view, in the timelines.
+    /// The figure parts to show in the cluster view. They also apply to the timelines view if that is the main view.
     pub parts: Parts,
     /// The parts that would give the answer away.
     pub spoilers: Vec<FigurePart>,
     /// Whether playback describes each event.
     pub narrate: bool,
-    /// Whether playback shows each request separately, without the [`MAX_OUTCOME_PLAYBACK_MS`] limit.
+    /// Whether playback stops at each hop, such as a request, instead of each scene. Also lifts [`MAX_OUTCOME_PLAYBACK_MS`].
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
@@ -117,8 +117,8 @@ impl LessonClip {
         session
     }
 
-    /// Whether opening `view` would reveal the answer, so that it must stay collapsed until the reader has answered.
-    /// The cluster view never does, because it hides the `spoilers`; the inspector always does.
+    /// Whether `view` would reveal the answer, and so must be withheld until the reader has answered. The inspector always
+    /// would. The cluster view never would, because it hides the `spoilers`.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,
@@ -129,7 +129,7 @@ impl LessonClip {
 
     /// The whole first run, for the reader to change.
     pub fn sandbox(&self) -> Session {
-        // Cloned from a static, because a new session simulates the default scenario and the build needs hundreds.
+        // `Session::default` simulates the default scenario. The site build needs hundreds of sessions, so clone one.
         static NEW: LazyLock<Session> = LazyLock::new(Session::default);
         let mut session = NEW.clone();
         session.apply(Command::OpenText(

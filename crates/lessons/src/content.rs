@@ -46,7 +46,7 @@ pub struct Entry {
     pub questions: Vec<QuestionSolution>,
 }
 
-/// The data needed to grade a saved answer to a question, and to list the question among those to answer again.
+/// A question's wording and correct answer. Used to grade saved answers and to list the questions to retry.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct QuestionSolution {
     /// The number of the question's step, from 1.
@@ -96,8 +96,8 @@ pub struct Step {
     pub body_html: String,
     /// The text that appears after playback. Empty in a step with a question or without playback.
     pub after_html: String,
-    /// The label of the button that starts playback. `None` for a step without playback, and for a question whose step
-    /// has no `press` key in `lesson.toml`.
+    /// The label of the button that starts playback. `None` if the step has no playback. A step with a question has this
+    /// button only if it sets `press` in `lesson.toml`.
     pub action: Option<String>,
     /// The time range of a run that the step plays, and the views that show it.
     pub clip: LessonClip,

@@ -4,8 +4,8 @@ use highwater_summary::answer::Availability;
 use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
-/// Returns up to three parts of the answers, in this order: `Data` if both runs have the same data loss; the most
-/// serious part that differs; and, for a trade-off, the next part in which the opposite run is clearly better.
+/// Returns up to three parts to show. `Data` comes first if both runs have the same data loss. Next is the most serious
+/// part that differs. Last comes the trade-off, if any: a part in which the losing run is clearly better.
 pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
@@ -29,7 +29,7 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     parts.into_iter().flatten().collect()
 }
 
-/// Whether two outages differ clearly: only one of them never ends, or both end and one delay is over twice the other.
+/// Whether two outages differ clearly: exactly one is endless, or both end and one lasts over twice as long as the other.
 fn are_outages_far_apart(a: Availability, b: Availability) -> bool {
     if a.endless || b.endless {
         return a.endless != b.endless;

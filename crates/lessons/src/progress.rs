@@ -82,7 +82,7 @@ impl Progress {
             .count()
     }
 
-    /// Returns the missed questions, and the unanswered ones whose step was opened or whose lesson is marked as done.
+    /// Returns the missed and the skipped questions. Skipped means unanswered, with the step opened or the lesson done.
     pub fn questions_to_retry(&self, entry: &Entry) -> Vec<QuestionSolution> {
         let (slug, seen) = (&entry.slug, self.seen(&entry.slug));
         let due = |solution: &&QuestionSolution| match self.grade(slug, solution) {
@@ -132,8 +132,8 @@ impl Progress {
         };
     }
 
-    /// Chooses an unfinished lesson and its last opened step. Prefers the current lesson, then a started one, then a
-    /// core lesson. Returns `None` if all are finished.
+    /// Returns the unfinished lesson or challenge to resume, and its last opened step. Prefers the current one, then a
+    /// started one, then a core one. Returns `None` if all are finished.
     pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
         let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
         let entry = unfinished.min_by_key(|entry| {

@@ -64,7 +64,7 @@ impl Rasterizer {
         Ok(pixmap.encode_png().map_err(std::io::Error::other)?)
     }
 
-    /// Parses an SVG. Fails on characters that no font has, which resvg would silently leave out.
+    /// Parses an SVG. Fails if no font has one of its characters, because resvg would silently omit that character.
     fn parse(&self, svg: &str) -> Result<Tree, RasterError> {
         let (report_missing, missing) = mpsc::channel();
         let select = FontResolver::default_fallback_selector();

@@ -10,8 +10,7 @@ use highwater_lessons::authoring::{Course, preview};
 
 use crate::site::{self, Site};
 
-/// Writes the link preview [`preview::FILE`] into each lesson's folder. Skips a preview whose text needs a missing
-/// font.
+/// Writes the link preview [`preview::FILE`] into each lesson's folder. Skips a preview if no font can draw its text.
 pub fn write(site: &Site, course: &Course) -> Result<()> {
     let mut cards = Vec::new();
     for locale in Locale::ALL {

@@ -97,12 +97,12 @@ impl Shell {
         })
     }
 
-    /// The lab's URL for links on the page at `route`. Empty in self-hosted widget files built without a site address.
+    /// The URL with which the page at `route` links to the lab. Empty in the widget zip if `HIGHWATER_ADDRESS` is not set.
     pub fn lab_url(&self, route: &Route) -> String {
         self.lab_url.as_deref().unwrap_or(route.root()).to_owned()
     }
 
-    /// The files that a widget loads and that have a content hash in their name.
+    /// The widget's files whose names contain a content hash.
     pub fn widget_files(&self) -> [&str; 5] {
         let Module { js, wasm } = &self.widget;
         [js, wasm, &self.stylesheet, &self.korean, &self.chinese].map(String::as_str)
@@ -139,7 +139,7 @@ fn attribute_values(html: &str, prefix: &str) -> Result<Vec<String>> {
     Ok(values)
 }
 
-/// Deletes Trunk's copies of `sources` and returns their concatenated contents. Serving many small files would delay
+/// Concatenates Trunk's copies of `sources`, deletes them and returns the result. Serving many small files would delay
 /// the first paint.
 fn concat_and_remove_files(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
     let mut content = Vec::new();

@@ -100,8 +100,7 @@ impl Site {
     }
 }
 
-/// Removes Leptos's hydration markers. The app does not hydrate, and they would show as text in `<title>` and
-/// `<textarea>`.
+/// Removes Leptos's hydration markers, which would show as text in `<title>` and `<textarea>`. The app does not hydrate.
 fn without_hydration_markers(html: &str) -> String {
     html.replace("<!>", "")
 }

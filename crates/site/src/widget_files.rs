@@ -11,7 +11,7 @@ use zip::write::SimpleFileOptions;
 use crate::embed;
 use crate::site::Site;
 
-/// Zips the widget's files, the licences and `pictures`, which are paths relative to the site root.
+/// Zips the widget's files, the licences and `pictures`. The paths in `pictures` are relative to the site root.
 pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     let mut shell = site.shell.clone();
     shell.lab_url = Some(site.address.clone().unwrap_or_default());

@@ -1,4 +1,4 @@
-//! Runs a failure ladder (searches with ever worse failures) for each profile of topic settings, on all cores.
+//! Searches for data loss with each profile of topic settings, on all cores. A [`Ladder`] tries ever worse failures.
 
 use std::cmp::Reverse;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -10,10 +10,10 @@ use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
 
-/// The state limit of each search in a [`Ladder`], so that topics with four or five replicas do not delay the report.
+/// The state limit of each search with four or more replicas, which keeps the report fast. Smaller searches have no limit.
 const MAX_STATES: u64 = 80_000;
-/// The address space to budget per thread when `ulimit -v` is set. It covers the up to 128 MB that glibc reserves for a
-/// thread's heap, and leaves room for the import report.
+/// Under `ulimit -v`, one thread runs per this many bytes of address space. glibc reserves up to 128 MB for a thread's
+/// heap, and the rest leaves room for the import report.
 const BYTES_PER_THREAD: usize = 400_000_000;
 
 /// Returns one report per profile, or `None` where it has no ladder.

@@ -8,7 +8,7 @@ use super::ladders;
 pub struct ImportResults {
     pub report: ImportReport,
     pub stop: Option<PlannedShutdown>,
-    /// The searches for lost records, for each of `report.profiles` in the same order. Empty with `--no-ladders`.
+    /// The results of the searches for lost records, indexed like `report.profiles`. Empty with `--no-ladders`.
     ladders: Vec<Option<LadderReport>>,
 }
 
@@ -63,8 +63,8 @@ impl ImportResults {
         })
     }
 
-    /// Pairs each profile of topic settings with its searches for lost records. Profiles that lose a record to the
-    /// mildest failure come first. Empty with `--no-ladders`.
+    /// Pairs each profile of topic settings with its search results. The milder the failure that makes a profile lose a
+    /// record, the earlier it is listed. Empty with `--no-ladders`.
     pub fn profiles_by_mildest_loss(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
         let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));

@@ -168,8 +168,8 @@ pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     })
 }
 
-/// Prints the effect of losing each zone, for up to `limit` zones. Skips zones whose loss causes no outage, and a zone
-/// that is the only one named in `--stop`.
+/// Prints the effect of losing each zone, for up to `limit` zones. Skips zones whose loss causes no outage. If `--stop`
+/// names exactly one zone, skips that one too.
 pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);

@@ -12,7 +12,7 @@ pub struct ReportWriter<'a> {
     pub text: &'a Text,
     /// The base URL of links to the lab. `None` without `--links`.
     site: Option<String>,
-    /// The first write error, if any. Lines are not buffered, because a report can be larger than its input.
+    /// The first write error, if any. Writes can fail midway, because each line is printed at once to save memory.
     written: Result,
 }
 
@@ -70,7 +70,7 @@ impl<'a> ReportWriter<'a> {
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// With `--links`, prints a link to a scenario that crashes the broker whose loss would affect the partition most.
+    /// With `--links`, prints a link to a scenario with the broker crash that harms this partition most.
     pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.print_link(|| report.script(finding, Outage::Crash, broker.as_slice()));

@@ -62,8 +62,8 @@ pub const CLAIMS: &[Claim] = &[
     },
 ];
 
-/// Splits the recordings into those whose facts satisfy `shows` and the rest. Fails unless both groups are non-empty
-/// and every Kafka version in the first is older than every version in the second.
+/// Splits the recordings into `(old, new)`, where `old` holds those whose facts satisfy `shows`. Fails if a group is
+/// empty, or unless every Kafka version in `old` is older than every version in `new`.
 fn split_into_old_and_new_releases<'r, 'a>(
     recordings: &'r [SupportingRecording<'a>],
     shows: impl Fn(&RecordingFacts) -> bool,
@@ -253,8 +253,8 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
     ])
 }
 
-/// Confirms that, with ELR, no acknowledged record is lost if a replica was stopped cleanly or isolated before the last
-/// replica lost power.
+/// Confirms that ELR keeps every acknowledged record when the last replica loses power. In these recordings, another
+/// replica was stopped cleanly or isolated first.
 fn confirm_elr_prevents_last_replica_loss(
     recordings: &[SupportingRecording<'_>],
 ) -> Result<PlaceholderValues> {
@@ -292,7 +292,7 @@ fn confirm_elr_prevents_last_replica_loss(
     ])
 }
 
-/// Confirms that a record stays in the log although its send failed after the ISR fell below `min.insync.replicas`.
+/// Confirms that a send can fail and still leave its record in the log, if the ISR falls below `min.insync.replicas`.
 /// Only old releases report `NOT_ENOUGH_REPLICAS_AFTER_APPEND`; newer ones time out.
 fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let mut first = 0;
@@ -361,7 +361,7 @@ fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
         .count()
 }
 
-/// Whether every killed broker that was in the ELR left it on restart. False if there was no such broker.
+/// Whether killed ELR members always left the ELR when they restarted. False if no killed broker restarted as a member.
 fn have_killed_brokers_left_elr(replay: &Replay) -> bool {
     let killed = killed_brokers(replay);
     let mut left = Vec::new();

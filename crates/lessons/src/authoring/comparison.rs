@@ -18,7 +18,7 @@ use crate::query::anchor;
 /// The author's names for the runs.
 pub type Titles = BTreeMap<String, Translated>;
 
-/// The letters of the first and the second run of a step.
+/// The letters that label the two runs in a step that compares them.
 pub const RUN_LETTERS: [char; 2] = ['A', 'B'];
 
 const VERSION: &str = "kafka.version";
@@ -63,7 +63,8 @@ pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// Labels two compared runs: with their titles if both have one, or else with their values of the settings that differ.
+/// Labels two compared runs. Uses their titles if both have one. Otherwise each label lists the settings that differ,
+/// with that run's values.
 pub fn run_labels(
     titles: &Titles,
     show: &[String],

@@ -25,7 +25,7 @@ pub struct Lesson {
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
-    /// The id and Kafka version of each recording of a real cluster that shows the same behaviour as the lesson.
+    /// The cluster recordings that back this lesson, as pairs of id and Kafka version.
     pub(super) recordings: Vec<(String, String)>,
     pub(super) prose: BTreeMap<Locale, Prose>,
 }

@@ -13,7 +13,7 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
-/// Code spans without spaces never wrap if they are at most this many bytes long. That length fits the narrowest phone.
+/// The longest code span, in bytes, that fits the narrowest phone. Spans up to this length without spaces never wrap.
 const MAX_NOWRAP_CODE_LEN: usize = 36;
 
 /// The wordings of each glossary term, by its id.

@@ -1,4 +1,4 @@
-//! The script step that the reader triggers with the main button of a lesson step.
+//! The main button of a lesson step. Pressing it plays one action of the script, such as a send or a crash.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerId;

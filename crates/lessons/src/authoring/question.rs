@@ -162,8 +162,8 @@ pub fn resolve(
     Some(key)
 }
 
-/// Returns the parts of the cluster view that show the queried value and so would reveal the answer. Returns none if
-/// the value differs between `asked` and `outcome`.
+/// Returns the parts of the cluster view that would reveal the answer by showing the queried value. The list is empty if
+/// the value changes between `asked` and `outcome`, because the view then shows only the old value.
 fn printed_in(
     ask: &Ask,
     result: &RunResult,

@@ -172,7 +172,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
     views
 }
 
-/// Parses names of figure parts, such as `followers leo hw`. A name that none of `views` has is reported to `source`.
+/// Parses names of figure parts, such as `followers leo hw`. Reports an error to `source` if a part is not in `views`.
 fn parse_figure_parts(
     names: Option<&Expression>,
     views: &[PartView],
@@ -193,7 +193,7 @@ fn parse_figure_parts(
     parts.unwrap_or_default()
 }
 
-/// Returns the parts of the cluster view to show: the leader's log plus those in `names`, or all if `names` lists none.
+/// Returns the parts of the cluster view to show: the leader's log and those in `names`. Without names, returns all parts.
 pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
     let listed = parse_figure_parts(names, PartView::IN_CLUSTER_VIEW, source);
     let mut parts = if listed.is_empty() {

@@ -178,8 +178,8 @@ fn unavailable(result: &RunResult) -> &'static str {
     }
 }
 
-/// Whether `fact`, one of [`FACTS`], is true of a record by `when`. The facts `unknown` and `kept` ignore `when` and
-/// refer to the end of the run.
+/// Whether `fact`, one of [`FACTS`], is true of a record by the time `when`. The facts `unknown` and `kept` ignore `when`
+/// and refer to the end of the run.
 pub fn has_fact(record: &RecordVerdict, fact: &str, when: Millis) -> bool {
     let by =
         |since: Option<highwater_core::sim::verdict::Since>| since.is_some_and(|s| s.at <= when);

@@ -1,5 +1,5 @@
-//! The evidence section on how long writes and reads stop when one of three combined broker-controller nodes fails, on
-//! Kafka and in the model.
+//! The evidence page's failover section. It compares write and read outages on Kafka and in the model when one of three
+//! nodes fails. Each node is both broker and controller.
 
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;
@@ -62,7 +62,7 @@ pub fn FailoverSection<'a>(
     }
 }
 
-/// The table rows of one failure: when the failed node is not the active controller, and when it is.
+/// The table rows for one kind of failure. The rows differ in whether the failed node is the active controller.
 #[component]
 fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
     let text = use_text();

@@ -35,8 +35,8 @@ pub fn SummarySentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     view! { <p class="evidence-answer">{sentence}</p> }
 }
 
-/// The logs of a real cluster beside the model's, after each step that changed a log, the leader or the running
-/// brokers.
+/// A table of a real cluster's logs beside the model's. It has a row for each step that changed a log, the leader or the
+/// set of running brokers.
 #[component]
 pub fn ExampleComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();
@@ -76,7 +76,7 @@ pub fn ExampleComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     }
 }
 
-/// Describes what happened at index `at`: a newly acknowledged batch, or else a new leader, or else the script step.
+/// Describes the moment at index `at`. Names a new acknowledgement if there is one, else a new leader, else the script step.
 fn describe_moment(text: &Text, history: &History, at: usize) -> String {
     let (before, moment) = (&history.moments[at - 1].state, &history.moments[at]);
     let acks = moment.state.acks.iter();

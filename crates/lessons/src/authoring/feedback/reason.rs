@@ -33,7 +33,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether the reason says why the reader's choice is wrong, instead of only citing an event or a record's facts.
+    /// Whether the reason says why the reader's choice is wrong. The other reasons only cite an event or a record's facts.
     pub fn is_direct(&self) -> bool {
         !matches!(self, Reason::Event(_) | Reason::Record(_))
     }

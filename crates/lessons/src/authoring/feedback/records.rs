@@ -35,8 +35,8 @@ pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     Message::new(key, [name(record)])
 }
 
-/// Explains why `fact` is false in two cases: the record was never appended, or `fact` is `duplicated` and the record
-/// was appended once. Returns `None` otherwise, and always for `refused` and `unknown`.
+/// Explains that `fact` is false because the record was never appended or, for `duplicated`, was appended only once.
+/// Returns `None` if neither applies, and always for the facts `refused` and `unknown`.
 pub fn lacks(record: &RecordVerdict, fact: &str) -> Option<Message> {
     let key = match (record.appended.len(), fact) {
         (_, "refused" | "unknown") => return None,
