@@ -49,7 +49,7 @@ async fn fetch_file(id: &str) -> Result<String, DataFileError> {
 }
 
 /// Opens the recording that the session's link names, if any. An unknown id becomes a link error in the session.
-pub async fn load_requested(lab: Lab) -> Result<(), RecordingLoadError> {
+pub async fn open_requested_recording(lab: Lab) -> Result<(), RecordingLoadError> {
     let requested = || lab.peek(|session| session.wanted_recording().map(str::to_owned));
     let Some(id) = requested() else {
         return Ok(());

@@ -4,7 +4,7 @@ use highwater_i18n::Locale;
 use highwater_lab::link::NEW_CLUSTER_QUERY;
 
 /// A URL fragment that makes the lab play its run once when it opens. The next URL update removes it.
-pub const PLAY_FRAGMENT: &str = "#autoplay";
+pub const AUTOPLAY_FRAGMENT: &str = "#autoplay";
 
 /// A page of the site.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,7 +78,7 @@ impl Route {
 
     /// The URL that opens the lab with a healthy cluster, relative to the site root. `Route::Lab.path()` gives the
     /// front page instead.
-    pub fn lab_path(locale: Locale) -> String {
+    pub fn new_cluster_path(locale: Locale) -> String {
         format!("{NEW_CLUSTER_QUERY}&lang={}&v=1", locale.folder())
     }
 

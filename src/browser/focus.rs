@@ -28,7 +28,7 @@ pub fn without_scrolling(id: &str) {
 }
 
 /// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns false for any other key.
-pub fn move_among_buttons(menu: &Element, key: &str) -> bool {
+pub fn move_with_arrow_keys(menu: &Element, key: &str) -> bool {
     let selectors = match key {
         "ArrowDown" | "ArrowRight" => ["button:focus + button", "button"],
         "ArrowUp" | "ArrowLeft" => ["button:has(+ button:focus)", "button:last-of-type"],

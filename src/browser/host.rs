@@ -32,7 +32,7 @@ pub fn frame_height() -> Option<u32> {
 
 /// Passes each valid message from the parent window to `handle`. Messages over the rate limit are delayed, and only the
 /// newest is kept. Does nothing outside a frame.
-pub fn listen(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
+pub fn on_requests(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;
     };

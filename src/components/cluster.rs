@@ -33,7 +33,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// The most cells that a log shows at half width, which is used for comparisons and for the tree layout.
-const HALF_WIDTH_COLUMNS: u64 = 5;
+const HALF_WIDTH_LOG_CELLS: u64 = 5;
 
 /// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.
 #[derive(Clone, Default)]
@@ -65,7 +65,7 @@ pub fn ClusterView(
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
             let columns = if compared.get() || parts.get().tree {
-                HALF_WIDTH_COLUMNS
+                HALF_WIDTH_LOG_CELLS
             } else {
                 COLUMNS
             };

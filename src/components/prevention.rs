@@ -15,7 +15,7 @@ use crate::store::{Lab, use_lab};
 /// The "Prevented by" line, shown only if the run has a bad outcome. A comparison or an open prediction question hides
 /// it. Its space is reserved during the search, so that the layout does not shift.
 #[component]
-pub fn PreventedBy() -> impl IntoView {
+pub fn PreventedByLine() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let is_allowed =
         lab.select(|session| session.until().is_none() && session.compared().is_none());

@@ -127,7 +127,7 @@ pub fn Question(
     });
     let choices = match mode {
         Mode::Order if IS_IN_BROWSER => view! { <SortableChoices form /> }.into_any(),
-        Mode::Order => view! { <NumberedChoices form /> }.into_any(),
+        Mode::Order => view! { <StaticOrderChoices form /> }.into_any(),
         Mode::One | Mode::Many => view! { <ChoiceInputs form name=id.clone() /> }.into_any(),
     };
     let choices_id = format!("{id}-choices");
@@ -243,7 +243,7 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
 
 /// Renders an ordering question without JavaScript: the reader selects a position for each event.
 #[component]
-fn NumberedChoices(form: QuestionForm) -> impl IntoView {
+fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
     let model::Question {
         choices, solution, ..
     } = form.question.get_value();

@@ -5,7 +5,7 @@ use highwater_lab::link::{self, Content, Playhead, View};
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
-use crate::route::{PLAY_FRAGMENT, Route, use_route};
+use crate::route::{AUTOPLAY_FRAGMENT, Route, use_route};
 
 /// Longer titles are truncated, because a long topic name could make the script's `title` line invalid.
 const MAX_TITLE_CHARS: usize = 100;
@@ -38,6 +38,6 @@ pub fn ScriptLink(
     });
     // Open a new tab from the import page, whose input is not in its URL and would be lost.
     let target = (route == Route::Import).then_some("_blank");
-    let fragment = if plays { PLAY_FRAGMENT } else { "" };
+    let fragment = if plays { AUTOPLAY_FRAGMENT } else { "" };
     view! { <a href=format!("{}{query}{fragment}", route.root()) target=target>{label}</a> }
 }

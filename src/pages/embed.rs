@@ -18,7 +18,7 @@ use crate::browser::assets;
 use crate::components::cluster::ClusterView;
 use crate::components::messages::SequenceDiagrams;
 use crate::components::playback::Playback;
-use crate::components::prevention::PreventedBy;
+use crate::components::prevention::PreventedByLine;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
 use crate::components::run_warnings::RunWarnings;
@@ -102,7 +102,7 @@ fn Content(widget: Widget) -> impl IntoView {
         <Prediction widget />
         {(!figure.controls.is_empty()).then(|| view! { <Toggles which=figure.controls attr:hidden=asking /> })}
         <RunWarnings only=WarningSeverity::Warning />
-        {figure.answer.then(|| view! { <Verdict /><PreventedBy /> })}
+        {figure.answer.then(|| view! { <Verdict /><PreventedByLine /> })}
         <div class="widget-diagrams">
             {figure.parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts /> })}
             {figure.parts.has(FigurePart::Requests).then(|| view! { <SequenceDiagrams /> })}

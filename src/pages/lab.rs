@@ -26,7 +26,7 @@ use leptos::prelude::*;
 
 use crate::browser::root;
 use crate::components::playback::Playback;
-use crate::components::prevention::PreventedBy;
+use crate::components::prevention::PreventedByLine;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language};
 use crate::store::Lab;
@@ -81,7 +81,7 @@ fn LabLayout() -> impl IntoView {
             <Toolbar />
             <Notices />
             <Verdict />
-            <PreventedBy />
+            <PreventedByLine />
             <Workspace />
             <div class="lab-playback"><Playback space_key=true /></div>
             <Modals />

@@ -83,7 +83,7 @@ fn ActionMenu(offer: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
     // This handler is on the wrapper `<div>`, because the focus stays on the "⋯" button when the menu opens.
     let keydown = move |event: ev::KeyboardEvent| {
         if let Some(menu) = menu.get().filter(|_| is_open.get())
-            && focus::move_among_buttons(&menu, &event.key())
+            && focus::move_with_arrow_keys(&menu, &event.key())
         {
             event.prevent_default();
         }

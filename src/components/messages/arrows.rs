@@ -7,14 +7,14 @@ use highwater_lab::messages::{Move, counterpart};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
-use super::diagram::DrawnDiagram;
+use super::diagram::DiagramOverlayInput;
 use super::state::MessagesState;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn Arrows(state: MessagesState, drawing: DrawnDiagram) -> impl IntoView {
-    let DrawnDiagram {
+pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoView {
+    let DiagramOverlayInput {
         is_b,
         diagram,
         window,

@@ -19,11 +19,11 @@ use crate::store::{shared_memo, use_lab};
 /// is rendered above the viewport.
 const REDRAW_SCROLL_DISTANCE: u32 = 600;
 /// The height in px that is rendered at once, not counting margins. A taller diagram scrolls even in an expanded widget.
-const MAX_HEIGHT: u32 = 4_000;
+const MAX_RENDERED_HEIGHT: u32 = 4_000;
 
 /// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.
 #[derive(Clone, Copy)]
-pub struct DrawnDiagram {
+pub struct DiagramOverlayInput {
     pub is_b: bool,
     pub diagram: Memo<Arc<Diagram>>,
     /// The vertical range of the diagram whose rows are rendered, as `(top, bottom)` in px.
@@ -35,7 +35,7 @@ pub struct DrawnDiagram {
 pub fn SequenceDiagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
     #[prop(optional)]
-    overlay: Option<Callback<DrawnDiagram, AnyView>>,
+    overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
 ) -> impl IntoView {
     let (lab, timelines) = (use_lab(), use_timelines());
     view! {
@@ -50,7 +50,7 @@ pub fn SequenceDiagrams(
 fn RunDiagram(
     is_b: bool,
     timelines: RunTimelines,
-    overlay: Option<Callback<DrawnDiagram, AnyView>>,
+    overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
     let diagram = use_diagram(is_b, timelines, use_width(scroller));
@@ -66,7 +66,7 @@ fn RunDiagram(
         let top = scrolled.get() / REDRAW_SCROLL_DISTANCE * REDRAW_SCROLL_DISTANCE;
         (
             top.saturating_sub(REDRAW_SCROLL_DISTANCE),
-            top + MAX_HEIGHT + REDRAW_SCROLL_DISTANCE,
+            top + MAX_RENDERED_HEIGHT + REDRAW_SCROLL_DISTANCE,
         )
     });
     let playhead = Memo::new(move |_| {
@@ -105,7 +105,7 @@ fn RunDiagram(
     view! {
         <div
             class="messages-scroll"
-            class:messages-long=move || { diagram.read().height() > MAX_HEIGHT }
+            class:messages-long=move || { diagram.read().height() > MAX_RENDERED_HEIGHT }
             tabindex=is_image.then_some(0)
             node_ref=scroller
             on:scroll=measure
@@ -121,7 +121,7 @@ fn RunDiagram(
                     aria-label=move || is_image.then(|| diagram.read().describe(text))
                 >
                     <g aria-hidden="true" inner_html=move || diagram.get().markup(window.get().0, window.get().1) />
-                    {overlay.map(|overlay| overlay.run(DrawnDiagram { is_b, diagram, window }))}
+                    {overlay.map(|overlay| overlay.run(DiagramOverlayInput { is_b, diagram, window }))}
                 </svg>
                 {pause_buttons}
                 <div class="messages-playhead" style:top=move || format!("{}px", playhead.get() + 1) />

@@ -20,13 +20,13 @@ pub fn MessageList(state: MessagesState) -> impl IntoView {
     view! {
         <details class="message-list" on:toggle=toggled>
             <summary>{say!(use_text(), MessageList)}{move || state.in_b.get().then_some(" (B)")}</summary>
-            <Show when=move || open.get()><MessagePages state /></Show>
+            <Show when=move || open.get()><PagedMessageList state /></Show>
         </details>
     }
 }
 
 #[component]
-fn MessagePages(state: MessagesState) -> impl IntoView {
+fn PagedMessageList(state: MessagesState) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let listed = Memo::new(move |_| {
         let (side, idle) = (state.active_run_messages(), state.show_idle.get());

@@ -15,7 +15,7 @@ use crate::i18n::use_text;
 use crate::route::use_route;
 
 const PLATFORM_STORAGE_KEY: &str = "highwater.share.platform";
-const ADDRESS_STORAGE_KEY: &str = "highwater.share.address";
+const PUBLIC_ADDRESS_STORAGE_KEY: &str = "highwater.share.address";
 const SELF_HOSTING_STORAGE_KEY: &str = "highwater.share.own-files";
 const FOLDER_URL_STORAGE_KEY: &str = "highwater.share.folder";
 
@@ -25,7 +25,7 @@ thread_local! {
     static CHOICES: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
         let platform = storage::read(PLATFORM_STORAGE_KEY).and_then(|name| Platform::from_name(&name));
         let hosting = Hosting {
-            address: storage::read(ADDRESS_STORAGE_KEY).unwrap_or_default(),
+            address: storage::read(PUBLIC_ADDRESS_STORAGE_KEY).unwrap_or_default(),
             own_files: storage::read(SELF_HOSTING_STORAGE_KEY).is_some(),
             folder: storage::read(FOLDER_URL_STORAGE_KEY).unwrap_or_default(),
         };
@@ -54,7 +54,7 @@ impl Destination {
     fn edit_hosting(self, change: impl FnOnce(&mut Hosting)) {
         self.hosting.update(change);
         let hosting = self.hosting.read_untracked();
-        storage::write(ADDRESS_STORAGE_KEY, Some(&hosting.address));
+        storage::write(PUBLIC_ADDRESS_STORAGE_KEY, Some(&hosting.address));
         storage::write(SELF_HOSTING_STORAGE_KEY, hosting.own_files.then_some("yes"));
         storage::write(FOLDER_URL_STORAGE_KEY, Some(&hosting.folder));
     }

@@ -30,7 +30,7 @@ struct TableDraft {
 
 impl TableDraft {
     /// Makes `rows` both the author's own rows and the shown rows, and writes them to storage.
-    fn save_as_own(self, rows: Vec<TableEntry>) {
+    fn save_as_own_rows(self, rows: Vec<TableEntry>) {
         let saved = TableEntry::save(&rows, &self.this_run.read_value());
         storage::write(
             ROWS_STORAGE_KEY,
@@ -43,7 +43,7 @@ impl TableDraft {
     fn edit_rows(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
         let mut rows = self.shown.get_untracked();
         change(&mut rows);
-        self.save_as_own(rows);
+        self.save_as_own_rows(rows);
     }
 
     /// Appends a row and saves the result as the author's own rows. A row with its own scenario is added to `own`. A
@@ -54,7 +54,7 @@ impl TableDraft {
             false => self.shown.get_untracked(),
         };
         rows.push(row);
-        self.save_as_own(rows);
+        self.save_as_own_rows(rows);
     }
 }
 
@@ -105,7 +105,7 @@ pub fn TableRowsEditor() -> impl IntoView {
             storage::write(ROWS_STORAGE_KEY, None);
             draft.shown.set(suggested.read_value()[place].clone());
         }
-        None => draft.save_as_own(draft.own.get_value()),
+        None => draft.save_as_own_rows(draft.own.get_value()),
     };
     let indexes = move || 0..draft.shown.read().len();
     view! {

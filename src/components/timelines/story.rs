@@ -19,7 +19,7 @@ use super::{RunTimelines, scroll};
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
-use fit::Folding;
+use fit::FoldedRows;
 use row::SceneRow;
 
 /// The signals that all rows of the Story view read.
@@ -36,7 +36,7 @@ struct StoryState {
     current: Memo<Option<usize>>,
     /// The index of the row that the user has expanded into Steps.
     opened: RwSignal<Option<usize>>,
-    folding: Folding,
+    folding: FoldedRows,
 }
 
 /// Derives the story of the [`Lab`] in context. Moving the playhead does not recompute it.
@@ -81,7 +81,7 @@ pub fn StoryView(
         log_names: logs,
         current,
         opened,
-        folding: Folding::new(story, scroller, compact, opened),
+        folding: FoldedRows::new(story, scroller, compact, opened),
     };
     Effect::watch(
         move || opened.get().is_some(),

@@ -37,7 +37,7 @@ pub fn Title(chapter: String, title: String) -> impl IntoView {
 }
 
 /// The `target` attribute for a link to another page: `_blank` if this page is embedded in a frame, otherwise `None`.
-pub fn link_target() -> Option<&'static str> {
+pub fn link_target_attribute() -> Option<&'static str> {
     let embedded =
         cfg!(target_arch = "wasm32") && crate::browser::root::attribute("data-embed").is_some();
     embedded.then_some("_blank")
@@ -48,7 +48,7 @@ pub fn link_target() -> Option<&'static str> {
 pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoView {
     view! {
         <div class="lesson-onward">
-            <a class="btn" class:main=recommend href=link.href target=link_target()><span>{inline(&link.label)}</span></a>
+            <a class="btn" class:main=recommend href=link.href target=link_target_attribute()><span>{inline(&link.label)}</span></a>
         </div>
     }
 }

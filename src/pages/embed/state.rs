@@ -37,7 +37,7 @@ impl Widget {
         let (session, mut options) = Session::of_widget(&location().search().unwrap_or_default());
         let needs_recording = session.wanted_recording().is_some();
         let lab = Lab::new(session);
-        let load_error = recordings::load_requested(lab).await.err();
+        let load_error = recordings::open_requested_recording(lab).await.err();
         if needs_recording && load_error.is_none() {
             lab.update(|session| session.apply_widget_options(&mut options));
         }
@@ -62,7 +62,7 @@ impl Widget {
         let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
         set_theme(options.figure.theme.name());
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
-        host::listen(move |requests| self.apply_host_requests(requests, language));
+        host::on_requests(move |requests| self.apply_host_requests(requests, language));
         if options.autoplay && !root::prefers_reduced_motion() {
             lab.play_from_start();
         }
@@ -78,7 +78,7 @@ impl Widget {
     }
 
     /// Expands or collapses the table's run at `index`. Expanding it replaces the widget's session with that run.
-    pub(super) fn toggle_run(self, index: usize) {
+    pub(super) fn toggle_open_run(self, index: usize) {
         let opens = self.open_run_index.get_untracked() != Some(index);
         if opens && let Some(outcomes) = &*self.outcomes.read_value() {
             self.lab

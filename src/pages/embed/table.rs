@@ -70,7 +70,7 @@ fn OutcomeRowView(
         let note =
             |note: String| view! { " "<small>{arg::with_break_opportunities(&note)}</small> };
         view! {
-            <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run_index.get() == Some(run) on:click=move |_| widget.toggle_run(run)>
+            <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run_index.get() == Some(run) on:click=move |_| widget.toggle_open_run(run)>
                 <LabelOrRunButton widget words=value run=is_grid.then_some(run) />
                 {notes.into_iter().map(note).collect_view()}
             </div>
@@ -78,7 +78,7 @@ fn OutcomeRowView(
     };
     view! {
         <div role="row">
-            <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_run(run) }><OutcomeHeadingView widget heading run /></div>
+            <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_open_run(run) }><OutcomeHeadingView widget heading run /></div>
             {cells.into_iter().map(cell).collect_view()}
         </div>
         <Show when=is_open>

@@ -82,7 +82,7 @@ impl Draft {
 
     /// Adds a text to the user's input. An example is removed first, so that it cannot affect the findings.
     pub fn add(self, name: String, added: &str) {
-        if added.is_empty() || !self.fits_or_set_error(added.len() as u64) {
+        if added.is_empty() || !self.check_attachment_size(added.len() as u64) {
             return;
         }
         self.drop_example();
@@ -103,7 +103,7 @@ impl Draft {
     pub async fn add_files(self, files: gloo_file::FileList) {
         for file in files
             .iter()
-            .take_while(|file| self.fits_or_set_error(file.size()))
+            .take_while(|file| self.check_attachment_size(file.size()))
         {
             match gloo_file::futures::read_as_bytes(file).await {
                 Ok(bytes) => self.add(file.name(), &normalize::decode(&bytes)),
@@ -161,7 +161,7 @@ impl Draft {
     }
 
     /// Returns whether the attachments can grow by `bytes` within the size limit. If not, it also sets `error`.
-    fn fits_or_set_error(self, bytes: u64) -> bool {
+    fn check_attachment_size(self, bytes: u64) -> bool {
         let used: usize = self
             .attachments
             .read_untracked()

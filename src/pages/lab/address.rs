@@ -11,7 +11,7 @@ use super::state::Page;
 use crate::browser::observe::on_window;
 use crate::browser::root::{prefers_reduced_motion, query};
 use crate::i18n::use_language;
-use crate::route::PLAY_FRAGMENT;
+use crate::route::AUTOPLAY_FRAGMENT;
 
 /// The minimum time between URL updates, because browsers limit how often a page may change its URL.
 const THROTTLE_MS: u32 = 350;
@@ -31,17 +31,17 @@ pub fn link(page: Page) -> String {
 
 /// When this key changes, the URL update pushes a history entry instead of replacing the current one. `None` while a
 /// recording loads, so that opening it adds no entry.
-fn history_key(session: &Session) -> Option<(u64, bool)> {
+fn history_entry_key(session: &Session) -> Option<(u64, bool)> {
     session
         .wanted_recording()
         .is_none()
         .then(|| (session.revision(), session.messages))
 }
 
-/// Plays the run from its start if the URL ends in [`PLAY_FRAGMENT`], unless the user prefers reduced motion.
+/// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers reduced motion.
 pub fn autoplay_if_requested(page: Page) {
     Effect::new(move || {
-        if location().hash().is_ok_and(|hash| hash == PLAY_FRAGMENT) && !prefers_reduced_motion() {
+        if location().hash().is_ok_and(|hash| hash == AUTOPLAY_FRAGMENT) && !prefers_reduced_motion() {
             untrack(|| page.lab.play_from_start());
         }
     });
@@ -50,12 +50,12 @@ pub fn autoplay_if_requested(page: Page) {
 /// Keeps the URL in sync with the session, and loads the session from the URL after Back or Forward.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
-    let current_key = StoredValue::new(lab.peek(history_key));
+    let current_key = StoredValue::new(lab.peek(history_entry_key));
     let current_query = StoredValue::new(query());
     let scheduled = StoredValue::new(false);
     let write = move || {
         scheduled.set_value(false);
-        let (Some(key), Ok(history)) = (lab.peek(history_key), window().history()) else {
+        let (Some(key), Ok(history)) = (lab.peek(history_entry_key), window().history()) else {
             return;
         };
         let link = link(page);
@@ -97,7 +97,7 @@ pub fn synchronize(page: Page) {
         },
         move |_, _, _| {
             if current_key.get_value().is_none() {
-                current_key.set_value(lab.peek(history_key));
+                current_key.set_value(lab.peek(history_entry_key));
             }
             if !scheduled.get_value() {
                 scheduled.set_value(true);
@@ -113,7 +113,7 @@ pub fn synchronize(page: Page) {
             if link::is_bare(&query()) {
                 page.wants_front.set(true);
             }
-            current_key.set_value(lab.peek(history_key));
+            current_key.set_value(lab.peek(history_entry_key));
             current_query.set_value(query());
         }
     });

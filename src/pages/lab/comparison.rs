@@ -92,7 +92,7 @@ fn CommandButton(command: Command, label: Key) -> impl IntoView {
             Command::CloseB => focus::after_render(Modal::Compare.button_id()),
             Command::FirstDifference | Command::NextDifference => {
                 page.select_tab_and_scroll(Tab::Timelines);
-                focus::after_render(Tab::Timelines.id());
+                focus::after_render(Tab::Timelines.button_id());
             }
             _ => {}
         }

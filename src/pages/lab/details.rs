@@ -13,7 +13,7 @@ use crate::components::records::RecordsTable;
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
-const VIEWS: [(DetailView, Key); 6] = [
+const DETAIL_VIEWS: [(DetailView, Key); 6] = [
     (DetailView::Difference, Key::CompareWhere),
     (DetailView::Recording, Key::LabTabRecording),
     (DetailView::Records, Key::LabTabRecords),
@@ -27,7 +27,7 @@ pub fn DetailsTab() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let is_recorded = page.lab.select(|session| session.recording().is_some());
     let options = Memo::new(move |_| {
-        let available = VIEWS.into_iter().filter(|(view, _)| match view {
+        let available = DETAIL_VIEWS.into_iter().filter(|(view, _)| match view {
             DetailView::Difference => page.comparing.get(),
             DetailView::Recording => is_recorded.get(),
             _ => true,

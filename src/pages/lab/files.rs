@@ -65,7 +65,7 @@ pub fn load_recordings(page: Page) {
     Effect::new(move || {
         if requested.read().is_some() {
             spawn_local(async move {
-                if let Err(error) = recordings::load_requested(page.lab).await {
+                if let Err(error) = recordings::open_requested_recording(page.lab).await {
                     page.lab.dispatch(Command::CloseLink);
                     page.set_error(Some(error.message(page.text())));
                 }

@@ -54,7 +54,7 @@ pub fn FrontPage() -> impl IntoView {
             <PuzzleStatus has_watched />
             <div class="front-stage">
                 <div class="front-side">
-                    <Show when=move || is_watching.get() fallback=FrontAnswer><ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) /></Show>
+                    <Show when=move || is_watching.get() fallback=FrontAnswerTiles><ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) /></Show>
                 </div>
                 <Timelines has_switch=false />
                 <NextPageLinks />
@@ -66,7 +66,7 @@ pub fn FrontPage() -> impl IntoView {
 
 /// Shows the Data, Writes and Reads tiles without the cause, because the cause would reveal the puzzle's solution.
 #[component]
-fn FrontAnswer() -> impl IntoView {
+fn FrontAnswerTiles() -> impl IntoView {
     let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });
     view! { <div role="status" aria-label=say!(use_text(), VerdictLabel)><dl class="answer">{tiles}</dl></div> }
 }
@@ -98,7 +98,7 @@ fn NextPageLinks() -> impl IntoView {
     view! {
         <nav class="front-next" aria-label=say!(text, FrontWays)>
             <a href=first_lesson_href(locale)>{say!(text, FrontLearn)}</a>
-            <a href=Route::lab_path(locale)>{say!(text, FrontLab)}</a>
+            <a href=Route::new_cluster_path(locale)>{say!(text, FrontLab)}</a>
             <a href=Route::Lab.href(&Route::Checker, locale)>{say!(text, FrontWhatIf)}</a>
         </nav>
     }

@@ -22,7 +22,7 @@ pub enum Tab {
 
 impl Tab {
     /// The id of the tab's button.
-    pub fn id(self) -> String {
+    pub fn button_id(self) -> String {
         format!("tab-{self:?}")
     }
 }

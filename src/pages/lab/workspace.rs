@@ -58,7 +58,7 @@ fn TabPanel(tab: Tab) -> impl IntoView {
         Tab::Details => view! { <DetailsTab /> }.into_any(),
         Tab::Script => view! { <ScriptView /> }.into_any(),
     };
-    view! { <div class="lab-panel" role="tabpanel" aria-labelledby=tab.id()>{content}</div> }
+    view! { <div class="lab-panel" role="tabpanel" aria-labelledby=tab.button_id()>{content}</div> }
 }
 
 #[component]
@@ -85,7 +85,7 @@ fn Tabs() -> impl IntoView {
         event.prevent_default();
         let (tab, _) = tabs[next % tabs.len()];
         page.select_tab_and_scroll(tab);
-        focus::after_render(tab.id());
+        focus::after_render(tab.button_id());
     };
     let button = move |(tab, label)| {
         let selected = move || page.tab.get() == tab;
@@ -93,7 +93,7 @@ fn Tabs() -> impl IntoView {
             <button
                 type="button"
                 role="tab"
-                id=tab.id()
+                id=tab.button_id()
                 aria-selected=move || selected().to_string()
                 tabindex=move || if selected() { 0 } else { -1 }
                 on:click=move |_| page.select_tab_and_scroll(tab)

@@ -10,7 +10,7 @@ use crate::i18n::use_text;
 
 /// Pairs a value with a CSS class that flashes its cell. The class alternates with each change, which restarts the
 /// animation.
-fn with_flash<T: Clone + PartialEq + Send + Sync + 'static>(
+fn with_flash_class<T: Clone + PartialEq + Send + Sync + 'static>(
     value: Signal<T>,
 ) -> Memo<(T, &'static str)> {
     Memo::new(move |previous: Option<&(T, &'static str)>| {
@@ -27,7 +27,7 @@ fn with_flash<T: Clone + PartialEq + Send + Sync + 'static>(
 
 #[component]
 pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
-    let cell = with_flash(cell);
+    let cell = with_flash_class(cell);
     move || {
         let (cell, flash) = cell.get();
         let empty = if cell.labels.is_empty() {
@@ -63,7 +63,7 @@ pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
 
 #[component]
 pub fn ReplicaCellView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl IntoView {
-    let (cell, text) = (with_flash(cell), use_text());
+    let (cell, text) = (with_flash_class(cell), use_text());
     move || {
         let (cell, flash) = cell.get();
         let description = cell.describe(text);

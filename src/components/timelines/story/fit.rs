@@ -12,20 +12,20 @@ use web_sys::{Element, HtmlElement};
 use crate::browser::observe::use_width;
 
 /// The minimum height in px of a summary line. One such line replaces each group of folded rows.
-const FOLD_LINE_HEIGHT: i32 = 17;
+const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 
 /// For each row of the story, whether it is folded: hidden, and counted in a summary line.
 #[derive(Clone, Copy)]
-pub struct Folding(Memo<Vec<bool>>);
+pub struct FoldedRows(Memo<Vec<bool>>);
 
-impl Folding {
+impl FoldedRows {
     /// If `compact` is set, measures the rendered story and folds rows until it fits. The `opened` row is never folded.
     pub fn new(
         story: Memo<Arc<Story>>,
         scroller: NodeRef<Div>,
         compact: Signal<bool>,
         opened: RwSignal<Option<usize>>,
-    ) -> Folding {
+    ) -> FoldedRows {
         let (count, width) = (RwSignal::new(0), use_width(scroller));
         let attempt = StoredValue::new(0_u32);
         Effect::new(move || {
@@ -66,7 +66,7 @@ impl Folding {
                 }
             });
         });
-        Folding(Memo::new(move |_| {
+        FoldedRows(Memo::new(move |_| {
             let (story, count) = (story.get(), count.get());
             let mut folded = vec![false; story.rows.len()];
             let order = story.rows_by_ascending_importance().into_iter();
@@ -115,7 +115,7 @@ fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
         folded[index] = true;
         saved += heights.get(index).copied().unwrap_or(0);
         let groups = folded.windows(2).filter(|pair| pair[0] && !pair[1]);
-        saved - groups.map(|_| FOLD_LINE_HEIGHT).sum::<i32>() >= excess
+        saved - groups.map(|_| FOLDED_ROWS_LINE_HEIGHT).sum::<i32>() >= excess
     };
     let last = order.iter().position(saves_enough).unwrap_or(order.len());
     (last + 1).min(order.len() - 1)

@@ -30,7 +30,7 @@ impl StepsState {
     }
 
     /// Renders the rows for a viewport that begins at row `first`.
-    fn render_from(self, first: usize) {
+    fn render_from_row(self, first: usize) {
         let window = (
             first.saturating_sub(OVERSCAN_ROWS),
             first + self.capacity.get_value() + OVERSCAN_ROWS,
@@ -72,12 +72,12 @@ impl StepsState {
         );
         let rows_in = |height: f64| height as usize / ROW_HEIGHT;
         if top > view.top() && from > 0 {
-            self.render_from(from.saturating_sub(rows_in(top - view.top())));
+            self.render_from_row(from.saturating_sub(rows_in(top - view.top())));
         } else if bottom < view.bottom() && to < count {
             let passed = (0..rows.length())
                 .filter_map(area)
                 .take_while(|row| row.bottom() < view.top());
-            self.render_from((from + passed.count() + rows_in(view.top() - bottom)).min(count - 1));
+            self.render_from_row((from + passed.count() + rows_in(view.top() - bottom)).min(count - 1));
         }
         // A spacer is shorter than the rows that it replaces, so the new rows move up and may leave a gap.
         if self.window.get_untracked() != (from, to) {
@@ -102,7 +102,7 @@ impl StepsState {
                 previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
             if self.is_virtualized() && (is_scrubbing || !(from..to).contains(&index)) {
-                self.render_from(index.saturating_sub(self.capacity.get_value() * 2 / 3));
+                self.render_from_row(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
             if was_clicked {
                 // Do not scroll, so that the clicked row stays under the pointer.

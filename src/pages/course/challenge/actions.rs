@@ -31,7 +31,7 @@ impl AllowedMove {
             let Some(action) = challenge.rules.action(script) else {
                 continue;
             };
-            let button = lab_button_node_and_label(&action).filter(|(node, _)| match node {
+            let button = button_node_and_label(&action).filter(|(node, _)| match node {
                 Node::Producer => parts.has(FigurePart::Producer),
                 _ => parts.has(FigurePart::Followers),
             });
@@ -56,7 +56,7 @@ impl AllowedMove {
     }
 }
 
-fn lab_button_node_and_label(action: &Action) -> Option<(Node, Key)> {
+fn button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     let is_send = |lose_request, lose_response| {
         *action
             == Action::Produce(Produce {

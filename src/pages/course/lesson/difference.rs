@@ -10,7 +10,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn AnswerComparison(
+pub fn RunOutcomeComparison(
     /// The instant at which the step's playback stops, which may be before the runs end.
     shown: Instant,
 ) -> impl IntoView {

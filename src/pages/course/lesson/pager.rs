@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use super::navigation::Navigator;
 use super::scroll_cue::{ScrollCue, ScrollCueTarget};
 use crate::i18n::use_text;
-use crate::pages::course::prose::{inline, link_target};
+use crate::pages::course::prose::{inline, link_target_attribute};
 
 /// Shows Back, `children` and Next. Next is hidden until the step is finished, unless `can_skip` is set.
 #[component]
@@ -49,7 +49,7 @@ pub fn Pager(
         let follow = move |event| navigator.follow_step_link(current - 1, None, &event);
         view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(text, LessonBack)}</a> }
     });
-    let target = link_target().filter(|_| next_step.is_none());
+    let target = link_target_attribute().filter(|_| next_step.is_none());
     let pager = NodeRef::new();
     view! {
         <div class="lesson-pager" node_ref=pager>

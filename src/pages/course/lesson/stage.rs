@@ -8,7 +8,7 @@ use leptos::context::Provider;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::difference::AnswerComparison;
+use super::difference::RunOutcomeComparison;
 use super::metrics::MetricTiles;
 use super::player::StepPlayer;
 use super::views::{ClipView, FoldedView, StepFigure};
@@ -81,7 +81,7 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let outcome = (!IS_IN_BROWSER && player.waiting.get_untracked())
         .then(|| view! { <StaticOutcome figure /> });
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
-    let stop_instant = match clip.pause == clip.outcome {
+    let playback_end = match clip.pause == clip.outcome {
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
     };
@@ -89,12 +89,12 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let compares = clip.scripts.len() == 2;
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
     let captioned =
-        move || narrate && !player.waiting.get() && player.lab.playhead.get() != stop_instant;
+        move || narrate && !player.waiting.get() && player.lab.playhead.get() != playback_end;
     view! {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip_to_outcome()>
             <ClipView figure kind />
             <MetricTiles metrics=clip.metrics />
-            <Show when=move || compares && player.finished.get()><AnswerComparison shown /></Show>
+            <Show when=move || compares && player.finished.get()><RunOutcomeComparison shown /></Show>
             <Show when=captioned><SceneCaption /></Show>
         </div>
         {outcome}
