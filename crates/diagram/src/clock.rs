@@ -22,9 +22,9 @@ const MAX_HEIGHT: Tenths = px(12_000);
 /// An idle period of up to this many ms is never collapsed.
 const MAX_UNCOLLAPSED_IDLE_MS: u64 = 20;
 /// The margin before the first event of an uncollapsed part of the time axis, in ms.
-const MARGIN_BEFORE_MS: u64 = 2;
+const MARGIN_BEFORE_EVENTS_MS: u64 = 2;
 /// The margin after the last event of an uncollapsed part of the time axis, in ms.
-const MARGIN_AFTER_MS: u64 = 3;
+const MARGIN_AFTER_EVENTS_MS: u64 = 3;
 /// The height of a collapsed idle period on the time axis.
 const COLLAPSED_IDLE_HEIGHT: Tenths = px(30);
 /// The height on the time axis of an idle period that the user has expanded.
@@ -166,8 +166,8 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
             continue;
         }
         let (rest, lead) = (
-            before.saturating_add(MARGIN_AFTER_MS),
-            after.saturating_sub(MARGIN_BEFORE_MS),
+            before.saturating_add(MARGIN_AFTER_EVENTS_MS),
+            after.saturating_sub(MARGIN_BEFORE_EVENTS_MS),
         );
         let span =
             i64::from(rate).saturating_mul(saturating_i64(Millis(rest.saturating_sub(start))));
@@ -185,7 +185,7 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
         .last()
         .copied()
         .unwrap_or(0)
-        .saturating_add(MARGIN_AFTER_MS);
+        .saturating_add(MARGIN_AFTER_EVENTS_MS);
     let span = i64::from(rate).saturating_mul(saturating_i64(Millis(end.saturating_sub(start))));
     add(&mut list, start, end, span, SegmentKind::Span);
     list

@@ -10,11 +10,11 @@ use highwater_i18n::{Text, say};
 use crate::steps::labels::duration;
 
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
-const MAX_TRIGGER_AGE: Millis = Millis(100);
+const MAX_TRIGGER_LOOKBACK: Millis = Millis(100);
 
 /// Describes the timer that ended an idle period. The period began at `from` and ended with `event`. Returns `None` if no
 /// known timer is among the event's recent triggers.
-pub fn describe_ending_timer(
+pub fn describe_timer_that_ended_pause(
     text: &Text,
     run: &Run,
     from: Millis,
@@ -23,7 +23,7 @@ pub fn describe_ending_timer(
     let find = |id: EventId| run.events.get(id.0 as usize);
     let last = find(event)?;
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))
-        .take_while(|event| last.at.since(event.at) < MAX_TRIGGER_AGE)
+        .take_while(|event| last.at.since(event.at) < MAX_TRIGGER_LOOKBACK)
         .find_map(|event| match event.kind {
             // The decision to send a message is not recorded as the trigger of `MessageSent`. It is the event just
             // before, so look there.

@@ -170,7 +170,7 @@ pub enum Line {
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
     /// An amber line in the Story view, which marks the scenes during a write or read outage.
-    Stopped,
+    Outage,
 }
 
 /// The background of a cell.
@@ -195,7 +195,7 @@ impl Line {
             Line::WaitStart => "tl-wait tl-wait-start",
             Line::Wait => "tl-wait",
             Line::WaitEnd => "tl-wait tl-wait-end",
-            Line::Stopped => "tl-stopped",
+            Line::Outage => "tl-stopped",
         }
     }
 }

@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::Millis;
 
 use super::Charts;
 use super::incidents::{LabelledBar, WARNING_CLASS};
-use super::series::{Chart, MAX_SENDS_AS_ROWS, Point, Series, SeriesStyle};
+use super::series::{Chart, MAX_SENDS_DRAWN_AS_BARS, Point, Series, SeriesStyle};
 use crate::figure::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
@@ -23,11 +23,11 @@ const TITLE_FONT: Font = Font {
 };
 /// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
 /// two runs, which has less room.
-const PLOT_SIZES: [(i32, u64); 2] = [(88, 4), (54, 3)];
+const PLOT_HEIGHT_AND_MAX_Y_INTERVALS: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS_HEIGHT: i32 = 90;
 /// In compact mode, a chart with at most this many sends shows labelled bars instead of a plot.
-const MAX_COMPACT_SENDS_AS_ROWS: usize = 3;
+const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
@@ -90,9 +90,9 @@ impl Charts {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
             writer.has_time_labels = !self.compact || index + 1 == own.charts.len();
             let max_rows = if self.compact {
-                MAX_COMPACT_SENDS_AS_ROWS
+                COMPACT_MAX_SENDS_DRAWN_AS_BARS
             } else {
-                MAX_SENDS_AS_ROWS
+                MAX_SENDS_DRAWN_AS_BARS
             };
             y = if peers.iter().all(|peer| peer.send_count <= max_rows) {
                 writer.draw_rows(chart, &peers, &own.incidents, y + 4)
@@ -289,7 +289,7 @@ impl ChartWriter<'_> {
                 3,
             )
         } else {
-            PLOT_SIZES[usize::from(peers.len() > 1)]
+            PLOT_HEIGHT_AND_MAX_Y_INTERVALS[usize::from(peers.len() > 1)]
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;

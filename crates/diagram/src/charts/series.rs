@@ -14,7 +14,7 @@ const BROKER_COLOUR_COUNT: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
 /// A chart with at most this many sends shows labelled bars instead of a plot. Compact mode has a lower limit.
-pub const MAX_SENDS_AS_ROWS: usize = 8;
+pub const MAX_SENDS_DRAWN_AS_BARS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chart {
@@ -28,7 +28,7 @@ pub struct Chart {
     pub summary: String,
     /// The number of sends in the chart's time range.
     pub send_count: usize,
-    /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_AS_ROWS`] sends.
+    /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_DRAWN_AS_BARS`] sends.
     pub rows: Vec<LabelledBar>,
 }
 
@@ -117,7 +117,7 @@ impl Chart {
             }
         }
         chart.send_count = sends.len();
-        if sends.len() <= MAX_SENDS_AS_ROWS {
+        if sends.len() <= MAX_SENDS_DRAWN_AS_BARS {
             chart.rows = match panel {
                 Panel::Acks => rows::send_rows(&sends, |send| send.ack, "chart-acked", text),
                 Panel::Lag => rows::lag_rows(timeline, range, text),

@@ -107,7 +107,7 @@ impl Canvas<'_> {
             Row::Zone(index) => Some(index),
             Row::Node(node) => snapshot.zones.index_of(node),
         };
-        let rows = snapshot.grouped_rows(self.parts);
+        let rows = snapshot.rows_grouped_by_zone(self.parts);
         for group in rows.chunk_by(|a, b| zone_of(a) == zone_of(b)) {
             let (start, top, is_zone) = (self.out.len(), y, zone_of(&group[0]).is_some());
             let inset = if is_zone { ZONE_INSET } else { 0 };
@@ -119,7 +119,7 @@ impl Canvas<'_> {
                     }
                     Row::Node(node) => {
                         ports.push((node, y + CONNECTION_Y_OFFSET));
-                        self.draw_card(node, y) + ZONE_INSET
+                        self.draw_node_card(node, y) + ZONE_INSET
                     }
                 };
             }
@@ -146,7 +146,7 @@ impl Canvas<'_> {
     }
 
     /// Draws a node's box, with its labels and log, and returns its bottom edge.
-    fn draw_card(&mut self, node: Node, top: i32) -> i32 {
+    fn draw_node_card(&mut self, node: Node, top: i32) -> i32 {
         let (text, snapshot, parts, left) = (self.text, self.snapshot, self.parts, self.left);
         let start = self.out.len();
         let name = labels::name(text, node);
@@ -242,7 +242,7 @@ impl Canvas<'_> {
         for flight in &snapshot.flights {
             if let Some((from, to)) = port(flight.message.from).zip(port(flight.message.to)) {
                 self.draw_connection("cl-open", from, to);
-                let mut label = labels::flight_label(text, flight, self.parts);
+                let mut label = labels::in_flight_message_label(text, flight, self.parts);
                 label.text = format!("{} {}", if from < to { '↓' } else { '↑' }, label.text);
                 let y = from + (f64::from(to - from) * flight.progress(snapshot.at, None)) as i32;
                 self.rect("cl-card", [0, y - 9, pill_width(&label), 18], 9);

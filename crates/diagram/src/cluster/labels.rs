@@ -16,7 +16,7 @@ use super::timer::{Timer, TimerKind};
 use crate::part::Parts;
 
 pub use log::{CellLabel, OffsetMark, cell_labels, describe_log, legend_entries, offset_marks};
-pub use message::flight_label;
+pub use message::in_flight_message_label;
 pub use status::{role_labels, status_labels, topic_labels, zone_voter_labels};
 
 /// The colour of a label, by meaning.
@@ -136,7 +136,7 @@ pub fn status_and_timer_labels(
     parts: Parts,
 ) -> Vec<Label> {
     let mut labels = status_labels(text, snapshot, node, parts);
-    let running = snapshot.timer_on(node, parts);
+    let running = snapshot.timer_shown_on(node, parts);
     labels.extend(running.map(|running| timer_label(text, running, node, snapshot.at)));
     labels
 }

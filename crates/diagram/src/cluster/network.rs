@@ -10,7 +10,7 @@ use highwater_core::sim::{MessageRecord, Run, Simulation};
 
 /// The position of a message that is drawn without animation, as a fraction of the distance that it travels in 1 ms. It
 /// is not 0.5, so that a request and a response on one connection do not cover each other.
-const UNANIMATED_POSITION: f64 = 0.7;
+const UNANIMATED_MESSAGE_POSITION: f64 = 0.7;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LinkState {
@@ -118,8 +118,8 @@ impl Flight {
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
         // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {
-            Body::FetchRequest(_) => 1.0 - UNANIMATED_POSITION,
-            _ => UNANIMATED_POSITION,
+            Body::FetchRequest(_) => 1.0 - UNANIMATED_MESSAGE_POSITION,
+            _ => UNANIMATED_MESSAGE_POSITION,
         };
         let FlightState::Travelling { departure, arrival } = self.state else {
             return resting;

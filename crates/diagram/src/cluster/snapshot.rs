@@ -282,7 +282,7 @@ impl ClusterSnapshot {
     }
 
     /// Whether the controller has elected a running broker that has not yet taken up the leader role.
-    pub fn is_leader_pending(&self) -> bool {
+    pub fn is_leader_takeover_pending(&self) -> bool {
         let leader = self
             .partition
             .leader
@@ -295,7 +295,7 @@ impl ClusterSnapshot {
 
     /// The timer to draw on a node: the one that expires first. A session timer goes on the controller if that is drawn,
     /// and otherwise on its broker. Lag timers are omitted in a tree or if the ISR is hidden.
-    pub fn timer_on(&self, node: Node, parts: Parts) -> Option<Timer> {
+    pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.tree;
         let all = self.timers.iter().copied();
         let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
@@ -335,7 +335,7 @@ impl ClusterSnapshot {
     }
 
     /// Like [`ClusterSnapshot::rows`], with the brokers grouped under their zones. Those without a zone come first.
-    pub fn grouped_rows(&self, parts: Parts) -> Vec<Row> {
+    pub fn rows_grouped_by_zone(&self, parts: Parts) -> Vec<Row> {
         let headings = (0..self.zones.all.len()).map(Row::Zone);
         let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));
         rows.sort_by_key(|row| match *row {

@@ -10,7 +10,7 @@ const PADDING: u32 = 8;
 const MIN_WIDTH_FOR_ONE_ROW: u32 = 560;
 
 /// Draws a run's four-part result summary as tiles: four in a row, or two if `width` is small.
-pub fn draw_answer(parts: &[PartText], width: u32) -> Figure {
+pub fn draw_result_tiles(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= MIN_WIDTH_FOR_ONE_ROW { 4 } else { 2 };
     let tile_width = (width - (columns - 1) * GAP) / columns;
     let content = |part: &PartText| {

@@ -12,7 +12,7 @@ use crate::steps::{
 };
 use crate::view::Panel;
 
-const TIME_WIDTH: u32 = 72;
+const TIME_COLUMN_WIDTH: u32 = 72;
 /// The minimum width of a broker's column. If the columns do not fit, the picture is widened.
 const MIN_LANE_WIDTH: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
@@ -56,8 +56,8 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
             .max();
         // A narrow picture has no room for a column of times, so each time goes on a line above its row.
         let has_times =
-            TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
-        let left = if has_times { TIME_WIDTH } else { 0 };
+            TIME_COLUMN_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
+        let left = if has_times { TIME_COLUMN_WIDTH } else { 0 };
         let available = width - left;
         let side_by_side = available * BROKER_WIDTH_SHARE >= shares * PREFERRED_LANE_WIDTH;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
@@ -231,9 +231,9 @@ impl<'a> TableLayout<'a> {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {
             let label =
-                Figure::paragraph(TextStyle::NOTE, &gap.text, self.width - TIME_WIDTH - GAP);
+                Figure::paragraph(TextStyle::NOTE, &gap.text, self.width - TIME_COLUMN_WIDTH - GAP);
             figure.rect("x-gap", [0, 1, self.width - GAP, label.height], 4);
-            figure.place(&label, TIME_WIDTH, 1);
+            figure.place(&label, TIME_COLUMN_WIDTH, 1);
             figure.height += 2;
         }
         figure
@@ -247,7 +247,7 @@ impl<'a> TableLayout<'a> {
             match columns.story_width() {
                 Some(width) => content.place(&self.draw_labels(story, width), columns.left, 0),
                 None => {
-                    let left = columns.left.max(TIME_WIDTH);
+                    let left = columns.left.max(TIME_COLUMN_WIDTH);
                     above.place(
                         &self.draw_labels(story, columns.right().saturating_sub(left + GAP)),
                         left,
@@ -263,7 +263,7 @@ impl<'a> TableLayout<'a> {
                 );
             }
         }
-        if self.runs.iter().any(|columns| columns.left < TIME_WIDTH) {
+        if self.runs.iter().any(|columns| columns.left < TIME_COLUMN_WIDTH) {
             above.height = above.height.max(LINE_HEIGHT);
         }
         let (top, bottom) = (
@@ -293,7 +293,7 @@ impl<'a> TableLayout<'a> {
         } else {
             TextStyle::NOTE
         };
-        figure.place(&Figure::paragraph(style, &row.time(), TIME_WIDTH - 2), 0, 0);
+        figure.place(&Figure::paragraph(style, &row.time(), TIME_COLUMN_WIDTH - 2), 0, 0);
         figure.place(&above, 0, 0);
         figure.place(&content, 0, top);
         figure
@@ -349,7 +349,7 @@ pub(super) fn draw_cell_background(
         Some(Line::Leader) => ("x-leads", 0, height),
         Some(Line::InSync) => ("x-in-sync", 0, height),
         Some(Line::OutOfSync) => ("x-out-of-sync", 0, height),
-        Some(Line::Stopped) => ("x-stopped", 0, height),
+        Some(Line::Outage) => ("x-stopped", 0, height),
         Some(Line::WaitStart) => ("x-wait", GAP.min(height), height),
         Some(Line::Wait) => ("x-wait", 0, height),
         Some(Line::WaitEnd) => ("x-wait", 0, (LINE_HEIGHT - GAP).min(height)),

@@ -25,7 +25,7 @@ const MIN_TITLE_WIDTH: u32 = 170;
 /// From this picture width on (in px), a scene's title may go beside its cells instead of above them.
 const MIN_WIDTH_FOR_TITLE_COLUMN: u32 = 480;
 
-const OFFSETS_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
+const LEO_AND_HW_TEXT_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
 
 /// A column of the story: the producer, a broker (by index) or the consumer.
 #[derive(Clone, Copy)]
@@ -296,7 +296,7 @@ fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
         },
         &cell.role,
     );
-    let offsets = Figure::paragraph(OFFSETS_STYLE, &cell.offsets, width + PADDING);
+    let offsets = Figure::paragraph(LEO_AND_HW_TEXT_STYLE, &cell.offsets, width + PADDING);
     let mut parts = vec![log.finish(), offsets];
     parts.insert(if name.is_empty() { parts.len() } else { 0 }, role.finish());
     if let Some(lag) = &cell.lag {

@@ -1,6 +1,6 @@
 //! Measures text and breaks it into lines, because SVG does not wrap text.
 
-use crate::steps::labels::is_in_duration;
+use crate::steps::labels::is_space_in_duration;
 
 /// A run of at most this many Chinese characters is kept together like a word.
 const MAX_CHINESE_WORD_LENGTH: usize = 4;
@@ -58,8 +58,8 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     let (mut word, mut punctuation, mut previous) = (None, None, None);
     for (index, c) in text.char_indices() {
         match previous {
-            Some(' ') if !is_in_duration(text, index - 1) => word = Some(index),
-            Some(previous) if can_break_chinese(previous, c) => {
+            Some(' ') if !is_space_in_duration(text, index - 1) => word = Some(index),
+            Some(previous) if can_break_chinese_line(previous, c) => {
                 match is_in_chinese_word(text, index) {
                     true => punctuation = Some(index),
                     false => word = Some(index),
@@ -80,7 +80,7 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
 
 /// Whether a line may break between two adjacent characters, at least one of which must be Chinese. It never breaks
 /// after an opening （ or “, or before closing punctuation such as ， or 。.
-fn can_break_chinese(before: char, after: char) -> bool {
+fn can_break_chinese_line(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);
     (chinese(before) || chinese(after)) && !attached

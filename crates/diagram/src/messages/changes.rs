@@ -37,7 +37,7 @@ pub struct NoteWriter {
 impl NoteWriter {
     /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a higher LEO to the leader.
     /// `later` holds the events after the arrival.
-    pub fn acts_as_ack(&self, later: &[Event]) -> bool {
+    pub fn is_follower_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {
                 leader,
@@ -51,7 +51,7 @@ impl NoteWriter {
 
     /// Returns the note for `event` and the broker that it is about, or `None` if the event gets no note. `later` holds
     /// the events after it.
-    pub fn write_note(
+    pub fn note_for_event(
         &mut self,
         text: &Text,
         index: &RunIndex,

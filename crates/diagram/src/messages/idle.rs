@@ -30,7 +30,7 @@ impl MessageIndex {
             is_significant: run
                 .messages
                 .iter()
-                .map(|m| is_never_routine(&m.message.body))
+                .map(|m| is_always_significant(&m.message.body))
                 .collect(),
             carried_records: run
                 .messages
@@ -177,7 +177,7 @@ fn is_failed_or_diverging_fetch(event: &Event) -> bool {
 }
 
 /// Whether this kind of message is always significant, because it is never part of idle polling or heartbeats.
-fn is_never_routine(body: &Body) -> bool {
+fn is_always_significant(body: &Body) -> bool {
     !matches!(
         body,
         Body::FetchRequest(_)

@@ -136,7 +136,7 @@ pub fn build_rows(
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
-        let note = brokers.write_note(text, source.index, event, &events[place + 1..]);
+        let note = brokers.note_for_event(text, source.index, event, &events[place + 1..]);
         let status = source.index.after(event.id.0 + 1);
         if event.at < from {
             start = status;
@@ -151,7 +151,7 @@ pub fn build_rows(
                 list.idle.push(None);
                 continue;
             }
-            let is_ack = end == ArrowEnd::Arrived && brokers.acts_as_ack(&events[place + 1..]);
+            let is_ack = end == ArrowEnd::Arrived && brokers.is_follower_ack(&events[place + 1..]);
             let (arrow, label) = arrow_and_label(text, record, end, event.at, is_ack);
             let carries = layout
                 .record
@@ -313,7 +313,7 @@ impl RowCollector<'_> {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));
             if let Some(reason) =
-                pause::describe_ending_timer(text, self.run, self.latest, next.event)
+                pause::describe_timer_that_ended_pause(text, self.run, self.latest, next.event)
             {
                 label = say!(text, TimelineDetail, a = label, b = reason);
             }

@@ -33,16 +33,16 @@ pub fn duration(time: Millis) -> String {
 }
 
 /// Replaces the space in each duration of a sentence with a non-breaking one.
-pub fn keep_durations_whole(sentence: &str) -> String {
+pub fn with_non_breaking_durations(sentence: &str) -> String {
     let keep = |(index, c): (usize, char)| match c {
-        ' ' if is_in_duration(sentence, index) => '\u{a0}',
+        ' ' if is_space_in_duration(sentence, index) => '\u{a0}',
         c => c,
     };
     sentence.char_indices().map(keep).collect()
 }
 
 /// Whether the space at byte `index` separates a number from a unit of time.
-pub fn is_in_duration(text: &str, index: usize) -> bool {
+pub fn is_space_in_duration(text: &str, index: usize) -> bool {
     let unit = text[index + 1..]
         .split(|c: char| !c.is_ascii_alphabetic())
         .next();
@@ -86,7 +86,7 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
 
 /// Explains why consumers cannot read a record at time `at`. If its transaction has ended, the explanation names the
 /// commit or abort marker that still holds back the LSO.
-pub fn unreadable_reason(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
+pub fn explain_unreadable_record(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
     };
@@ -246,7 +246,7 @@ impl<'a> Labeller<'a> {
                         TimelineHwWaits,
                         brokers = brokers.iter().collect::<Vec<_>>()
                     ),
-                    Some(by) => unreadable_reason(text, self.index, by, mark.at),
+                    Some(by) => explain_unreadable_record(text, self.index, by, mark.at),
                 };
                 plain_label(say!(text, TimelineDetail, a = hidden, b = reason))
             }

@@ -10,7 +10,7 @@ use highwater_summary::Service;
 use super::context::SceneContext;
 use super::{ClientCell, outages};
 use crate::steps::labels::{
-    duration, label, plain_label, strong_label, unnamed_loss_label, unreadable_reason,
+    duration, label, plain_label, strong_label, unnamed_loss_label, explain_unreadable_record,
 };
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
@@ -36,7 +36,7 @@ pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCel
         labels.extend(outage_labels.into_iter().chain(offline.map(plain_label)));
         let line = outages::outages_overlapping_row(context, service)
             .next()
-            .map(|_| Line::Stopped);
+            .map(|_| Line::Outage);
         ClientCell {
             labels,
             line,
@@ -184,7 +184,7 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
         // If the reason is a missing leader, omit it, because the cell already has a "no leader" label.
         None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
         Some(by) => {
-            let reason = unreadable_reason(text, context.index(), by, context.end.at);
+            let reason = explain_unreadable_record(text, context.index(), by, context.end.at);
             say!(text, TimelineDetail, a = words, b = reason)
         }
     })

@@ -15,7 +15,7 @@ use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
 use super::context::SceneContext;
 use super::{clients, outages, partition};
-use crate::steps::labels::{duration, keep_durations_whole};
+use crate::steps::labels::{duration, with_non_breaking_durations};
 
 /// The most effects that are listed under a scene's title.
 const MAX_LISTED_EFFECTS: usize = 3;
@@ -54,7 +54,7 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
             context.events.end,
         ));
     }
-    keep_durations_whole(&join_phrases(context.text, all))
+    with_non_breaking_durations(&join_phrases(context.text, all))
 }
 
 fn join_phrases(text: &Text, phrases: Vec<String>) -> String {

@@ -56,7 +56,7 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
             None,
         );
     }
-    let mut blocks: Vec<LogBlock> = groups.into_iter().flat_map(to_blocks).collect();
+    let mut blocks: Vec<LogBlock> = groups.into_iter().flat_map(blocks_of_group).collect();
     if blocks.len() > MAX_BLOCKS {
         let elided = LogBlock {
             name: "…".to_owned(),
@@ -176,7 +176,7 @@ fn was_fetched_again(broker: &Broker, batch: &Batch) -> bool {
         .is_some_and(|now| now.agrees_at(batch, last))
 }
 
-fn to_blocks(EntryGroup { batch, mark, epoch }: EntryGroup) -> Vec<LogBlock> {
+fn blocks_of_group(EntryGroup { batch, mark, epoch }: EntryGroup) -> Vec<LogBlock> {
     let block = |name| LogBlock {
         name: match epoch {
             Some(epoch) => format!("{name}\u{a0}e{epoch}"),

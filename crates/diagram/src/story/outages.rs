@@ -22,8 +22,8 @@ pub fn outages_overlapping_row<'a>(
         .index()
         .stops
         .long_stops(service)
-        .filter(move |stop| {
-            let (period, times) = (&stop.period, &context.times);
+        .filter(move |outage| {
+            let (period, times) = (&outage.period, &context.times);
             let is_known =
                 !context.hides_future || period.end.is_some_and(|end| end <= context.limit);
             is_known
@@ -46,17 +46,17 @@ pub fn outage_labels(
         Service::Writes => say!(text, StoryWrites),
         Service::Reads => say!(text, StoryReadsName),
     };
-    let label = |stop: &ServiceStop| {
-        let (start, length) = (stop.period.start, stop.period.duration().map(duration));
+    let label = |outage: &ServiceStop| {
+        let (start, length) = (outage.period.start, outage.period.duration().map(duration));
         let begins = times.contains(&start);
-        let ends = stop.period.end.is_some_and(|end| end < times.end);
-        let is_real = stop.hypothetical.is_none();
+        let ends = outage.period.end.is_some_and(|end| end < times.end);
+        let is_real = outage.hypothetical.is_none();
         let words = match (begins, length.filter(|_| ends)) {
             (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name, wait),
             (true, Some(wait)) => say!(text, StoryWouldStopFor, name, wait),
             (false, Some(wait)) if is_real => say!(text, StoryResumes, name, wait),
             (false, Some(wait)) => say!(text, StoryCouldResume, name, wait),
-            (_, None) if context.is_last && stop.endless => {
+            (_, None) if context.is_last && outage.endless => {
                 say!(text, StoryStaysStopped, name)
             }
             (true, None) if is_real => say!(text, StoryStops, name),
@@ -65,7 +65,7 @@ pub fn outage_labels(
             (false, None) => return None,
         };
         // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other cell shows that.
-        let stuck = (stop.blocker.as_ref()).filter(|by| {
+        let stuck = (outage.blocker.as_ref()).filter(|by| {
             service == Service::Reads
                 && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
         });
@@ -76,7 +76,7 @@ pub fn outage_labels(
         };
         Some(match (begins, ends) {
             (false, true) => plain_label(words),
-            (_, false) if context.is_last && stop.endless => strong_label(Tone::Severe, words),
+            (_, false) if context.is_last && outage.endless => strong_label(Tone::Severe, words),
             _ => strong_label(Tone::Wait, words),
         })
     };
@@ -90,9 +90,9 @@ pub fn describe_outage_cause(context: &SceneContext<'_>, scene: &Scene) -> Optio
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };
-    let mut stops = context.index().stops.long_stops(service);
+    let mut outages = context.index().stops.long_stops(service);
     outage_cause(
         context.text,
-        stops.find(|stop| stop.period.end == Some(scene.start.at))?,
+        outages.find(|outage| outage.period.end == Some(scene.start.at))?,
     )
 }

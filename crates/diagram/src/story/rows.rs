@@ -18,7 +18,7 @@ use crate::steps::labels::duration;
 use crate::view::Panel;
 
 /// The most scenes of one run that get a row. Each row is costly, because it replays the run up to its scene.
-/// [`shown_scenes`] chooses among the scenes of a longer run.
+/// [`shown_scene_indexes`] chooses among the scenes of a longer run.
 const MAX_SCENES: usize = 60;
 
 impl Story {
@@ -122,7 +122,7 @@ fn build_rows(
 
     let mut rows: Vec<StoryRow> = Vec::new();
     let (mut previous, mut expected) = (None, first);
-    for index in shown_scenes(&scenes[..count], first) {
+    for index in shown_scene_indexes(&scenes[..count], first) {
         let scene = &scenes[index];
         let end = scene.end.min(limit);
         let known = if end == scene.end {
@@ -196,7 +196,7 @@ fn build_rows(
 
 /// Chooses up to [`MAX_SCENES`] scenes from `first` on, and returns their indexes in order. It keeps three at each end,
 /// then prefers those with the most important [`Role`].
-fn shown_scenes(scenes: &[Scene], first: usize) -> Vec<usize> {
+fn shown_scene_indexes(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {
         let from_edge = |index: usize| (index - first).min(scenes.len() - 1 - index);

@@ -232,7 +232,7 @@ fn a_stuck_consumer_has_a_row_where_it_stops_and_one_where_it_recovers() {
 }
 
 #[test]
-fn a_line_joins_the_rows_of_a_stop() {
+fn a_line_joins_the_rows_of_an_outage() {
     let stops = "4. Broker 3 shuts down … writes stop … 6. … reads stop: no leader \
         … 8. … writes resume after 10.1 s … reads resume after 10.1 s";
     assert_tells(&[&run("four-toggles")], stops);
@@ -240,7 +240,7 @@ fn a_line_joins_the_rows_of_a_stop() {
     let stopped = |cell: fn(&StoryRow) -> &ClientCell| {
         let rows = rows
             .iter()
-            .filter(|row| cell(row).line == Some(Line::Stopped));
+            .filter(|row| cell(row).line == Some(Line::Outage));
         Vec::from_iter(rows.map(|row| row.heading.number))
     };
     assert_eq!(stopped(|row| &row.producer), [4, 5, 6, 7, 8]);

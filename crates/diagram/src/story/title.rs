@@ -148,7 +148,7 @@ fn title_of_broker_steps(
             Action::HealAll => return Some(say!(text, SceneHealAll)),
             _ => {}
         }
-        let (broker, mut key) = broker_and_phrase_key(action)?;
+        let (broker, mut key) = broker_and_title_key(action)?;
         let before = index.after(run.steps[*step as usize].event.map_or(0, |event| event.0));
         if matches!(action, Action::PauseFetch(_)) && before.down.contains(broker) {
             key = Key::SceneWillNotFetch;
@@ -163,7 +163,7 @@ fn title_of_broker_steps(
 }
 
 /// Returns the broker that an action applies to and the locale key of its title, or `None` if the action has no such title.
-fn broker_and_phrase_key(action: &Action) -> Option<(BrokerId, Key)> {
+fn broker_and_title_key(action: &Action) -> Option<(BrokerId, Key)> {
     Some(match *action {
         Action::Stop(broker) => (broker, Key::SceneStop),
         Action::Kill(broker) => (broker, Key::SceneKill),
@@ -211,7 +211,7 @@ fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
             reason: ChangeReason::SessionExpired(_),
             ..
         } => {
-            let brokers = broker_list(&brokers_expired_with(run, event));
+            let brokers = broker_list(&brokers_with_sessions_expired_at(run, event));
             match run.scenario.settings.rules.controller {
                 ControllerKind::KRaft => say!(text, SceneFenced, brokers),
                 ControllerKind::ZooKeeper => say!(text, SceneZooKeeperFenced, brokers),
@@ -241,7 +241,7 @@ fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
 }
 
 /// The brokers whose sessions expired at `event` or later in the same millisecond.
-fn brokers_expired_with(run: &Run, event: &Event) -> BrokerSet {
+fn brokers_with_sessions_expired_at(run: &Run, event: &Event) -> BrokerSet {
     let later = run.events[event.id.0 as usize..].iter();
     let same_time = later.take_while(|other| other.at == event.at);
     same_time

@@ -10,7 +10,7 @@ use highwater_summary::{ClusterStatus, ReplicaRole};
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
 /// The number of intervals that can be open for one replica: role, controlled shutdown, fault, HW lag and LEO lag.
-const SPANS_PER_REPLICA: usize = 5;
+const MAX_OPEN_SPANS_PER_REPLICA: usize = 5;
 
 /// A replica's offsets and batches, updated as the run's events are applied in order.
 #[derive(Default)]
@@ -26,7 +26,7 @@ struct ReplicaLog {
 
 pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut replicas = add_initial_state(timeline, visible_run);
-    let mut open = vec![[None; SPANS_PER_REPLICA]; replicas.len()];
+    let mut open = vec![[None; MAX_OPEN_SPANS_PER_REPLICA]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
         update_spans(
@@ -104,7 +104,7 @@ fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
     spans: &mut Vec<Span>,
-    open: &mut [[Option<usize>; SPANS_PER_REPLICA]],
+    open: &mut [[Option<usize>; MAX_OPEN_SPANS_PER_REPLICA]],
     at: Millis,
 ) {
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
@@ -137,7 +137,7 @@ fn current_span_kinds(
     replica: &ReplicaLog,
     leader: Option<&ReplicaLog>,
     status: &ClusterStatus,
-) -> [Option<SpanKind>; SPANS_PER_REPLICA] {
+) -> [Option<SpanKind>; MAX_OPEN_SPANS_PER_REPLICA] {
     let role = match status.role_of(replica.id) {
         ReplicaRole::Leader | ReplicaRole::Deposed => Some(SpanKind::Leader),
         ReplicaRole::InSync => Some(SpanKind::Follower(true)),

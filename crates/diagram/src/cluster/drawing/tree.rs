@@ -39,7 +39,7 @@ impl Canvas<'_> {
             self.left = whole.0 + index * pitch;
             self.width = self.left + pitch - PADDING;
             let bottom = match branch.node {
-                Some(node) => self.draw_card(node, top),
+                Some(node) => self.draw_node_card(node, top),
                 None => self.draw_topic(top),
             };
             (self.left + pitch / 3, bottom)

@@ -12,7 +12,7 @@ use crate::part::{FigurePart, Parts};
 
 /// The label of a message in the cluster view: its [`short_label`], with a note if it is held back or lost.
 /// A failed, held or lost message is grey, or amber if it is to or from a client.
-pub fn flight_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
+pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);

@@ -43,7 +43,7 @@ fn broker_role_labels(
     let (partition, node) = (&snapshot.partition, Node::Broker(id));
     let mut labels = Vec::new();
     if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
-        let label = match snapshot.is_leader_pending() {
+        let label = match snapshot.is_leader_takeover_pending() {
             true => Tone::Quiet.label(say!(text, ClusterElected)),
             false => Tone::Strong.label(say!(text, ClusterLeader)),
         };
@@ -208,7 +208,7 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
         labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
     }
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
-    let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
+    let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
     labels.push(elected_leader_label(text, snapshot, has_room).term("leader"));
     if parts.has(FigurePart::Epochs) && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
@@ -222,7 +222,7 @@ fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bo
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
     };
-    let tone = if snapshot.is_leader_pending() {
+    let tone = if snapshot.is_leader_takeover_pending() {
         Tone::Strong
     } else {
         Tone::Quiet
