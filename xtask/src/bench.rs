@@ -16,26 +16,26 @@ const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
 /// The budget of a measurement that must not get worse than the baseline. The 10% margin allows for noise.
-const NO_WORSE: Budget = TimesBaseline(1.1);
-const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_WORSE);
-const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_WORSE);
+const NO_REGRESSION: Budget = TimesBaseline(1.1);
+const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
+const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
 const PAGE: &[(&str, Budget)] = &[
     ("gallery figure readable (ms)", AtMost(1500.0)),
     ("first toggle to paint, lab link (ms)", TimesBaseline(0.8)),
     ("later toggle to paint, lab link (ms)", TimesBaseline(0.8)),
     ("later toggle to paint, widget (ms)", TimesBaseline(0.6)),
     ("main thread after a toggle (ms)", TimesBaseline(0.3)),
-    ("lab link to answer (ms)", NO_WORSE),
-    ("widget to answer (ms)", NO_WORSE),
-    ("lesson LCP (ms)", NO_WORSE),
-    ("scrubbing Steps, p95 frame (ms)", NO_WORSE),
-    ("scrubbing Charts, p95 frame (ms)", NO_WORSE),
-    ("long run, wasm memory (MB)", NO_WORSE),
-    ("six widgets, renderer memory (MB)", NO_WORSE),
-    ("What if, every duration (ms)", NO_WORSE),
-    ("What if, first search (ms)", NO_WORSE),
-    ("import, 10,000 partitions (ms)", NO_WORSE),
-    ("import, wasm memory (MB)", NO_WORSE),
+    ("lab link to answer (ms)", NO_REGRESSION),
+    ("widget to answer (ms)", NO_REGRESSION),
+    ("lesson LCP (ms)", NO_REGRESSION),
+    ("scrubbing Steps, p95 frame (ms)", NO_REGRESSION),
+    ("scrubbing Charts, p95 frame (ms)", NO_REGRESSION),
+    ("long run, wasm memory (MB)", NO_REGRESSION),
+    ("six widgets, renderer memory (MB)", NO_REGRESSION),
+    ("What if, every duration (ms)", NO_REGRESSION),
+    ("What if, first search (ms)", NO_REGRESSION),
+    ("import, 10,000 partitions (ms)", NO_REGRESSION),
+    ("import, wasm memory (MB)", NO_REGRESSION),
 ];
 
 #[derive(Args)]
@@ -117,8 +117,8 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
         Ok(checkout.join("target/fuzz/highwater"))
     };
     let budgets = [
-        ("CLI import, stop answer (ms)", NO_WORSE),
-        ("CLI import, full report (ms)", NO_WORSE),
+        ("CLI import, stop answer (ms)", NO_REGRESSION),
+        ("CLI import, full report (ms)", NO_REGRESSION),
     ];
     let pair = (build(&paths::root())?, build(baseline)?);
     compare(&budgets, &[pair], |cli| import_bench::measure(sh, cli))

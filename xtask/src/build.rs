@@ -18,7 +18,7 @@ const IGNORED_MINIFIER_WARNING: &str =
 
 /// Appends `--cfg=erase_components` to any rustflags variable that is set, because such a variable overrides the flags
 /// in `.cargo/config.toml`.
-pub fn extend_rustflags(sh: &Shell) {
+pub fn add_erase_components_to_rustflags(sh: &Shell) {
     for (variable, separator) in [("RUSTFLAGS", " "), ("CARGO_ENCODED_RUSTFLAGS", "\x1f")] {
         if let Ok(flags) = sh.var(variable) {
             let separator = if flags.is_empty() { "" } else { separator };
@@ -37,7 +37,7 @@ pub fn extend_rustflags(sh: &Shell) {
 pub fn release(sh: &Shell) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let phases = &Phases::new(4);
-    let (for_wasm, for_native) = (without_progress_bar(sh), without_progress_bar(sh));
+    let (for_wasm, for_native) = (shell_without_progress_bar(sh), shell_without_progress_bar(sh));
     let trunk = thread::scope(|scope| {
         let wasm = scope
             .spawn(move || phases.run(1, "Compile the app to wasm", || compile_wasm(&for_wasm)));
@@ -57,7 +57,7 @@ pub fn release(sh: &Shell) -> Result<()> {
 }
 
 /// Returns a shell in which Cargo shows no progress bar, because two processes would draw theirs over each other.
-fn without_progress_bar(sh: &Shell) -> Shell {
+fn shell_without_progress_bar(sh: &Shell) -> Shell {
     let sh = sh.clone();
     sh.set_var("CARGO_TERM_PROGRESS_WHEN", "never");
     sh
@@ -101,7 +101,7 @@ mod tests {
     fn the_users_rustflags_are_extended() {
         let sh = Shell::new().unwrap();
         sh.set_var("RUSTFLAGS", "-D warnings");
-        extend_rustflags(&sh);
+        add_erase_components_to_rustflags(&sh);
         assert_eq!(
             sh.var("RUSTFLAGS").unwrap(),
             "-D warnings --cfg=erase_components"

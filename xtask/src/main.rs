@@ -105,7 +105,7 @@ fn main() -> ExitCode {
 fn run(command: Command) -> Result<()> {
     let sh = &Shell::new()?;
     sh.change_dir(paths::root());
-    build::extend_rustflags(sh);
+    build::add_erase_components_to_rustflags(sh);
     let cli = |name, rest: Forwarded| forward("highwater-cli", &[name], &rest.arguments);
     match command {
         Command::Serve(options) => serve::run(sh, &options),

@@ -27,7 +27,7 @@ impl Phases {
         println!("{label} ...");
         let start = Instant::now();
         let value = work().with_context(|| format!("{label} failed"))?;
-        let line = format!("{label}: {}", minutes_and_seconds(start.elapsed()));
+        let line = format!("{label}: {}", format_minutes_and_seconds(start.elapsed()));
         println!("{line}");
         let mut finished = self.finished.lock().unwrap_or_else(PoisonError::into_inner);
         finished.push((number, line));
@@ -44,12 +44,12 @@ impl Phases {
             .collect();
         format!(
             "Built in {}{lines}",
-            minutes_and_seconds(self.start.elapsed())
+            format_minutes_and_seconds(self.start.elapsed())
         )
     }
 }
 
-fn minutes_and_seconds(time: Duration) -> String {
+fn format_minutes_and_seconds(time: Duration) -> String {
     format!("{}:{:02}", time.as_secs() / 60, time.as_secs() % 60)
 }
 
@@ -71,6 +71,6 @@ mod tests {
         let labels = summary.lines().filter_map(|line| line.split_once(": "));
         let labels: Vec<_> = labels.map(|(label, _)| label.trim()).collect();
         assert_eq!(labels, ["[1/3] first", "[2/3] second"]);
-        assert_eq!(minutes_and_seconds(Duration::from_secs(605)), "10:05");
+        assert_eq!(format_minutes_and_seconds(Duration::from_secs(605)), "10:05");
     }
 }

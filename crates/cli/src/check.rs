@@ -17,7 +17,7 @@ use crate::terminal::{self, ProgressLine};
 use report::{CheckReport, ReportedViolation};
 
 /// The number of states expanded between progress updates.
-const STATES_PER_UPDATE: u64 = 20_000;
+const STATES_PER_PROGRESS_UPDATE: u64 = 20_000;
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -114,7 +114,7 @@ fn search(question: Question, max_states: Option<u64>) -> Result<Checker> {
     let mut line = ProgressLine::start();
     let mut progress = checker.progress();
     while !progress.done && max_states.is_none_or(|max| progress.states < max) {
-        progress = checker.advance(STATES_PER_UPDATE);
+        progress = checker.advance(STATES_PER_PROGRESS_UPDATE);
         line.update(&format!(
             "searching: {} states, depth {}, {} queued, {} MB",
             progress.states,

@@ -110,7 +110,7 @@ impl RecordingFacts {
     }
 
     /// Whether every lost record had been acknowledged with `acks=all`.
-    pub fn lost_only_acks_all(&self) -> bool {
+    pub fn all_lost_records_used_acks_all(&self) -> bool {
         self.lost.is_subset(&self.acks_all)
     }
 }

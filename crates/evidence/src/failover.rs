@@ -18,7 +18,7 @@ pub const FILE: &str = "crates/evidence/failover.json";
 /// The relative tolerance between the model's outage length and Kafka's median, as a percentage of the median.
 pub const TOLERANCE_PERCENT: u64 = 20;
 /// The absolute tolerance between the model's outage length and Kafka's median. The larger of the two tolerances applies.
-pub const TOLERANCE: Millis = Millis(1_500);
+pub const ABSOLUTE_TOLERANCE: Millis = Millis(1_500);
 
 /// The failover measurements taken on one real Kafka cluster. Times are in milliseconds.
 #[derive(Debug, Deserialize)]
@@ -94,9 +94,9 @@ pub struct FailoverCase {
     /// Whether the failed node is the active controller.
     pub active: bool,
     /// How long writes stopped.
-    pub writes: OutageTimes,
+    pub writes: OutageDurations,
     /// How long reads stopped.
-    pub reads: OutageTimes,
+    pub reads: OutageDurations,
     /// A known reason why the model's outage lengths may differ from Kafka's for this kind of failure, if any.
     pub difference: Option<KnownDifference>,
 }
@@ -118,18 +118,18 @@ pub enum KnownDifference {
 
 /// The length of a write or read outage, on Kafka and in the model.
 #[derive(Debug)]
-pub struct OutageTimes {
+pub struct OutageDurations {
     /// The outage lengths measured on Kafka, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
     /// The outage length in the model. It comes from the same simulation that the What if page runs.
     pub model: Millis,
 }
 
-impl OutageTimes {
-    fn new(kafka: impl Iterator<Item = u64>, model: Millis) -> OutageTimes {
+impl OutageDurations {
+    fn new(kafka: impl Iterator<Item = u64>, model: Millis) -> OutageDurations {
         let mut kafka = Vec::from_iter(kafka.map(Millis));
         kafka.sort();
-        OutageTimes { kafka, model }
+        OutageDurations { kafka, model }
     }
 
     /// The median of the outage lengths on Kafka. For an even count, it is the larger of the two middle values.
@@ -137,10 +137,10 @@ impl OutageTimes {
         self.kafka[self.kafka.len() / 2]
     }
 
-    /// Whether the model's outage length is within [`TOLERANCE`] or [`TOLERANCE_PERCENT`] of Kafka's median.
+    /// Whether the model's outage length is within [`ABSOLUTE_TOLERANCE`] or [`TOLERANCE_PERCENT`] of Kafka's median.
     pub fn is_within_tolerance(&self) -> bool {
         let median = self.median().0;
-        self.model.0.abs_diff(median) <= TOLERANCE.0.max(median * TOLERANCE_PERCENT / 100)
+        self.model.0.abs_diff(median) <= ABSOLUTE_TOLERANCE.0.max(median * TOLERANCE_PERCENT / 100)
     }
 }
 
@@ -197,8 +197,8 @@ impl FailoverRecording {
             fault,
             leader,
             active,
-            writes: OutageTimes::new(takes.iter().map(|take| take.writes), model.writes.delay()),
-            reads: OutageTimes::new(takes.iter().map(|take| take.reads), model.reads.delay()),
+            writes: OutageDurations::new(takes.iter().map(|take| take.writes), model.writes.delay()),
+            reads: OutageDurations::new(takes.iter().map(|take| take.reads), model.reads.delay()),
             difference: match fault {
                 NodeFault::Stop => Some(KnownDifference::Handover),
                 NodeFault::PauseFetch => Some(KnownDifference::LagCheck {

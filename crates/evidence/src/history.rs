@@ -59,7 +59,7 @@ impl Replay {
         }
         let moment = |(actions, known): &(Vec<Action>, Known), state: &Observation| Moment {
             actions: actions.clone(),
-            state: comparable_values(state, known),
+            state: filter_to_recorded_fields(state, known),
         };
         let recorded = steps.iter().map(|step| moment(step, &step.1.state));
         let model = steps.iter().zip(&report.steps);
@@ -81,7 +81,7 @@ impl Replay {
 }
 
 /// Returns the fields of `state` that the evidence page uses. Values that were not recorded at this step are dropped.
-fn comparable_values(state: &Observation, known: &Known) -> Observation {
+fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation {
     let seen = &known.state;
     let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);
     Observation {
@@ -89,16 +89,16 @@ fn comparable_values(state: &Observation, known: &Known) -> Observation {
         isr: (state.isr.clone()).filter(|_| has("isr", seen.isr.is_some())),
         elr: (state.elr.clone()).filter(|_| has("elr", seen.elr.is_some())),
         running: (state.running.clone()).filter(|_| has("running", seen.running.is_some())),
-        leo: known_entries("leo", &state.leo, &seen.leo, known),
-        hw: known_entries("hw", &state.hw, &seen.hw, known),
-        logs: known_entries("logs", &state.logs, &seen.logs, known),
-        acks: known_entries("acks", &state.acks, &seen.acks, known),
+        leo: filter_to_recorded_keys("leo", &state.leo, &seen.leo, known),
+        hw: filter_to_recorded_keys("hw", &state.hw, &seen.hw, known),
+        logs: filter_to_recorded_keys("logs", &state.logs, &seen.logs, known),
+        acks: filter_to_recorded_keys("acks", &state.acks, &seen.acks, known),
         ..Observation::default()
     }
 }
 
 /// Keeps the entries of `values` whose key is in `seen`, unless the recording marks `name/key` as unknown at this step.
-fn known_entries<K: Clone + Ord + Display, V: Clone>(
+fn filter_to_recorded_keys<K: Clone + Ord + Display, V: Clone>(
     name: &str,
     values: &BTreeMap<K, V>,
     seen: &BTreeMap<K, V>,

@@ -3,7 +3,7 @@
 
 use highwater_checker::what_if::{Incident, Simulated, WhatIfRow};
 use highwater_core::kafka::ids::Millis;
-use highwater_evidence::failover::{FailoverRecording, KnownDifference, NodeFault, OutageTimes};
+use highwater_evidence::failover::{FailoverRecording, KnownDifference, NodeFault, OutageDurations};
 
 fn recording() -> FailoverRecording {
     FailoverRecording::load("../..".as_ref()).unwrap()
@@ -76,7 +76,7 @@ fn the_tolerance_is_a_fifth_of_the_median_or_a_second_and_a_half() {
         (10_000, 12_001, false),
         (10_000, 7_999, false),
     ] {
-        let times = OutageTimes {
+        let times = OutageDurations {
             kafka: [0, median, 99_000].map(Millis).into(),
             model: Millis(model),
         };

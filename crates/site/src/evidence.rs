@@ -25,7 +25,7 @@ use crate::document::PageMetadata;
 use crate::site::{self, Site};
 use claims::ClaimsSection;
 use failover::FailoverSection;
-use lead::{EXAMPLE_RECORDING_ID, ExampleComparison, SummarySentence};
+use lead::{EXAMPLE_RECORDING_ID, ExampleLogComparison, AgreementSummary};
 use omissions::OmissionsSection;
 use sources::{
     IncidentsSection, RandomRunsSection, RecordingsSection, SearchesSection, UnitTestsSection,
@@ -65,8 +65,8 @@ pub fn write(site: &Site) -> Result<()> {
             view! {
                 <main class="evidence" id="main">
                     <h1>{say!(text, EvidenceTitle)}</h1>
-                    <SummarySentence replays=&replays />
-                    <ExampleComparison replay=example />
+                    <AgreementSummary replays=&replays />
+                    <ExampleLogComparison replay=example />
                     <p>{say!(text, EvidenceIntro)}</p>
                     <TestTotals measured />
                     <OmissionsSection replays=&replays measured />

@@ -11,7 +11,7 @@ pub const MOST_EVENTS: u32 = 300;
 const RUN_ONE_IN: u32 = 16;
 
 /// Asserts that rejected input has at least one error, and that every error points at a line of `text`.
-pub fn assert_errors_located(text: &str, errors: &[ScriptError]) {
+pub fn assert_errors_have_valid_lines(text: &str, errors: &[ScriptError]) {
     let lines = text.split('\n').count();
     assert!(!errors.is_empty(), "refused without a reason");
     for error in errors {

@@ -2,7 +2,7 @@
 #![no_main]
 
 use highwater_core::scenario::{parse_bytes, print, print_step};
-use highwater_fuzz::{assert_errors_located, assert_round_trips};
+use highwater_fuzz::{assert_errors_have_valid_lines, assert_round_trips};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {
@@ -16,6 +16,6 @@ fuzz_target!(|bytes: &[u8]| {
                 assert!(text.contains(&print_step(step)), "{text}");
             }
         }
-        Err(errors) => assert_errors_located(&String::from_utf8_lossy(bytes), &errors),
+        Err(errors) => assert_errors_have_valid_lines(&String::from_utf8_lossy(bytes), &errors),
     }
 });

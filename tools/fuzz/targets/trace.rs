@@ -4,7 +4,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::trace;
 use highwater_core::sim::replay;
-use highwater_fuzz::{assert_errors_located, assert_round_trips};
+use highwater_fuzz::{assert_errors_have_valid_lines, assert_round_trips};
 use libfuzzer_sys::fuzz_target;
 
 /// The maximum number of steps in a recording that is replayed. Replay has no event limit, so longer recordings are
@@ -23,6 +23,6 @@ fuzz_target!(|text: &str| {
                 assert_eq!(compared.len(), trace.steps.len() + 1);
             }
         }
-        Err(errors) => assert_errors_located(text, &errors),
+        Err(errors) => assert_errors_have_valid_lines(text, &errors),
     }
 });

@@ -16,7 +16,7 @@ use crate::{MOST_EVENTS, SummarizedRun};
 
 /// The delay from the end of a run to the first added test send. It exceeds `metadata.max.age.ms`, the longest of the
 /// clients' timers.
-const WAIT_PAST_ALL_TIMERS: Millis = Millis(310_000);
+const FIRST_PROBE_DELAY: Millis = Millis(310_000);
 
 /// The number of sends added after a run to test whether writes and reads work. They are a minute apart.
 const PROBE_ATTEMPTS: usize = 3;
@@ -39,7 +39,7 @@ impl SummarizedRun {
     }
 
     /// The `acks` that the answer's write outage refers to: `all` if any send used it, or else the producer's own.
-    fn outage_acks(&self) -> Acks {
+    fn acks_setting_for_write_outage(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         match calls.any(|call| call.acks == Acks::All) {
             true => Acks::All,
@@ -50,21 +50,21 @@ impl SummarizedRun {
     fn probe_send_step(&self, when: When) -> Step {
         let action = Action::Produce(Produce {
             records: 1,
-            acks: Some(self.outage_acks()),
+            acks: Some(self.acks_setting_for_write_outage()),
             ..Produce::default()
         });
         Step { when, action }
     }
 
     /// Whether the script ends with an ordinary send, which therefore comes after every fault. Checks and waits are
-    /// ignored. The send must use [`Self::outage_acks`].
+    /// ignored. The send must use [`Self::acks_setting_for_write_outage`].
     fn ends_with_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
         let is_ordinary = |send: &Produce| {
             send.to.is_none()
                 && !send.lose_request
-                && send.acks.unwrap_or(self.run.scenario.settings.acks) == self.outage_acks()
+                && send.acks.unwrap_or(self.run.scenario.settings.acks) == self.acks_setting_for_write_outage()
         };
         matches!(last, Some(Action::Produce(send)) if is_ordinary(send))
     }
@@ -86,7 +86,7 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
         return Ok(0);
     };
     let mut longer = scenario.clone();
-    let first = When::At(before.run.end.plus(WAIT_PAST_ALL_TIMERS));
+    let first = When::At(before.run.end.plus(FIRST_PROBE_DELAY));
     let waits = [first]
         .into_iter()
         .chain([When::After(Millis(60_000)); PROBE_ATTEMPTS - 1]);
@@ -103,7 +103,7 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     };
     let answer = &before.summary.answer;
     let probes = &after.verdict.records[before.verdict.records.len()..];
-    let is_written = |record: &RecordVerdict| match before.outage_acks() {
+    let is_written = |record: &RecordVerdict| match before.acks_setting_for_write_outage() {
         Acks::None => !record.appended.is_empty(),
         _ => record.acknowledged.is_some(),
     };
@@ -187,7 +187,7 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 /// Fails if that send waits longer.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) =
-        SummarizedRun::simulate(scenario).filter(|found| found.outage_acks() != Acks::None)
+        SummarizedRun::simulate(scenario).filter(|found| found.acks_setting_for_write_outage() != Acks::None)
     else {
         return Ok(0);
     };

@@ -21,7 +21,7 @@ const SHRINK_BUDGET: usize = 600;
 pub const MOST_EVENTS: u32 = 6_000;
 
 /// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
-const DETERMINISM_CHECK_EVERY: u64 = 8;
+const SEEDS_PER_DETERMINISM_CHECK: u64 = 8;
 
 /// A run with its verdict, impact and summary.
 struct SummarizedRun {
@@ -115,7 +115,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "prevented by",
         8,
         random::scenario,
-        prevention::check_prevented_by,
+        prevention::check_prevention_advice,
     ),
     experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(
@@ -140,7 +140,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "prevented incidents",
         41,
         incidents::scenario_with_occasional_sends,
-        prevention::check_prevented_by,
+        prevention::check_prevention_advice,
     ),
 ];
 
@@ -259,7 +259,7 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
         if let Some(why) = find_failure(
             experiment,
             &scenario,
-            seed.is_multiple_of(DETERMINISM_CHECK_EVERY),
+            seed.is_multiple_of(SEEDS_PER_DETERMINISM_CHECK),
             tally,
         ) {
             eprintln!("seed {seed}: {why}");

@@ -19,7 +19,7 @@ use crate::{MOST_EVENTS, SummarizedRun};
 ///
 /// Fails if the answer misjudges the worst problem, or if a listed change is invalid, does not remove the problem, or
 /// produces a different answer from the one listed with it.
-pub fn check_prevented_by(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
     if run.cut_off {

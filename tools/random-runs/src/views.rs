@@ -53,7 +53,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
             );
             let (is_down, leads) = state.is_down_and_is_leader(id);
             let expected = (is_down, leads && state.elected == Some(id));
-            compare_role("Story", id, row.end.at, shown, expected)?;
+            check_shown_role("Story", id, row.end.at, shown, expected)?;
         }
     }
     for row in Steps::new(&[views.source()], &options, &text).rows() {
@@ -63,7 +63,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
                     cell.fill == Some(Fill::Down),
                     cell.line == Some(Line::Leader),
                 );
-                compare_role(
+                check_shown_role(
                     "Steps",
                     id,
                     row.at,
@@ -129,14 +129,14 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     let all = Vec::from_iter(story.rows.iter().flat_map(|row| client_labels(row)));
     let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
     let lost = views.summary.answer.data.lost_records().iter().copied();
-    compare_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
+    check_labels_name_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
     let duplicated = views
         .verdict
         .records
         .iter()
         .filter(|record| record.duplicated);
     let duplicates = all.iter().filter(|label| label.ends_with(" duplicated"));
-    compare_records(
+    check_labels_name_records(
         "duplicates",
         duplicates,
         duplicated.map(|record| record.record),
@@ -164,8 +164,8 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
         }
     }
     let stops = &views.summary.index.stops;
-    let writes = compare_outages(&story, "writes", &stops.writes)?;
-    let reads = compare_outages(&story, "reads", &stops.reads)?;
+    let writes = check_story_shows_outages(&story, "writes", &stops.writes)?;
+    let reads = check_story_shows_outages(&story, "reads", &stops.reads)?;
     let harms = all
         .iter()
         .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
@@ -174,7 +174,7 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
 
 /// Checks that the story shows exactly the outages in `stops` that last 1 s or more. Each must have the right first row,
 /// last row and duration. Returns their number.
-fn compare_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
+fn check_story_shows_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
     let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
     let expected = long.map(|ServiceStop { period, .. }| {
@@ -217,7 +217,7 @@ fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
 }
 
 /// Checks that `labels` name the `expected` records. A label lists records as in "m1, m3–m5".
-fn compare_records<'a>(
+fn check_labels_name_records<'a>(
     kind: &str,
     labels: impl Iterator<Item = &'a String>,
     expected: impl Iterator<Item = u64>,
@@ -241,7 +241,7 @@ fn compare_records<'a>(
 }
 
 /// Fails if `shown` and `expected` differ. Each is `(is down, is leader)`.
-fn compare_role(
+fn check_shown_role(
     view: &str,
     broker: BrokerId,
     at: Millis,

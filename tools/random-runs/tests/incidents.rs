@@ -9,7 +9,7 @@ fn script(text: &str) -> Scenario {
 }
 
 #[test]
-fn stops_without_an_end_are_reported() {
+fn outages_without_an_end_are_reported() {
     for text in [
         "set client=java voters=1,2,3 / then produce / then kill 2,3 / then produce",
         "set client=java / then cut producer 1 / then produce",

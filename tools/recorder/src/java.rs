@@ -65,7 +65,7 @@ impl Runtime {
     }
 
     /// Measures failover times on a new cluster of three nodes that are both broker and controller.
-    pub fn time_failovers(&self) -> Result<FailoverOutput> {
+    pub fn measure_failover_times(&self) -> Result<FailoverOutput> {
         self.run_main_class("Failover", None, None)
     }
 

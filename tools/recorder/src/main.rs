@@ -41,7 +41,7 @@ fn main() -> ExitCode {
     let mut args = Args::parse();
     let agrees = match args.file.take() {
         Some(file) => record(&file, args),
-        None => time_failovers(args).map(|()| true),
+        None => measure_failover_times(args).map(|()| true),
     };
     match agrees {
         Ok(true) => ExitCode::SUCCESS,
@@ -84,10 +84,10 @@ fn record(file: &Path, args: Args) -> Result<bool> {
     Ok(recording::report(&trace))
 }
 
-fn time_failovers(args: Args) -> Result<()> {
+fn measure_failover_times(args: Args) -> Result<()> {
     let release = choose_release(args.kafka, &Settings::default())?;
     let out = checked_output_path(args.out, "failover", &release)?;
-    let output = java::Runtime::install(&release)?.time_failovers()?;
+    let output = java::Runtime::install(&release)?.measure_failover_times()?;
     write_output(&out, &recording::failovers_to_json(&release, &output))
 }
 

@@ -16,14 +16,14 @@ pub struct ImportJson<'a> {
     #[serde(flatten)]
     report: ReportJson<'a>,
     durability: Vec<Value>,
-    stop: Option<StopJson<'a>>,
+    stop: Option<PlannedShutdownJson<'a>>,
     risk: bool,
     answer: ImportAnswer,
     reasons: Vec<Value>,
 }
 
 #[derive(Serialize)]
-struct StopJson<'a> {
+struct PlannedShutdownJson<'a> {
     brokers: &'a [u32],
     zones: &'a [String],
     impacts: Vec<ImpactJson<'a>>,
@@ -42,11 +42,11 @@ pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
     ImportJson {
         report: ReportJson::new(report),
         durability: results
-            .profiles_by_mildest_loss()
+            .profiles_most_fragile_first()
             .into_iter()
             .map(durability)
             .collect(),
-        stop: results.stop.as_ref().map(|stop| StopJson {
+        stop: results.stop.as_ref().map(|stop| PlannedShutdownJson {
             brokers: &stop.brokers,
             zones: &stop.zones,
             impacts: impacts(report, &stop.impacts),

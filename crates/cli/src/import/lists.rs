@@ -33,7 +33,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     if results.stop.is_none() {
         writer.print_broker_outages();
     }
-    let durability = results.profiles_by_mildest_loss();
+    let durability = results.profiles_most_fragile_first();
     if !durability.is_empty() {
         writer.print_heading(summary::record_loss_question(text, results));
     }

@@ -65,7 +65,7 @@ impl ImportResults {
 
     /// Pairs each profile of topic settings with its search results. The milder the failure that makes a profile lose a
     /// record, the earlier it is listed. Empty with `--no-ladders`.
-    pub fn profiles_by_mildest_loss(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
+    pub fn profiles_most_fragile_first(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
         let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));
         all.sort_by_key(|(_, ladder)| {

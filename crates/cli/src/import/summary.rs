@@ -10,9 +10,9 @@ use super::results::ImportResults;
 use super::writer::ReportWriter;
 
 const MAX_OTHER_REASONS: usize = 2;
-const MAX_NEXT_STEPS: usize = 2;
+const MAX_ADVICE_LINES: usize = 2;
 const MAX_WARNINGS: usize = 3;
-const MAX_ZONES: usize = 2;
+const MAX_ZONE_OUTAGES_SHOWN: usize = 2;
 
 /// Formats one reason for an "at risk" or "unknown" answer, followed by what the user can do about it, if anything.
 pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
@@ -21,11 +21,11 @@ pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
     text.sentences(
         [sentence]
             .into_iter()
-            .chain(describe_next_step(report, reason)),
+            .chain(advice_for_reason(report, reason)),
     )
 }
 
-fn describe_next_step(report: &ImportReport, reason: &Reason) -> Option<String> {
+fn advice_for_reason(report: &ImportReport, reason: &Reason) -> Option<String> {
     let text = &Text::english();
     match reason {
         Reason::UnknownSetting(name) => Some(format!(
@@ -53,11 +53,11 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     } else if !summary.examples.is_empty() {
         writer.print_heading("For example:".to_owned());
     }
-    print_examples(writer, &summary, results.stop.as_ref());
+    print_example_partitions(writer, &summary, results.stop.as_ref());
 
     writer.print_heading(words::describe_evidence(text, report, results.assessment()));
     print_mildest_loss(writer, results);
-    print_zone_outages(writer, results, MAX_ZONES);
+    print_zone_outages(writer, results, MAX_ZONE_OUTAGES_SHOWN);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
     let hidden = warnings.len().saturating_sub(MAX_WARNINGS);
     for warning in warnings.into_iter().take(MAX_WARNINGS) {
@@ -114,15 +114,15 @@ pub fn print_answer(
         writer.print_line(0, format!("{label} {causes}"));
     }
     let steps = words::next_steps(text, report, &summary.causes, assessment, |reason| {
-        describe_next_step(report, reason)
+        advice_for_reason(report, reason)
     });
-    for step in steps.into_iter().take(limit(MAX_NEXT_STEPS)) {
+    for step in steps.into_iter().take(limit(MAX_ADVICE_LINES)) {
         writer.print_line(0, format!("{} {step}", say!(text, ImportNext)));
     }
     summary
 }
 
-fn print_examples(
+fn print_example_partitions(
     writer: &mut ReportWriter,
     summary: &ImportSummary,
     stop: Option<&PlannedShutdown>,
@@ -198,7 +198,7 @@ pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
 /// reason for the answer.
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
-    let durability = results.profiles_by_mildest_loss();
+    let durability = results.profiles_most_fragile_first();
     let Some((_, Some(ladder))) = durability.first() else {
         return;
     };

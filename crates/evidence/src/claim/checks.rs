@@ -58,7 +58,7 @@ pub const CLAIMS: &[Claim] = &[
         title: Key::FindingMinIsrChangeTitle,
         body: Key::FindingMinIsrChange,
         recordings: &["min-isr-change-leaderless"],
-        confirm: confirm_min_isr_change,
+        confirm: confirm_min_isr_change_empties_elr,
     },
 ];
 
@@ -118,7 +118,7 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
             "{id}: unclean election is on"
         );
         ensure!(
-            facts.lost_only_acks_all(),
+            facts.all_lost_records_used_acks_all(),
             "{id}: lost {:?}, of which acks=all confirmed {:?}",
             facts.lost,
             facts.acks_all
@@ -214,12 +214,12 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
         ensure_min_isr_2_and_clean_elections(replay)?;
         ensure!(
-            !facts.lost.is_empty() && facts.lost_only_acks_all(),
+            !facts.lost.is_empty() && facts.all_lost_records_used_acks_all(),
             "{id}: lost {:?}, acks=all confirmed {:?}",
             facts.lost,
             facts.acks_all
         );
-        let (killed, power) = (killed_brokers(replay), power_loss_brokers(replay));
+        let (killed, power) = (killed_brokers(replay), brokers_that_lost_power(replay));
         ensure!(
             killed.len() == 2 && power.len() == 1,
             "{id}: killed {killed:?}, lost power {power:?}"
@@ -245,7 +245,7 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
         ("records", record_names(lost)),
         ("count", lost.len().to_string()),
         ("crashed", broker_names(&killed_brokers(newest.replay))),
-        ("power", broker_names(&power_loss_brokers(newest.replay))),
+        ("power", broker_names(&brokers_that_lost_power(newest.replay))),
         (
             "min",
             newest.replay.trace.settings.min_insync_replicas.to_string(),
@@ -269,7 +269,7 @@ fn confirm_elr_prevents_last_replica_loss(
             );
             let led = final_leader(replay);
             ensure!(
-                led.is_some_and(|leader| !power_loss_brokers(replay).contains(&leader)),
+                led.is_some_and(|leader| !brokers_that_lost_power(replay).contains(&leader)),
                 "{id}: at the end {led:?} leads"
             );
         }
@@ -277,7 +277,7 @@ fn confirm_elr_prevents_last_replica_loss(
             matches!(a, Action::Stop(_) | Action::Isolate(_))
         });
         ensure!(
-            clean_departures > 0 && power_loss_brokers(replay).len() == 1,
+            clean_departures > 0 && brokers_that_lost_power(replay).len() == 1,
             "{id}: nobody was stopped cleanly or cut off before the power loss"
         );
     }
@@ -326,7 +326,7 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
 }
 
 /// Confirms that a config change empties the ELR of a leaderless partition, which then needs an unclean election.
-fn confirm_min_isr_change(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
+fn confirm_min_isr_change_empties_elr(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let mut slots = Vec::new();
     for SupportingRecording { replay, facts } in recordings {
         let emptied = facts.emptied.as_ref().with_context(|| {
@@ -390,7 +390,7 @@ fn killed_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
     killed.collect()
 }
 
-fn power_loss_brokers(replay: &Replay) -> BTreeSet<BrokerId> {
+fn brokers_that_lost_power(replay: &Replay) -> BTreeSet<BrokerId> {
     let lost = recorded_actions(replay).filter_map(|action| match action {
         Action::PowerLoss { broker, .. } => Some(*broker),
         _ => None,

@@ -55,7 +55,7 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
 }
 
 /// Formats a setting as Markdown: as code if it has the form `name=value`, and otherwise as plain words.
-pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
+pub fn format_setting_as_markdown(text: &Text, name: &str, value: &str) -> String {
     let words = highwater_i18n::prevention::setting_label(text, name, value);
     match words.contains('=') && !words.contains(' ') {
         true => format!("`{words}`"),
@@ -78,7 +78,7 @@ pub fn run_labels(
         _ => {
             let changed = changed_settings(runs).into_iter();
             changed
-                .map(|(name, values)| setting_markdown(text, name, &values[side]))
+                .map(|(name, values)| format_setting_as_markdown(text, name, &values[side]))
                 .collect::<Vec<_>>()
                 .join(", ")
         }

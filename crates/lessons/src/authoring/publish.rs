@@ -274,7 +274,7 @@ fn settings_caption(result: &RunResult, text: &Text) -> Option<String> {
         .iter()
         .filter(|(name, _)| !SIMULATOR_SETTINGS.contains(name) && !name.starts_with("rule."));
     let list: Vec<String> = relevant
-        .map(|(name, value)| comparison::setting_markdown(text, name, value))
+        .map(|(name, value)| comparison::format_setting_as_markdown(text, name, value))
         .collect();
     (!list.is_empty()).then(|| say!(text, LessonSettings, list = list.join(", ")))
 }

@@ -221,10 +221,10 @@ impl Builder<'_> {
         let kinds = [
             kind(&ask.offset, Self::offset_question),
             kind(&ask.record, Self::record_question),
-            kind(&ask.fate, Self::fate_question),
+            kind(&ask.fate, Self::kept_or_lost_question),
             kind(&ask.answer, Self::response_question),
             kind(&ask.broker, Self::broker_question),
-            kind(&ask.brokers, Self::brokers_question),
+            kind(&ask.brokers, Self::broker_set_question),
             kind(&ask.duration, Self::duration_question),
             kind(&ask.value, Self::number_question),
             ask.order
@@ -294,7 +294,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn fate_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn kept_or_lost_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         let record = anchor::record(self.result, name)?;
         let (reasons, decided) = match record.lost {
             Some(since) => (
@@ -489,7 +489,7 @@ impl Builder<'_> {
         Ok((QuestionKind::Broker, choices.collect(), self.at))
     }
 
-    fn brokers_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn broker_set_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Brokers(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`isr` or `elr`"));
         };

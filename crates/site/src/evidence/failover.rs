@@ -4,7 +4,7 @@
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;
 use highwater_evidence::failover::{
-    FailoverCase, FailoverRecording, KnownDifference, NodeFault, OutageTimes, TOLERANCE,
+    FailoverCase, FailoverRecording, KnownDifference, NodeFault, OutageDurations, ABSOLUTE_TOLERANCE,
     TOLERANCE_PERCENT,
 };
 use highwater_i18n::impact::duration;
@@ -31,7 +31,7 @@ pub fn FailoverSection<'a>(
         n = times().filter(|times| times.is_within_tolerance()).count(),
         all = times().count(),
         percent = TOLERANCE_PERCENT,
-        time = duration(TOLERANCE)
+        time = duration(ABSOLUTE_TOLERANCE)
     );
     let method = say!(
         text,
@@ -84,8 +84,8 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
             <tr>
                 {heading}
                 <td>{active}</td>
-                <OutageTimeCells times=&case.writes />
-                <OutageTimeCells times=&case.reads />
+                <OutageDurationCells times=&case.writes />
+                <OutageDurationCells times=&case.reads />
             </tr>
         }
     };
@@ -93,7 +93,7 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
 }
 
 #[component]
-fn OutageTimeCells<'a>(times: &'a OutageTimes) -> impl IntoView + use<> {
+fn OutageDurationCells<'a>(times: &'a OutageDurations) -> impl IntoView + use<> {
     let ends = [times.kafka.first(), times.kafka.last()];
     let range = Vec::from_iter(ends.into_iter().flatten().copied().map(duration)).join(" – ");
     view! {

@@ -13,11 +13,11 @@ use thousands::Separable;
 
 use super::layout::recording_href;
 
-/// The id of the recording that [`ExampleComparison`] shows.
+/// The id of the recording that [`ExampleLogComparison`] shows.
 pub const EXAMPLE_RECORDING_ID: &str = "acks-1-lost-on-crash.elr";
 
 #[component]
-pub fn SummarySentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
+pub fn AgreementSummary<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let text = use_text();
     let reports = || replays.iter().map(|replay| &replay.report);
     let values: usize = reports().map(|report| report.compared()).sum();
@@ -38,7 +38,7 @@ pub fn SummarySentence<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
 /// A table of a real cluster's logs beside the model's. It has a row for each step that changed a log, the leader or the
 /// set of running brokers.
 #[component]
-pub fn ExampleComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
+pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();
     let shown = |moment: &Moment| {
         let state = &moment.state;
