@@ -12,7 +12,7 @@ use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DifferenceText {
+pub struct ComparisonSummary {
     /// The heading, which gives the time of the first difference in outcome. If there is none, it says that a run was
     /// cut off, names the result that differs (such as writes), or says that the outcomes are the same.
     pub title: String,
@@ -25,7 +25,7 @@ pub struct DifferenceText {
 }
 
 /// Summarizes how `b` differs from `a`.
-pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText {
+pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> ComparisonSummary {
     let differences = &b.comparison.differences;
     let changed = b.changed_settings(&a.script).into_iter();
     let settings = changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a, b));
@@ -41,10 +41,10 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText 
             (None, 0) => say!(text, NoDifference),
             (None, n) => say!(text, NoDifferenceTiming, n),
         };
-        return DifferenceText {
+        return ComparisonSummary {
             title,
             reasons: settings.collect(),
-            ..DifferenceText::default()
+            ..ComparisonSummary::default()
         };
     };
     let in_a = cause(text, a, first.subject, first.a.as_ref());
@@ -54,7 +54,7 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> DifferenceText 
     } else {
         [("A", in_a), ("B", in_b)].map(|(run, cause)| Some(say!(text, InRun, run, text = cause?)))
     };
-    DifferenceText {
+    ComparisonSummary {
         title: say!(text, FirstDifferenceAt, time = first.at()),
         sentence: sentence(text, first, [&a.run, &b.result.run]),
         reasons: causes.into_iter().flatten().chain(settings).collect(),

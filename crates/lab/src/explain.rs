@@ -47,8 +47,11 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
     Some(Remark::Prevented(harm, costs))
 }
 
-/// Explains why changing `toggle` left the run's [answer](RunResult::answer) the same. Returns `None` if the toggle kept
-/// its value, a run was cut off, or the answer changed. A different cause of the final outage can also give `None`.
+/// Returns the remark for a change of `toggle` that left the run's [answer](RunResult::answer) the same. It names the
+/// first record whose outcome changed, or else explains why the change had no effect.
+///
+/// Returns `None` if the toggle kept its value, a run was cut off, or the answer changed. If no record's outcome changed,
+/// a different cause of the final outage also gives `None`.
 pub fn unchanged_answer_remark(
     toggle: Toggle,
     before: &RunResult,

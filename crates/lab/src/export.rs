@@ -58,16 +58,16 @@ impl Export {
             let sentences;
             (drawing, sentences) = table::draw(text, outcomes, parts, width);
             (title, about) = (name.clone(), sentences.join(" "));
-            alt = alt::join_within_limit(&with_colon(&name), &options.figure.caption, sentences);
-            settings = shared_settings(text, outcomes.scenarios(), parts);
+            alt = alt::compose_alt_text(&with_trailing_colon(&name), &options.figure.caption, sentences);
+            settings = shared_settings_for_display(text, outcomes.scenarios(), parts);
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
             (title, about) =
                 title_and_description(&session, text, &name, legend, options.figure.answer);
             let sentences = alt::describe_run(text, &session, &options.figure);
-            alt = alt::join_within_limit(&with_colon(&title), &options.figure.caption, sentences);
-            settings = shared_settings(
+            alt = alt::compose_alt_text(&with_trailing_colon(&title), &options.figure.caption, sentences);
+            settings = shared_settings_for_display(
                 text,
                 session.runs().map(|result| result.script.scenario()),
                 parts,
@@ -151,7 +151,7 @@ fn lab_link_text(text: &Text, page: &str) -> String {
 }
 
 /// Appends a colon, unless `name` already ends in a colon or in the punctuation that ends a sentence.
-fn with_colon(name: &str) -> String {
+fn with_trailing_colon(name: &str) -> String {
     let has_mark = name.ends_with(['?', '？', '.', '。', '!', ':']);
     format!("{name}{}", if has_mark { "" } else { ":" })
 }
@@ -167,14 +167,14 @@ fn title_and_description(
 ) -> (String, String) {
     if let Some(question) = session.question() {
         let question = question.wording(text);
-        return (format!("{} {question}", with_colon(name)), question);
+        return (format!("{} {question}", with_trailing_colon(name)), question);
     }
     if !has_answer {
         return (name.to_owned(), legend);
     }
-    let name = with_colon(name);
+    let name = with_trailing_colon(name);
     let verdict = session.result().headline(text).title;
-    let about = describe::for_screen_reader(text, session, legend);
+    let about = describe::describe_for_screen_reader(text, session, legend);
     let Some(compared) = session.compared() else {
         return (format!("{name} {verdict}"), about);
     };
@@ -187,7 +187,7 @@ fn title_and_description(
 
 /// Lists a scenario's settings for display. The four main settings come first, if its Kafka release has them. Any other
 /// setting is listed only if it differs from its default.
-pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
+pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = (Toggle::ALL.into_iter())
         .filter(|toggle| toggle.exists_in(&scenario.settings))
         .map(|toggle| toggle.describe(text, &scenario.settings));
@@ -198,15 +198,15 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// Returns the [`main_settings`] that all the scenarios share. If `parts` hides the settings, the list is empty, except
+/// Returns the [`settings_for_display`] that all the scenarios share. If `parts` hides the settings, the list is empty, except
 /// that it still names an older Kafka release that they all use.
-pub fn shared_settings<'a>(
+pub fn shared_settings_for_display<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,
     parts: Parts,
 ) -> Vec<String> {
     let mut each = scenarios.map(|scenario| match parts.has(FigurePart::Settings) {
-        true => main_settings(text, scenario),
+        true => settings_for_display(text, scenario),
         false => Vec::from_iter(naming::older_release_name(&scenario.settings)),
     });
     let mut common = each.next().unwrap_or_default();

@@ -32,7 +32,7 @@ pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles";
 pub const NEW_CLUSTER_QUERY: &str = "?script=set_client=java";
 
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front page.
-pub fn is_bare(query: &str) -> bool {
+pub fn opens_front_page(query: &str) -> bool {
     let is_neutral = |name: &str| {
         ["lang", "theme"]
             .iter()
@@ -44,9 +44,9 @@ pub fn is_bare(query: &str) -> bool {
         .all(|p| is_neutral(&p.name) || tracking::is_tracking(&p.name))
 }
 
-/// Returns the query of the front page's scenario if `query` [is bare](is_bare), and otherwise `query` itself.
-pub fn or_front_scenario(query: &str) -> String {
-    if is_bare(query) {
+/// Returns the query of the front page's scenario if `query` [opens that page](opens_front_page), and otherwise `query` itself.
+pub fn query_or_front_page(query: &str) -> String {
+    if opens_front_page(query) {
         format!("?scenario={FRONT_PAGE_SCENARIO_ID}&v=1")
     } else {
         query.to_owned()

@@ -30,7 +30,7 @@ fn field(name: &'static str, value: impl Display, meaning: Key) -> Field {
     }
 }
 
-fn optional_field(name: &'static str, value: Option<impl Display>, meaning: Key) -> Field {
+fn field_or_minus_one(name: &'static str, value: Option<impl Display>, meaning: Key) -> Field {
     field(name, or_minus_one(value), meaning)
 }
 
@@ -111,7 +111,7 @@ pub fn fields(body: &Body) -> Vec<Field> {
         ],
         Body::ProduceResponse(response) => vec![
             error(response.result.err(), Key::FieldProduceError),
-            optional_field("baseOffset", response.result.ok(), Key::FieldBaseOffset),
+            field_or_minus_one("baseOffset", response.result.ok(), Key::FieldBaseOffset),
         ],
         Body::FetchRequest(request) => fetch_request_fields(request),
         Body::FetchResponse(response) => fetch_response_fields(response),
@@ -122,12 +122,12 @@ pub fn fields(body: &Body) -> Vec<Field> {
         ],
         Body::OffsetsForLeaderEpochResponse(response) => vec![
             error(response.error, Key::FieldErrorCode),
-            optional_field(
+            field_or_minus_one(
                 "leaderEpoch",
                 response.answer.epoch,
                 Key::FieldAnsweredEpoch,
             ),
-            optional_field("endOffset", response.answer.end_offset, Key::FieldEndOffset),
+            field_or_minus_one("endOffset", response.answer.end_offset, Key::FieldEndOffset),
         ],
         Body::ListOffsetsRequest(request) => vec![
             replica(request.replica),
@@ -148,11 +148,11 @@ pub fn fields(body: &Body) -> Vec<Field> {
 }
 
 fn replica(replica: Option<BrokerId>) -> Field {
-    optional_field("replicaId", replica, Key::FieldReplicaId)
+    field_or_minus_one("replicaId", replica, Key::FieldReplicaId)
 }
 
 fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
-    optional_field("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
+    field_or_minus_one("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
 }
 
 /// Lists the fields of AlterPartition and metadata messages. Delegates any other message to [`broker_session_fields`].
@@ -187,7 +187,7 @@ fn partition_change_fields(body: &Body) -> Vec<Field> {
         }
         Body::AlterPartitionResponse(response) => vec![
             error(response.error, Key::FieldErrorCode),
-            optional_field("leaderId", response.leader, Key::FieldLeaderId),
+            field_or_minus_one("leaderId", response.leader, Key::FieldLeaderId),
             field("leaderEpoch", response.leader_epoch, Key::FieldLeaderEpoch),
             field("isr", &response.isr, Key::FieldIsr),
             field(
@@ -203,7 +203,7 @@ fn partition_change_fields(body: &Body) -> Vec<Field> {
         ],
         Body::Metadata(image) => vec![
             field("offset", image.offset, Key::FieldImageOffset),
-            optional_field("leader", image.partition.leader, Key::FieldLeaderId),
+            field_or_minus_one("leader", image.partition.leader, Key::FieldLeaderId),
             field(
                 "leaderEpoch",
                 image.partition.leader_epoch,
@@ -235,7 +235,7 @@ fn broker_session_fields(body: &Body) -> Vec<Field> {
                 format!("#{}", request.incarnation),
                 Key::FieldIncarnation,
             ),
-            optional_field(
+            field_or_minus_one(
                 "previousBrokerEpoch",
                 request.previous_broker_epoch,
                 Key::FieldPreviousEpoch,
@@ -243,7 +243,7 @@ fn broker_session_fields(body: &Body) -> Vec<Field> {
         ],
         Body::RegistrationResponse(response) => vec![
             error(response.result.err(), Key::FieldErrorCode),
-            optional_field(
+            field_or_minus_one(
                 "brokerEpoch",
                 response.result.ok(),
                 Key::FieldNewBrokerEpoch,
@@ -280,7 +280,7 @@ fn broker_session_fields(body: &Body) -> Vec<Field> {
 fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
     vec![
         replica(request.replica),
-        optional_field("replicaEpoch", request.broker_epoch, Key::FieldReplicaEpoch),
+        field_or_minus_one("replicaEpoch", request.broker_epoch, Key::FieldReplicaEpoch),
         field("maxWaitMs", request.max_wait, Key::FieldMaxWaitMs),
         field("minBytes", request.min_bytes, Key::FieldMinBytes),
         field("partitionMaxBytes", request.max_bytes, Key::FieldMaxBytes),
@@ -291,12 +291,12 @@ fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
         ),
         current_epoch(request.current_leader_epoch),
         field("fetchOffset", request.fetch_offset, Key::FieldFetchOffset),
-        optional_field(
+        field_or_minus_one(
             "lastFetchedEpoch",
             request.last_fetched_epoch,
             Key::FieldLastFetchedEpoch,
         ),
-        optional_field(
+        field_or_minus_one(
             "logStartOffset",
             request.replica.map(|_| request.log_start),
             Key::FieldFollowerLogStart,
@@ -328,14 +328,14 @@ fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
     if let Some(diverging) = response.diverging {
         let (epoch, end) = (diverging.epoch, diverging.end_offset);
         fields.extend([
-            optional_field("divergingEpoch.epoch", epoch, Key::FieldDivergingEpoch),
-            optional_field("divergingEpoch.endOffset", end, Key::FieldDivergingEnd),
+            field_or_minus_one("divergingEpoch.epoch", epoch, Key::FieldDivergingEpoch),
+            field_or_minus_one("divergingEpoch.endOffset", end, Key::FieldDivergingEnd),
         ]);
     }
     let preferred = response.preferred_read_replica;
     fields.extend([
         field("abortedTransactions", aborted, Key::FieldAborted),
-        optional_field("preferredReadReplica", preferred, Key::FieldPreferred),
+        field_or_minus_one("preferredReadReplica", preferred, Key::FieldPreferred),
         field("records", batches, Key::FieldFetchedRecords),
     ]);
     fields

@@ -84,7 +84,7 @@ mod tests {
     use highwater_core::sim::matrix::combinations;
 
     use super::*;
-    use crate::session::comparison::toggle_pairs;
+    use crate::session::comparison::toggles_as_overrides;
 
     #[test]
     fn it_is_solved_exactly_when_m2_is_kept_and_service_resumes() {
@@ -92,7 +92,7 @@ mod tests {
         let mut solutions = Vec::new();
         for toggles in combinations(puzzle.start.script.settings()) {
             let (mut script, mut values) = (puzzle.start.script.clone(), Vec::new());
-            for (name, value) in toggle_pairs(toggles) {
+            for (name, value) in toggles_as_overrides(toggles) {
                 script.set(&name, &value).unwrap();
                 values.push(value);
             }
@@ -101,8 +101,8 @@ mod tests {
             let message = puzzle.message(&text, &state);
             let m2 = &run.verdict.records[1];
             let is_lost = answer.data.lost_records().contains(&2);
-            let is_stopped = answer.writes.endless || answer.reads.endless;
-            let is_harmless = answer.data.lost_records().is_empty() && !is_stopped;
+            let has_endless_outage = answer.writes.endless || answer.reads.endless;
+            let is_harmless = answer.data.lost_records().is_empty() && !has_endless_outage;
             let place = format!("{values:?}: {message}");
             assert_eq!(
                 state == PuzzleState::Solved,
@@ -117,7 +117,7 @@ mod tests {
             assert_eq!(message.contains("refused"), m2.is_refused(), "{place}");
             assert_eq!(
                 message.contains("stay stopped"),
-                is_stopped && !is_lost,
+                has_endless_outage && !is_lost,
                 "{place}"
             );
             assert!(!message.contains("ELR"), "{place}");
@@ -125,7 +125,7 @@ mod tests {
         }
         solutions.sort();
         assert_eq!(solutions, ["all 2 false on", "all 2 true on"]);
-        let opened = Session::from_link(&link::or_front_scenario(""));
+        let opened = Session::from_link(&link::query_or_front_page(""));
         assert_eq!(puzzle.judge(opened.result()), PuzzleState::Untouched);
     }
 }

@@ -21,7 +21,7 @@ const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
 const SYNONYM_WEIGHT: f32 = 0.6;
 /// Scales down a query term that is in no title, keyword or synonym list. Such a term is seldom the topic of the query,
 /// but its rarity would otherwise give it a high weight.
-const BODY_ONLY_WEIGHT: f32 = 0.3;
+const BODY_ONLY_TERM_WEIGHT: f32 = 0.3;
 
 /// Returns the path of a language's index file, relative to the site root.
 pub fn index_path(locale: Locale) -> String {
@@ -78,19 +78,19 @@ pub struct SearchResults<'a> {
 #[derive(Debug)]
 pub struct SearchIndex {
     documents: Vec<Document>,
-    fields: Vec<NormalizedText>,
+    fields: Vec<NormalizedDocument>,
     vocabulary: Vocabulary,
 }
 
 /// A document's text after [`normalize`]. A match scores highest in `title`, which also holds the keywords.
 #[derive(Debug)]
-struct NormalizedText {
+struct NormalizedDocument {
     title: String,
     about: String,
     body: String,
 }
 
-impl NormalizedText {
+impl NormalizedDocument {
     /// Scores the document for one term. The score is 0 if the document has neither the term nor a synonym.
     fn score(&self, term: &Term) -> f32 {
         let weight = |phrase: &String| {
@@ -109,12 +109,12 @@ impl NormalizedText {
 impl SearchIndex {
     /// Normalizes the text of an index once, so that queries are fast.
     pub fn new(index: IndexFile) -> SearchIndex {
-        let fields = |document: &Document| NormalizedText {
+        let fields = |document: &Document| NormalizedDocument {
             title: normalize(&document.title) + &normalize(&document.keywords),
             about: normalize(&document.about),
             body: normalize(&document.body),
         };
-        let fields: Vec<NormalizedText> = index.documents.iter().map(fields).collect();
+        let fields: Vec<NormalizedDocument> = index.documents.iter().map(fields).collect();
         let texts = fields
             .iter()
             .flat_map(|one| [&one.title, &one.about, &one.body]);
@@ -153,7 +153,7 @@ impl SearchIndex {
                     .fields
                     .iter()
                     .any(|one| one.title.contains(&term.phrase));
-            let rarity = self.rarity(&weights) * if is_topic { 1.0 } else { BODY_ONLY_WEIGHT };
+            let rarity = self.rarity(&weights) * if is_topic { 1.0 } else { BODY_ONLY_TERM_WEIGHT };
             all_terms += rarity;
             for ((score, found), weight) in totals.iter_mut().zip(weights) {
                 *score += rarity * weight;

@@ -26,7 +26,7 @@ use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
 
 /// The widths in px of a typical blog's text column on a desktop and on a phone.
-pub const COLUMNS: [u32; 2] = [700, 358];
+pub const TEXT_COLUMN_WIDTHS: [u32; 2] = [700, 358];
 /// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
 pub const NARROW_PICTURE_WIDTH: u32 = 390;
 /// The extra height in px for the feedback on an answered question, on a desktop and on a phone.
@@ -145,17 +145,17 @@ impl Embed {
             theme => theme,
         };
         let local = self.clone().with_hosting(&Hosting::default());
-        local.frame_url_with(theme, self.typed_height().or(Some("content".to_owned())))
+        local.frame_url_with(theme, self.author_height().or(Some("content".to_owned())))
     }
 
     /// Whether the snippet shows the live figure, and not only a picture of it.
-    pub fn is_live(&self) -> bool {
+    pub fn shows_live_figure(&self) -> bool {
         let platform = self.form.platform;
         !platform.needs_picture() || platform == Platform::Notion || self.is_netlify_embed()
     }
 
     /// Whether the snippet uses a picture that the author has to publish.
-    pub fn has_picture(&self) -> bool {
+    pub fn needs_published_picture(&self) -> bool {
         let platform = self.form.platform;
         let needs_placeholder = self.form.load_on_touch && self.gallery_id.is_none();
         let fallback = platform.runs_scripts() && (self.form.picture || needs_placeholder);
@@ -179,7 +179,7 @@ impl Embed {
         if self.form.kind.is_lesson() {
             return Vec::new();
         }
-        let (_, options, outcomes) = self.run_widget(session);
+        let (_, options, outcomes) = self.simulate_widget(session);
         if self.form.kind == FigureKind::Table && outcomes.is_none() && options.mistakes.is_empty()
         {
             return vec![say!(text, TableNoRows)];
@@ -189,9 +189,9 @@ impl Embed {
 
     /// Applies the Share dialog's options to a copy of `session`, as the published widget will. Also runs the figure's
     /// table of outcomes, if it has one.
-    fn run_widget(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
+    fn simulate_widget(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
-        attributes.extend(self.typed_height().map(|height| ("height", height)));
+        attributes.extend(self.author_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_url(attributes));
         let mut session = session.with_link_view(&options.link);
         session.apply_widget_options(&mut options);
@@ -201,7 +201,7 @@ impl Embed {
 
     /// Draws `session` as the widget will show it.
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
-        let (session, options, outcomes) = self.run_widget(session);
+        let (session, options, outcomes) = self.simulate_widget(session);
         let site = self.addresses.site.as_str();
         let mut export = ExportOptions {
             figure: options.figure,
@@ -225,18 +225,18 @@ impl Embed {
         if self.form.narrow {
             NARROW_PICTURE_WIDTH
         } else {
-            COLUMNS[0]
+            TEXT_COLUMN_WIDTHS[0]
         }
     }
 
-    fn typed_height(&self) -> Option<String> {
+    fn author_height(&self) -> Option<String> {
         Some(self.form.height.trim().to_owned()).filter(|height| !height.is_empty())
     }
 
     /// Returns the value of the `height` attribute: the typed height, or else the measured ones with some room to
     /// spare.
     fn height_attribute(&self) -> Option<String> {
-        self.typed_height().or_else(|| {
+        self.author_height().or_else(|| {
             let measured = self.measured?;
             let [wide, narrow] = [0, 1].map(|column| {
                 let feedback =

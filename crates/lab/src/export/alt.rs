@@ -18,7 +18,7 @@ pub const LONGEST: usize = 500;
 const MAX_SCENES: usize = 50;
 
 /// Appends the author's `caption` to `title`, then as many of the `sentences` as fit the length limit.
-pub(super) fn join_within_limit(title: &str, caption: &str, sentences: Vec<String>) -> String {
+pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String>) -> String {
     let mut alt = format!("{title} {caption}").trim_end().to_owned();
     if alt.chars().count() > LONGEST {
         return alt.chars().take(LONGEST - 1).chain(['…']).collect();

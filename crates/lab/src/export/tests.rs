@@ -418,7 +418,7 @@ fn a_caption_wraps_and_is_part_of_the_text_alternative() {
         "{}",
         short.alt
     );
-    let endless = super::alt::join_within_limit("Title:", &"word ".repeat(200), Vec::new());
+    let endless = super::alt::compose_alt_text("Title:", &"word ".repeat(200), Vec::new());
     assert_eq!(endless.chars().count(), super::alt::LONGEST);
     assert_eq!(long.size.0, without.size.0);
     assert!(without.size.1 < short.size.1 && short.size.1 < long.size.1);

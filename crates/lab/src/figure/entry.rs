@@ -66,7 +66,7 @@ impl TableEntry {
     pub fn resolved(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             Some((address, _)) if !address.contains('=') => {
-                let read = link::read(&link::or_front_scenario(&widget::read(word).link));
+                let read = link::read(&link::query_or_front_page(&widget::read(word).link));
                 let mistake = read.mistakes.into_iter().next();
                 mistake.map_or(Ok(write_run_parameters(read.view)), Err)
             }

@@ -43,14 +43,14 @@ impl TraceScript {
         if fewest > 0
             && let Some(order) = replay::report(trace).expiry_order()
         {
-            best.order_session_expiries(order);
+            best.stagger_session_expiries(order);
         }
         best
     }
 
     /// Breaks the tie between broker sessions that would expire in the same millisecond. Each broker in `order` gets 1 ms
     /// more latency to the controller than the one before it, so its session expires later.
-    fn order_session_expiries(&mut self, order: &[BrokerId]) {
+    fn stagger_session_expiries(&mut self, order: &[BrokerId]) {
         let latency = self.scenario.settings.link_latency;
         let delays = order.iter().zip(0..).skip(1).map(|(broker, place)| Step {
             when: When::At(Millis(0)),

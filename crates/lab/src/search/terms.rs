@@ -66,7 +66,7 @@ impl Vocabulary {
             let ignored = longest_prefix_word_count(&rest, self.ignored.iter());
             let length = match system {
                 WritingSystem::Letters | WritingSystem::Digits => {
-                    self.known_phrase_length(&words[at..chunk.end])
+                    self.known_phrase_word_count(&words[at..chunk.end])
                 }
                 // In Korean, the syllables that follow a chunk's first word are particles or endings. Skip them unless they
                 // are in a synonym list.
@@ -126,7 +126,7 @@ impl Vocabulary {
     }
 
     /// Returns how many of the first `words` occur together in some document. This keeps "min.insync.replicas" one term.
-    fn known_phrase_length(&self, words: &[(WritingSystem, String)]) -> usize {
+    fn known_phrase_word_count(&self, words: &[(WritingSystem, String)]) -> usize {
         let is_latin = |(system, _): &&(WritingSystem, String)| {
             matches!(system, WritingSystem::Letters | WritingSystem::Digits)
         };

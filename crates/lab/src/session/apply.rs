@@ -89,7 +89,7 @@ impl Session {
             Command::ShowIdle(shown) => self.idle = shown,
             Command::ShowMessages(shown) if shown != self.messages => {
                 self.messages = shown;
-                self.reset_playhead_unless_positioned();
+                self.reset_playhead_unless_placed();
             }
             Command::SetSpeed(speed) => self.set_speed(speed),
             Command::ShowHops(shown) => self.hop_by_hop = shown,
@@ -103,7 +103,7 @@ impl Session {
             Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
             Command::SetStyle(style) => {
                 self.style = Some(style);
-                self.reset_playhead_unless_positioned();
+                self.reset_playhead_unless_placed();
             }
             Command::ShowMatrix(shown) => {
                 self.matrix = shown.then(|| Matrix::new(&self.result.script));
@@ -180,7 +180,7 @@ impl Session {
                 let text = recorded.text.clone();
                 self.origin = Origin::Recording(Arc::new(recorded));
                 self.open(text);
-                self.finish_recording_link(id);
+                self.apply_pending_recording_link(id);
             }
             Err(reason) => self.error = Some(CommandError::Recording(reason.to_string())),
         }

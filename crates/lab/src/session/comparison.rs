@@ -19,7 +19,7 @@ use crate::toggle::Toggle;
 pub use super::compared_run::{ComparedRun, Overrides};
 
 /// The name and value of each of the four main settings, in script syntax.
-pub fn toggle_pairs(toggles: Toggles) -> Overrides {
+pub fn toggles_as_overrides(toggles: Toggles) -> Overrides {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
     Vec::from(Toggle::ALL.map(|toggle| (toggle.name().to_owned(), toggle.value(&settings))))
@@ -63,7 +63,7 @@ fn setting_values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>)
 
 impl Session {
     /// Runs `script` as run B, even if its steps differ from run A's. The next edit of A replaces B's steps with A's.
-    pub fn compare_script(&mut self, script: Script) {
+    pub fn run_script_as_b(&mut self, script: Script) {
         let (a, b) = (&self.result, self.cache.get_or_run(&script));
         let differs = |name: &&str| a.script.get(name) != script.get(name);
         let set: Vec<_> = [&self.scenario.settings, script.settings()]
@@ -92,8 +92,9 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Explains why run B has the same [answer](RunResult::answer) as the run `before`. Returns `None` unless the answers
-    /// are equal and exactly one setting differs, which must be a [`Toggle`].
+    /// Returns the [`unchanged_answer_remark`] for run B: it names a record whose outcome differs from the run `before`,
+    /// or else explains why the setting had no effect. Returns `None` unless the runs have the same
+    /// [answer](RunResult::answer) and exactly one setting differs, which must be a [`Toggle`].
     fn remark_on_run_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {
@@ -127,7 +128,7 @@ impl Session {
         self.compared = overrides.map(compared).map(Arc::new);
         self.rebuild_clock();
         if self.shows_story() {
-            self.reset_playhead_unless_positioned();
+            self.reset_playhead_unless_placed();
         }
         self.playhead = self.clamp(self.playhead);
     }

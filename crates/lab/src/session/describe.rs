@@ -10,11 +10,11 @@ use highwater_i18n::{Text, say};
 
 use super::state::Session;
 
-/// The maximum number of events per run that [`explain_row`] describes.
+/// The maximum number of events per run that [`explain_events_at`] describes.
 const MAX_EXPLAINED_EVENTS: usize = 6;
 
 /// Returns sentences that explain the events of the millisecond `at`, for each of `timelines`.
-pub fn explain_row(
+pub fn explain_events_at(
     text: &Text,
     session: &Session,
     timelines: &[Timeline],
@@ -54,11 +54,11 @@ pub fn explain_row(
     sentences
 }
 
-/// The maximum number of records that `for_screen_reader` describes individually. It only counts the rest.
+/// The maximum number of records that `describe_for_screen_reader` describes individually. It only counts the rest.
 const MAX_DESCRIBED_RECORDS: usize = 12;
 
 /// Describes the run for screen readers: `intro`, then each record's outcome and the final partition state.
-pub fn for_screen_reader(text: &Text, session: &Session, intro: String) -> String {
+pub fn describe_for_screen_reader(text: &Text, session: &Session, intro: String) -> String {
     let result = session.result();
     let mut out = vec![intro];
     let records = &result.verdict.records;

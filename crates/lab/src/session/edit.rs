@@ -77,9 +77,9 @@ impl Session {
     }
 
     /// Keeps the playhead in the equivalent scene after a rerun. `playhead` is its position in the old run, `before`.
-    /// Applies only if the user has placed it, and playback is paused and [moves by scene](Session::plays_scenes).
+    /// Applies only if the user has placed it, and playback is paused and [moves by scene](Session::moves_by_scene).
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
-        if self.player.playing || !self.player.positioned || !self.plays_scenes() {
+        if self.player.playing || !self.player.positioned || !self.moves_by_scene() {
             return;
         }
         let scenes = &self.result.scenes;

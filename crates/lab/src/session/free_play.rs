@@ -84,7 +84,7 @@ impl Session {
         }
         // During playback, add the step after the current scene, so that it cannot undo an ack that the user has seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
-        let now = if self.player.playing && (self.plays_scenes() || self.shows_story()) {
+        let now = if self.player.playing && (self.moves_by_scene() || self.shows_story()) {
             scene_end.max(self.playhead)
         } else {
             self.playhead

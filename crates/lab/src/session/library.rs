@@ -158,7 +158,7 @@ pub fn default_entry() -> &'static LibraryEntry {
 }
 
 /// Iterates over all built-in scenarios, starting with those in [`FEATURED_IDS`].
-pub fn featured_first() -> impl Iterator<Item = &'static LibraryEntry> {
+pub fn entries_featured_first() -> impl Iterator<Item = &'static LibraryEntry> {
     let others = entries().filter(|entry| !FEATURED_IDS.contains(&entry.id));
     FEATURED_IDS.into_iter().filter_map(find).chain(others)
 }

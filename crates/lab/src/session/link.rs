@@ -43,7 +43,7 @@ impl Session {
 
     /// Returns the URL query that reopens the current view. With no `language`, the link opens in the reader's language.
     pub fn link(&self, language: Option<&str>) -> String {
-        let mut view = self.script_as_view();
+        let mut view = self.script_as_link_view();
         let (selected, playhead) = self.default_focus();
         if self.playhead != playhead {
             view.playhead = Some(match self.playhead.position {
@@ -90,7 +90,7 @@ impl Session {
 
     /// Returns a link [`View`] with only `content` and `settings` set. It identifies the exact script in the shortest
     /// way: by a recording id, a built-in scenario's id, or the script text.
-    fn script_as_view(&self) -> View {
+    fn script_as_link_view(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
             Origin::Recording(recorded)
@@ -138,7 +138,7 @@ impl Session {
     }
 
     /// Applies the rest of the link once its recording has loaded.
-    pub(super) fn finish_recording_link(&mut self, id: &str) {
+    pub(super) fn apply_pending_recording_link(&mut self, id: &str) {
         let Some(opened) = self.opened.take() else {
             return;
         };

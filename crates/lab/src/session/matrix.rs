@@ -7,7 +7,7 @@ use highwater_i18n::Text;
 use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_summary::trial::SettingsChange;
 
-use super::comparison::toggle_pairs;
+use super::comparison::toggles_as_overrides;
 use crate::record_table::CellTone;
 
 /// The outcome matrix of a script, which may be incomplete.
@@ -40,7 +40,7 @@ impl Matrix {
     /// Computes the answer for the next combination of settings.
     pub fn step(&mut self) {
         if let Some(toggles) = self.all.get(self.done.len()) {
-            let change = SettingsChange::from_iter(toggle_pairs(*toggles));
+            let change = SettingsChange::from_iter(toggles_as_overrides(*toggles));
             self.done.push(change.answer(&self.script));
         }
     }
@@ -84,7 +84,7 @@ pub struct MatrixCell {
 }
 
 /// Shortens an answer to fit a cell of the matrix.
-pub fn describe(text: &Text, answer: &Answer) -> MatrixCell {
+pub fn cell_for_answer(text: &Text, answer: &Answer) -> MatrixCell {
     let others = [Part::Copies, Part::Writes, Part::Reads].into_iter();
     let warnings: Vec<String> = others
         .filter(|part| answer.severity(*part) >= Severity::Warning)

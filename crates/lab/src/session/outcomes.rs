@@ -23,14 +23,14 @@ const MAX_COLUMNS: usize = 3;
 pub struct Outcomes {
     /// A session for each run, row by row. Each has the default view, with no time range or comparison.
     pub runs: Vec<Session>,
-    rows: Vec<TableVariant>,
+    rows: Vec<RowOrColumn>,
     /// The columns of a grid, in which every row is run once for each column. Empty if each row is a single run.
-    columns: Vec<TableVariant>,
+    columns: Vec<RowOrColumn>,
 }
 
 /// A row or a column of the table. Each is a variation of the widget's run, with other settings or another scenario.
 #[derive(Clone, Debug)]
-struct TableVariant {
+struct RowOrColumn {
     /// The name of the row or column in error messages, such as `rows[2]`.
     place: String,
     entry: TableEntry,
@@ -59,7 +59,7 @@ impl Outcomes {
         rows.retain(|row| {
             let sessions = match columns.is_empty() {
                 true => Ok(vec![row.session.clone()]),
-                false => columns.iter().map(|column| run_cell(row, column)).collect(),
+                false => columns.iter().map(|column| run_grid_cell(row, column)).collect(),
             };
             let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(reset_view)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
@@ -100,8 +100,8 @@ pub fn validate_table_row(
     place: &str,
     written: &str,
 ) -> Result<(TableEntry, String), LinkError> {
-    let row = TableVariant::run(base, place, TableEntry::parse(written));
-    let row = row.map_err(|error| prefix_error(place, error))?;
+    let row = RowOrColumn::run(base, place, TableEntry::parse(written));
+    let row = row.map_err(|error| prefix_error_with_place(place, error))?;
     let label = row.label(text);
     Ok((row.entry, label))
 }
@@ -113,7 +113,7 @@ fn run_rows_or_columns(
     written: &str,
     max: usize,
     mistakes: &mut Vec<LinkError>,
-) -> Vec<TableVariant> {
+) -> Vec<RowOrColumn> {
     let written = TableEntry::parse_all(written);
     if written.len() > max {
         let (found, max) = (written.len().to_string(), max as u64);
@@ -123,15 +123,15 @@ fn run_rows_or_columns(
     let mut variants = Vec::new();
     for (number, one) in (1..=max).zip(written) {
         let place = format!("{attribute}[{number}]");
-        match TableVariant::run(base, &place, one) {
+        match RowOrColumn::run(base, &place, one) {
             Ok(variant) => variants.push(variant),
-            Err(error) => mistakes.push(prefix_error(&place, error)),
+            Err(error) => mistakes.push(prefix_error_with_place(&place, error)),
         }
     }
     variants
 }
 
-fn prefix_error(place: &str, error: LinkError) -> LinkError {
+fn prefix_error_with_place(place: &str, error: LinkError) -> LinkError {
     LinkError {
         part: format!("{place} {}", error.part).trim_end().into(),
         place: 0,
@@ -141,7 +141,7 @@ fn prefix_error(place: &str, error: LinkError) -> LinkError {
 
 /// Runs a grid cell with the settings of its row and its column. Fails if both name a scenario or assign the same
 /// setting, because one heading would then be wrong.
-fn run_cell(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkError> {
+fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, LinkError> {
     let (first, second) = match column.has_own_scenario {
         true => (column, row),
         false => (row, column),
@@ -153,7 +153,7 @@ fn run_cell(row: &TableVariant, column: &TableVariant) -> Result<Session, LinkEr
         Some(Setting { name, value }) => Err(LinkError::new(name, 0, value, Expected::Once)),
         None => with_settings(&first.session, &second.settings),
     };
-    result.map_err(|error| prefix_error(&format!("{} {}", row.place, column.place), error))
+    result.map_err(|error| prefix_error_with_place(&format!("{} {}", row.place, column.place), error))
 }
 
 /// Resets a session to the default view of the whole run, and ends its comparison.
@@ -166,9 +166,9 @@ fn reset_view(mut session: Session) -> Session {
     session
 }
 
-impl TableVariant {
+impl RowOrColumn {
     /// Runs an entry: its own scenario or script if it names one, and otherwise `base` with the entry's settings.
-    fn run(base: &Session, place: &str, entry: TableEntry) -> Result<TableVariant, LinkError> {
+    fn run(base: &Session, place: &str, entry: TableEntry) -> Result<RowOrColumn, LinkError> {
         let entry = entry.resolved()?;
         let (query, has_own_scenario) = (entry.query(), entry.has_own_scenario());
         let read = link::read(&query);
@@ -183,7 +183,7 @@ impl TableVariant {
             _ if has_own_scenario => open_validated_link(&query)?,
             _ => with_settings(base, &read.view.settings)?,
         };
-        Ok(TableVariant {
+        Ok(RowOrColumn {
             place: place.to_owned(),
             entry,
             has_own_scenario,

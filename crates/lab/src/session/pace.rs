@@ -10,7 +10,7 @@ use highwater_core::sim::Run;
 /// The real time in ms for which playback pauses at a [turning point](is_turning_point).
 const TURNING_POINT_PAUSE_MS: f64 = 900.0;
 /// The minimum real time in ms that playback takes to show the wait for a broker session or replica lag timeout.
-const TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
+const MIN_TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
 /// The parts of a run that playback shows slowly, even when it speeds up the rest. They are the
 /// [turning points](is_turning_point) and the waits for timeouts.
@@ -39,7 +39,7 @@ impl Pace {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {
             let overlap = to.min(wait.end).since(from.max(wait.start));
-            TIMEOUT_PLAYBACK_MS * overlap.0 as f64 / wait.end.since(wait.start).0.max(1) as f64
+            MIN_TIMEOUT_PLAYBACK_MS * overlap.0 as f64 / wait.end.since(wait.start).0.max(1) as f64
         };
         let pause = if is_pause {
             TURNING_POINT_PAUSE_MS

@@ -14,7 +14,7 @@ use super::state::Session;
 
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
-const PAUSE_BEFORE_GAP_MS: f64 = 1_000.0;
+const PAUSE_BEFORE_IDLE_SKIP_MS: f64 = 1_000.0;
 /// When playback moves by scene, the [hops](super::hops) of one scene share at most this much real time, in ms.
 const MAX_SCENE_MS: f64 = 1_700.0;
 /// The maximum real time in ms that one [hop](super::hops) takes, when playback moves by scene.
@@ -62,7 +62,7 @@ impl Session {
 
     /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](super::hops) in the Steps and
     /// Messages views, and while a scene is expanded.
-    pub fn plays_scenes(&self) -> bool {
+    pub fn moves_by_scene(&self) -> bool {
         !self.messages && !self.hop_by_hop && query::style(self) != Style::Steps
     }
 
@@ -70,7 +70,7 @@ impl Session {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
             |scene: &Scene| scene.start <= self.playhead && scene.end.at <= self.playhead.at;
-        if self.scene_ends().1.is_none() || (!self.player.playing && last_scenes.all(is_over)) {
+        if self.scene_ends_around_playhead().1.is_none() || (!self.player.playing && last_scenes.all(is_over)) {
             Progress::Finished
         } else if self.player.playing {
             Progress::Playing
@@ -95,12 +95,12 @@ impl Session {
     /// Whether the cluster view draws messages in transit. It does during playback, even if paused, and while the user
     /// steps through a run by [hop](super::hops).
     pub fn shows_messages_in_transit(&self) -> bool {
-        self.player.progress.is_some() || !(self.plays_scenes() || self.is_finished())
+        self.player.progress.is_some() || !(self.moves_by_scene() || self.is_finished())
     }
 
     pub fn next_button_target(&self) -> Instant {
-        if self.plays_scenes() {
-            self.scene_ends()
+        if self.moves_by_scene() {
+            self.scene_ends_around_playhead()
                 .1
                 .map_or(self.last(), |end| end.min(self.last()))
         } else {
@@ -109,7 +109,7 @@ impl Session {
     }
 
     pub fn previous_button_target(&self) -> Instant {
-        if !self.plays_scenes() {
+        if !self.moves_by_scene() {
             return self.previous_hop();
         }
         let earlier = self.runs().filter_map(|run| {
@@ -121,7 +121,7 @@ impl Session {
 
     /// Returns the scene ends on either side of the playhead: the last at or before it, and the first after it. The scenes
     /// of both runs count.
-    pub(super) fn scene_ends(&self) -> (Option<Instant>, Option<Instant>) {
+    pub(super) fn scene_ends_around_playhead(&self) -> (Option<Instant>, Option<Instant>) {
         let ends = || self.runs().map(|run| run.scenes.ends_around(self.playhead));
         (
             ends().filter_map(|e| e.0).max(),
@@ -189,8 +189,8 @@ impl Session {
 
     /// Whether playback has nothing more to show before the end of the visible time range.
     pub(super) fn is_finished(&self) -> bool {
-        if self.plays_scenes() {
-            return self.playhead >= self.last() || self.scene_ends().1.is_none();
+        if self.moves_by_scene() {
+            return self.playhead >= self.last() || self.scene_ends_around_playhead().1.is_none();
         }
         let mut next = self
             .runs()
@@ -204,7 +204,7 @@ impl Session {
             Some(&*self.result),
             self.compared.as_ref().map(|b| &*b.result),
         ];
-        if self.plays_scenes() {
+        if self.moves_by_scene() {
             return Caption::Scenes(runs.map(|run| {
                 let (scenes, index) = (run?.scenes.all(), run?.scenes.index_at(self.playhead));
                 (scenes[index].start <= self.playhead)
@@ -304,7 +304,7 @@ impl Session {
         let (next, end) = (self.next_frame(), self.playback_end());
         let is_last = next >= end.min(self.instant_after_events_at(end.at));
         (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
-        if is_last || (self.plays_scenes() && self.is_finished()) {
+        if is_last || (self.moves_by_scene() && self.is_finished()) {
             self.seek(end.max(self.playhead));
         }
     }
@@ -318,7 +318,7 @@ impl Session {
 
     /// The real time in ms until the next frame, before [`Session::min_frame_ms`] and the user's speed are applied.
     fn base_frame_ms(&self) -> f64 {
-        let time = if self.plays_scenes() {
+        let time = if self.moves_by_scene() {
             self.scene_frame_ms()
         } else {
             self.hop_frame_ms()
@@ -335,7 +335,7 @@ impl Session {
             Some(Weight::Major) => 2_800.0,
         };
         if self.next_frame().at.since(self.playhead.at) >= LONG_PAUSE {
-            reading + PAUSE_BEFORE_GAP_MS
+            reading + PAUSE_BEFORE_IDLE_SKIP_MS
         } else {
             reading
         }
@@ -344,7 +344,7 @@ impl Session {
     /// The real time in ms until the next frame when playback moves by scene. A scene's hops share at most
     /// [`MAX_SCENE_MS`].
     fn scene_frame_ms(&self) -> f64 {
-        let (previous, next) = self.scene_ends();
+        let (previous, next) = self.scene_ends_around_playhead();
         if previous == Some(self.playhead) && self.playhead > self.begin() {
             return SCENE_END_PAUSE_MS;
         }

@@ -136,11 +136,11 @@ fn split<'a>(text: &'a str, parsed: &Parsed) -> (&'a str, &'a str) {
 }
 
 fn push_steps(out: &mut String, steps: &[Step]) {
-    push_lines(out, &Vec::from_iter(steps.iter().map(print_step)));
+    push_lines_with_repeats(out, &Vec::from_iter(steps.iter().map(print_step)));
 }
 
 /// Appends step lines. `MIN_REPEAT` or more consecutive equal lines become one `repeat` line.
-pub fn push_lines(out: &mut String, lines: &[String]) {
+pub fn push_lines_with_repeats(out: &mut String, lines: &[String]) {
     for equal in lines.chunk_by(|a, b| a == b) {
         let line = format!("{}\n", equal[0]);
         out.push_str(&match equal.len() {

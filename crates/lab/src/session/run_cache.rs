@@ -21,12 +21,12 @@ impl RunCache {
         let result = known
             .cloned()
             .unwrap_or_else(|| RunResult::of_script(script.clone()));
-        self.mark_newest(&result);
+        self.insert_as_newest(&result);
         result
     }
 
     /// Moves or adds `result` to the newest position, then evicts the oldest runs until the cache is within its limits.
-    fn mark_newest(&mut self, result: &Arc<RunResult>) {
+    fn insert_as_newest(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());
         while self.0.len() > 1 && (self.0.len() > MAX_RUNS || self.event_count() > MAX_EVENTS) {

@@ -268,7 +268,7 @@ impl Session {
     }
 
     /// Moves the playhead to its default, unless the user has placed it.
-    pub(super) fn reset_playhead_unless_positioned(&mut self) {
+    pub(super) fn reset_playhead_unless_placed(&mut self) {
         if !self.player.positioned {
             self.playhead = self.clamp(self.default_focus().1);
         }

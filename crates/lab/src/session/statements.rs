@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Script, When, print_when};
 
 use super::lines;
-use super::rewrite::push_lines;
+use super::rewrite::push_lines_with_repeats;
 
 /// A statement, with its start time in the current run and the comments that precede it.
 struct TimedStatement {
@@ -49,7 +49,7 @@ pub(super) fn insert_action(
     for paragraph in entries.chunk_by(|_, next| next.comments.is_empty()) {
         out += &paragraph[0].comments;
         let line = |entry: &TimedStatement| format!("{} {}", print_when(entry.when), entry.action);
-        push_lines(&mut out, &Vec::from_iter(paragraph.iter().map(line)));
+        push_lines_with_repeats(&mut out, &Vec::from_iter(paragraph.iter().map(line)));
     }
     (out + &trailing, place)
 }

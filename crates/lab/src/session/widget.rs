@@ -194,13 +194,13 @@ fn suggest_attribute(mistake: &LinkError) -> LinkError {
         if let Some(name) = near {
             mistake.instead = Some(name.to_owned());
         }
-        mistake.expected = Expected::Words([LINK_ATTRIBUTES, widget::NAMES].concat());
+        mistake.expected = Expected::Words([COMMON_LINK_PARAMETERS, widget::NAMES].concat());
     }
     mistake
 }
 
 /// The most common link parameters. The error for an unknown attribute lists them before the widget's own.
-const LINK_ATTRIBUTES: &[&str] = &["scenario", "script", "at", "lang", "acks"];
+const COMMON_LINK_PARAMETERS: &[&str] = &["scenario", "script", "at", "lang", "acks"];
 
 #[cfg(test)]
 mod tests;

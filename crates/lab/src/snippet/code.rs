@@ -2,7 +2,7 @@
 
 use highwater_i18n::{Key, Text, say};
 
-use super::hosting::{Addresses, DEFAULT_FOLDER_URL, FOLDER};
+use super::hosting::{Addresses, DEFAULT_FOLDER_URL, ARCHIVE_FOLDER_NAME};
 use super::{Embed, Platform};
 use crate::link::widget::{self, NARROW_BREAKPOINT};
 
@@ -15,7 +15,7 @@ impl Addresses {
 </highwater-lab>"#;
         let script = match self.widget_base_url() {
             DEFAULT_FOLDER_URL => {
-                format!(r#"<script async src="{{{{ relURL `{FOLDER}/embed.js` }}}}"></script>"#)
+                format!(r#"<script async src="{{{{ relURL `{ARCHIVE_FOLDER_NAME}/embed.js` }}}}"></script>"#)
             }
             _ => self.script_tag(platform),
         };
@@ -81,7 +81,7 @@ impl Embed {
         };
         let in_folder = |folder| say!(text, EmbedPicturePath, path = format!("{folder}/{file}"));
         let picture = match platform {
-            _ if !self.has_picture() => None,
+            _ if !self.needs_published_picture() => None,
             Platform::Html => Some(say!(text, EmbedPictureBeside, file)),
             Platform::Hugo => Some(in_folder("static/highwater")),
             Platform::Jekyll => Some(in_folder("assets/highwater")),
@@ -100,7 +100,7 @@ impl Embed {
         let platform = self.form.platform;
         let mut url = self.frame_url();
         if !self.form.kind.is_lesson() {
-            url += &self.frame_fragment();
+            url += &self.iframe_url_fragment();
         }
         format!(
             r#"<div style="container-type:inline-size"><noscript>{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
@@ -121,7 +121,7 @@ impl Embed {
         }
         // The frame normally takes its accessible name from the fallback link's text. A link that holds a picture has
         // no text, so set a title.
-        if self.has_picture() || self.gallery_id.is_some() {
+        if self.needs_published_picture() || self.gallery_id.is_some() {
             attributes.push(("title", self.title.clone()));
         }
         let written = attributes.iter().map(|(name, value)| {

@@ -5,7 +5,7 @@ use highwater_i18n::{Locale, Text, answer, say};
 
 use super::hosting::is_loopback;
 use super::{Embed, Platform};
-use crate::export::shared_settings;
+use crate::export::shared_settings_for_display;
 use crate::link::query;
 use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
 use crate::session::Session;
@@ -26,7 +26,7 @@ impl Embed {
     /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure. A
     /// lesson gets no summary.
     pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
-        if self.has_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
+        if self.needs_published_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
             self.alt = self.picture(session, text).alt;
         } else if !self.form.kind.is_lesson() {
             self.summary = self.summarize(session, text);
@@ -37,10 +37,10 @@ impl Embed {
     /// Summarizes the figure as lines of text. Uses the first of these that the figure has: a table of outcomes, a
     /// prediction question, the run's answer, or a diagram.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
-        let (run, options, outcomes) = self.run_widget(session);
+        let (run, options, outcomes) = self.simulate_widget(session);
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
-            let settings = shared_settings(text, outcomes.scenarios(), parts).join(" · ");
+            let settings = shared_settings_for_display(text, outcomes.scenarios(), parts).join(" · ");
             return table_lines(text, settings, outcomes.table(text, parts));
         }
         if let Some(question) = run.question() {
@@ -93,7 +93,7 @@ impl Embed {
     fn fallback_picture(&self, height: &str) -> Option<String> {
         let platform = self.form.platform;
         let alt = platform.escape_attribute(&self.alt);
-        if self.has_picture() {
+        if self.needs_published_picture() {
             let source = match self.form.picture_url.trim() {
                 "" => platform.picture_source(&self.picture_file_name()),
                 url => platform.escape_attribute(url),
@@ -170,7 +170,7 @@ impl Embed {
     }
 
     /// Builds the URL fragment that carries the title and the summary, which a plain iframe shows while it loads.
-    pub(super) fn frame_fragment(&self) -> String {
+    pub(super) fn iframe_url_fragment(&self) -> String {
         let mut fragment = "#heading=".to_owned();
         query::encode(&mut fragment, &self.title);
         for line in &self.summary {

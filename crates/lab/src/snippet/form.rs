@@ -125,7 +125,7 @@ impl EmbedForm {
         );
         figure.controls = match kind {
             FigureKind::Story | FigureKind::Charts | FigureKind::Messages => {
-                kind::relevant_toggles(session)
+                kind::outcome_changing_toggles(session)
                     .into_iter()
                     .map(|(toggle, _)| toggle)
                     .collect()
@@ -133,7 +133,7 @@ impl EmbedForm {
             _ => Vec::new(),
         };
         if kind == FigureKind::Table && figure.rows.trim().is_empty() {
-            figure.rows = kind::compared_rows(session).unwrap_or_else(|| {
+            figure.rows = kind::rows_for_comparison(session).unwrap_or_else(|| {
                 kind::rows_for_toggle(kind::default_table_toggle(session), session)
             });
         }

@@ -5,8 +5,8 @@ use highwater_i18n::{Text, say};
 /// The file name of the ZIP archive of the widget files, which is in the site root.
 pub const ARCHIVE_FILE_NAME: &str = "highwater-widget.zip";
 /// The name of the top-level folder in [`ARCHIVE_FILE_NAME`].
-pub const FOLDER: &str = "highwater";
-/// The URL of [`FOLDER`] when the author unpacks it in the root of their site.
+pub const ARCHIVE_FOLDER_NAME: &str = "highwater";
+/// The URL of [`ARCHIVE_FOLDER_NAME`] when the author unpacks it in the root of their site.
 pub const DEFAULT_FOLDER_URL: &str = "/highwater/";
 /// The example of a public Highwater URL in the Share dialog's hints and errors.
 pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";

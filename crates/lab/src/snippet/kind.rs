@@ -82,7 +82,7 @@ impl FigureKind {
 
 /// Finds the toggles that change the run's outcome on their own. Each is paired with the most serious result it affects.
 /// If the run has more than [`MAX_EVENTS_TO_RERUN`] events, every toggle is paired with [`Part::Data`].
-pub(super) fn relevant_toggles(session: &Session) -> Vec<(Toggle, Part)> {
+pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
     let changed_part = |toggle: Toggle| {
         if result.run.events.len() > MAX_EVENTS_TO_RERUN {
@@ -110,9 +110,9 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
     }
-    let relevant_toggles = relevant_toggles(session);
+    let toggles = outcome_changing_toggles(session);
     let with =
-        |part| (relevant_toggles.iter()).find(|found| found.0 != Toggle::Acks && found.1 == part);
+        |part| toggles.iter().find(|found| found.0 != Toggle::Acks && found.1 == part);
     let found = AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find_map(with);
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
@@ -126,7 +126,7 @@ pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
 
 /// Returns a `rows` attribute with one row for run A and one for run B. `None` if there is no run B, or if it has the
 /// same settings as A.
-pub(super) fn compared_rows(session: &Session) -> Option<String> {
+pub(super) fn rows_for_comparison(session: &Session) -> Option<String> {
     let changed = session
         .compared()?
         .changed_settings(&session.result().script);
@@ -143,7 +143,7 @@ pub(super) fn compared_rows(session: &Session) -> Option<String> {
 pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)> {
     let toggles = Toggle::ALL.into_iter();
     let toggles = toggles.filter(|toggle| toggle.exists_in(&session.scenario().settings));
-    let compared = compared_rows(session).map(|rows| (rows, "A / B".to_owned()));
+    let compared = rows_for_comparison(session).map(|rows| (rows, "A / B".to_owned()));
     let of_toggles = toggles.map(|toggle| (rows_for_toggle(toggle, session), toggle.label(text)));
     compared.into_iter().chain(of_toggles).collect()
 }

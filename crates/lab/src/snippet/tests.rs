@@ -146,7 +146,7 @@ fn pictures_go_where_the_platform_publishes_them() {
             "{platform:?}"
         );
     }
-    assert!(!embed(Platform::Tistory, |form| form.picture = true).has_picture());
+    assert!(!embed(Platform::Tistory, |form| form.picture = true).needs_published_picture());
 }
 
 #[test]

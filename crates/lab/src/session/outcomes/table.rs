@@ -6,11 +6,11 @@ use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_i18n::arg::format_isr_history;
 use highwater_i18n::{Text, say};
 
-use super::{Outcomes, TableVariant};
+use super::{Outcomes, RowOrColumn};
 use crate::session::Session;
 
 /// The relative width of each column of a grid, in which every cell is a run.
-const GRID_COLUMN_SHARE: u32 = 44;
+const GRID_COLUMN_RELATIVE_WIDTH: u32 = 44;
 
 impl Outcomes {
     /// Builds the table's text, with the result columns that `drawn` selects. If it selects none, all four are shown.
@@ -21,7 +21,7 @@ impl Outcomes {
             (self.runs.windows(2)).all(|pair| words(&pair[0], *part) == words(&pair[1], *part))
         };
         let mut parts = Part::ALL.to_vec();
-        parts.retain(|part| drawn.has(column_of(*part)));
+        parts.retain(|part| drawn.has(figure_part_for(*part)));
         if parts.is_empty() {
             parts = Part::ALL.to_vec();
         }
@@ -43,7 +43,7 @@ impl Outcomes {
 
     /// Builds a table with a row for each run and a column for each of `parts` (data, copies, writes or reads).
     fn list_table(&self, text: &Text, parts: &[Part]) -> OutcomeTable {
-        let row = |(run, (row, session)): (usize, (&TableVariant, &Session))| {
+        let row = |(run, (row, session)): (usize, (&RowOrColumn, &Session))| {
             let heading = OutcomeHeading {
                 label: row.label(text),
                 settings: String::new(),
@@ -54,7 +54,7 @@ impl Outcomes {
         };
         let column = |part: &Part| {
             let heading = OutcomeHeading {
-                label: column_of(*part).label(text),
+                label: figure_part_for(*part).label(text),
                 ..OutcomeHeading::default()
             };
             (heading, relative_width(*part))
@@ -83,7 +83,7 @@ impl Outcomes {
         let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
         let by_row =
             !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));
-        let heading = |variant: &TableVariant, isr: Option<&String>| OutcomeHeading {
+        let heading = |variant: &RowOrColumn, isr: Option<&String>| OutcomeHeading {
             label: variant.label(text),
             settings: match variant.entry.label.is_empty() {
                 true => String::new(),
@@ -96,11 +96,11 @@ impl Outcomes {
             (cell.notes).extend((!by_column && !by_row).then(|| isrs[run].clone()));
             cell
         };
-        let row = |(row, first): (&TableVariant, usize)| {
+        let row = |(row, first): (&RowOrColumn, usize)| {
             let cells = (first..first + width).map(cell).collect();
             (heading(row, by_row.then_some(&isrs[first])), cells)
         };
-        let column = |(column, isr)| (heading(column, by_column.then_some(isr)), GRID_COLUMN_SHARE);
+        let column = |(column, isr)| (heading(column, by_column.then_some(isr)), GRID_COLUMN_RELATIVE_WIDTH);
         OutcomeTable {
             is_grid: true,
             columns: self.columns.iter().zip(&isrs).map(column).collect(),
@@ -129,7 +129,7 @@ fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeC
 fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line =
-        |part, value: &str| say!(text, AnswerLine, name = column_of(part).label(text), value);
+        |part, value: &str| say!(text, AnswerLine, name = figure_part_for(part).label(text), value);
     let mut cell = result_cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())
@@ -140,7 +140,7 @@ fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Outcom
 }
 
 /// The table column that shows the result for data, copies, writes or reads.
-fn column_of(part: Part) -> FigurePart {
+fn figure_part_for(part: Part) -> FigurePart {
     match part {
         Part::Data => FigurePart::Data,
         Part::Copies => FigurePart::Copies,

@@ -93,7 +93,7 @@ fn a_session_as_a_row_has_the_same_answer_in_any_table() {
     let base = Session::from_link("?scenario=state-c&acks=0");
     for link in links {
         let session = Session::from_link(link);
-        let row = TableVariant::run(&base, "", TableEntry::of_session(&session));
+        let row = RowOrColumn::run(&base, "", TableEntry::of_session(&session));
         match row {
             Ok(row) => assert_eq!(
                 row.session.result().answer(),

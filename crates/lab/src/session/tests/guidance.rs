@@ -6,7 +6,7 @@ use highwater_summary::prevention::Prevention;
 
 use super::*;
 use crate::explain::Remark;
-use crate::link::or_front_scenario;
+use crate::link::query_or_front_page;
 use crate::session::naming;
 use crate::toggle::Toggle;
 
@@ -96,7 +96,7 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
 #[test]
 fn only_a_bare_address_opens_the_front_page() {
     let origin = |query| {
-        Session::from_link(&or_front_scenario(query))
+        Session::from_link(&query_or_front_page(query))
             .origin()
             .clone()
     };

@@ -7,8 +7,8 @@ use highwater_i18n::Text;
 use highwater_summary::Answer;
 
 use super::{open, set};
-use crate::session::comparison::toggle_pairs;
-use crate::session::matrix::describe;
+use crate::session::comparison::toggles_as_overrides;
+use crate::session::matrix::cell_for_answer;
 use crate::session::{Command, Session};
 
 fn compute(session: &mut Session) {
@@ -33,7 +33,7 @@ fn each_cell_is_what_a_run_under_its_settings_comes_to() {
         assert_eq!(matrix.answer(*toggles), Some(&Answer::of(&run(&scenario))));
     }
     let here = matrix.answer(Toggles::of(&session.scenario().settings));
-    let label = describe(&Text::english(), here.unwrap());
+    let label = cell_for_answer(&Text::english(), here.unwrap());
     assert_eq!(label.data, "m3 lost after its ack");
     assert_eq!(
         label.warnings[..2],
@@ -47,7 +47,7 @@ fn each_cell_is_what_a_run_under_its_settings_comes_to() {
 #[test]
 fn an_outage_does_not_colour_the_data_of_a_cell() {
     let session = Session::new("stalled-follower");
-    let label = describe(&Text::english(), session.result().answer());
+    let label = cell_for_answer(&Text::english(), session.result().answer());
     assert_eq!(label.tone.class(), "tone-good", "{label:?}");
     assert!(!label.warnings.is_empty());
 }
@@ -81,7 +81,7 @@ fn a_cell_opens_as_b() {
         unclean_leader_election: true,
         elr: false,
     };
-    session.apply(Command::Compare(toggle_pairs(toggles)));
+    session.apply(Command::Compare(toggles_as_overrides(toggles)));
     let b = session.compared().unwrap();
     assert_eq!(Toggles::of(&b.result.run.scenario.settings), toggles);
 }

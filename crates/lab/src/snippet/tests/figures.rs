@@ -111,7 +111,7 @@ fn a_narrow_picture_has_no_text_below_10_px_on_a_phone() {
             });
             let smallest = sizes.min().expect("some text");
             assert!(
-                smallest * COLUMNS[1] >= 10 * picture.size.0,
+                smallest * TEXT_COLUMN_WIDTHS[1] >= 10 * picture.size.0,
                 "{} {kind:?}: {smallest} px of {}",
                 entry.id,
                 picture.size.0
