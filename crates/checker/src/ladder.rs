@@ -39,7 +39,7 @@ pub struct LadderReport {
 
 impl LadderReport {
     /// The progress or result of the search for `failure`.
-    pub fn search_for(&self, failure: Failure) -> &SearchReport {
+    pub fn search_report(&self, failure: Failure) -> &SearchReport {
         &self.rungs[failure as usize]
     }
 
@@ -47,7 +47,7 @@ impl LadderReport {
     pub fn first_loss(&self) -> Option<Failure> {
         Failure::ALL
             .into_iter()
-            .find(|failure| self.search_for(*failure).is_violated())
+            .find(|failure| self.search_report(*failure).is_violated())
     }
 }
 
@@ -58,7 +58,7 @@ pub struct Ladder {
     report: LadderReport,
     /// The changes of settings that are left to try as fixes, each with the settings that result from it.
     candidates: std::vec::IntoIter<(Query, Settings)>,
-    /// The changes that turn `settings` into the most durable plausible ones. See [`Ladder::with_most_durable`].
+    /// The changes that turn `settings` into the most durable plausible ones. See [`Ladder::with_most_durable_changes`].
     most_durable_changes: Query,
     /// A loss that awaits confirmation. It is reported only if the most durable settings lose a record too.
     unconfirmed: Option<SearchReport>,
@@ -128,7 +128,7 @@ impl Ladder {
     /// ones, and applying `changes` to them gives the most durable.
     ///
     /// A failure's result is then a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
-    pub fn with_most_durable(self, changes: Query) -> Ladder {
+    pub fn with_most_durable_changes(self, changes: Query) -> Ladder {
         Ladder {
             most_durable_changes: changes,
             ..self
@@ -171,7 +171,7 @@ impl Ladder {
     fn next_task(&mut self) -> Option<Task> {
         let open = Failure::ALL
             .into_iter()
-            .find(|failure| self.report.search_for(*failure).outcome.is_none());
+            .find(|failure| self.report.search_report(*failure).outcome.is_none());
         let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
             (Some(failure), None) => (TaskPurpose::UserSettings, failure, self.settings.clone()),
             (Some(failure), Some(loss)) => {

@@ -14,7 +14,7 @@ const ZONE_NAMES: [&str; 3] = ["a", "b", "c"];
 
 /// Returns a `broker.rack` value that spreads the replicas, then the other brokers, evenly over `zones` zones (at most
 /// three). The earlier zones get the larger shares.
-fn spread_racks(cluster: &Script, zones: usize) -> String {
+fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
         .brokers
@@ -23,10 +23,10 @@ fn spread_racks(cluster: &Script, zones: usize) -> String {
     let of_replicas = (settings.replicas.iter().enumerate())
         .map(|(place, id)| (id, place * zones / settings.replicas.len()));
     let all = of_replicas.chain(spare.zip((0..zones).cycle()));
-    print_racks(&all.map(|(id, zone)| (*id, ZONE_NAMES[zone])).collect())
+    format_racks(&all.map(|(id, zone)| (*id, ZONE_NAMES[zone])).collect())
 }
 
-fn print_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
+fn format_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
     Vec::from_iter(racks.iter().map(|(id, zone)| format!("{id}:{zone}"))).join(",")
 }
 
@@ -73,7 +73,7 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let own = choice(cluster).filter(|_| brokers_without_rack(cluster).is_empty());
     let evenly_spread = |zones| {
         let mut placed = cluster.clone();
-        placed.set(RACKS, &spread_racks(cluster, zones)).ok()?;
+        placed.set(RACKS, &evenly_spread_racks(cluster, zones)).ok()?;
         let generated = choice(&placed)?;
         Some(
             own.clone()
@@ -167,7 +167,7 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
         change.set("brokers", &format_ids(&brokers));
     }
     if racks != old_racks {
-        change.set(RACKS, &print_racks(&racks));
+        change.set(RACKS, &format_racks(&racks));
     }
     change
 }
@@ -182,7 +182,7 @@ pub fn set_replication_factor(query: &mut Query, factor: &str) {
     query.set("replication.factor", factor);
     let (after, _) = query.resolve();
     if zones > 0 {
-        query.set(RACKS, &spread_racks(&after, zones.min(ZONE_NAMES.len())));
+        query.set(RACKS, &evenly_spread_racks(&after, zones.min(ZONE_NAMES.len())));
     }
     let is_broker = |voter: &Voter| matches!(voter, Voter::Broker(_));
     if before.placement().voters().iter().any(is_broker) {

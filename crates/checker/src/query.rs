@@ -148,8 +148,8 @@ impl Query {
 
     /// Like [`Query::cluster`], but skips invalid settings. Also returns the error for the first of them.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
-        let (cluster, error) = self.apply_valid_settings();
-        match error.as_ref().and_then(|_| self.with_implied_brokers()) {
+        let (cluster, error) = self.cluster_from_valid_settings();
+        match error.as_ref().and_then(|_| self.cluster_with_implied_brokers()) {
             Some(cluster) => (cluster, None),
             None => (cluster, error),
         }
@@ -157,11 +157,11 @@ impl Query {
 
     /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`, such as broker 3 in
     /// `rf=2 voters=1,2,3`. Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
-    fn with_implied_brokers(&self) -> Option<Script> {
+    fn cluster_with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
             let pair = Query::from_iter([("brokers", layout::format_ids(&brokers))]);
-            let (cluster, error) = pair.with(self).apply_valid_settings();
+            let (cluster, error) = pair.with(self).cluster_from_valid_settings();
             let is_named = |broker: &BrokerId| {
                 let placement = cluster.placement();
                 cluster.settings().replicas.contains(broker)
@@ -173,7 +173,7 @@ impl Query {
         (2..=names::MAX_BROKERS).find_map(with_count)
     }
 
-    fn apply_valid_settings(&self) -> (Script, Option<InvalidParameter>) {
+    fn cluster_from_valid_settings(&self) -> (Script, Option<InvalidParameter>) {
         let mut pairs: Vec<_> = self.setting_pairs().collect();
         let (mut cluster, mut first) = (Script::default(), None);
         while let Err(mut errors) = cluster.set_all(&pairs) {
@@ -197,18 +197,18 @@ impl Query {
                 let known = Fault::ALL.map(Fault::name).into();
                 invalid("faults", &kind, Expected::Words(known))
             }
-            NoBudget::Times(_, times) => out_of_range("faults", &times, 0, Budget::MOST),
+            NoBudget::Times(_, times) => out_of_range_error("faults", &times, 0, Budget::MOST),
         })
     }
 
     fn parse_bound(&self, name: &str, max: u8) -> Result<u8, InvalidParameter> {
         let value = self.raw_value(name);
         let number = value.parse().ok().filter(|n| (1..=max).contains(n));
-        number.ok_or_else(|| out_of_range(name, value, 1, max))
+        number.ok_or_else(|| out_of_range_error(name, value, 1, max))
     }
 }
 
-fn out_of_range(name: &str, found: &str, min: u64, max: u8) -> InvalidParameter {
+fn out_of_range_error(name: &str, found: &str, min: u64, max: u8) -> InvalidParameter {
     let max = max.into();
     invalid(name, found, Expected::Number { min, max })
 }

@@ -35,7 +35,7 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
 /// Describes when `failure` loses a record, such as "if both followers have already left the ISR". `None` if no loss was
 /// found, or if it needs no such condition.
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
-    let rung = report.search_for(failure);
+    let rung = report.search_report(failure);
     Some(match rung.condition.filter(|_| rung.is_violated())? {
         LossCondition::NotFetched => say!(text, LossIfNotFetched),
         LossCondition::LeftIsr { count, followers } => match (count, followers) {

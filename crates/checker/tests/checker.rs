@@ -22,7 +22,7 @@ fn climb(settings: &str) -> LadderReport {
 
 /// One character per rung: `.` safe, `x` a loss that its script reproduces, `?` anything else.
 fn rungs(report: &LadderReport) -> String {
-    let mark = |failure| match &report.search_for(failure).outcome {
+    let mark = |failure| match &report.search_report(failure).outcome {
         Some(Outcome::Safe) => '.',
         Some(Outcome::Violated {
             script: Some(script),
@@ -181,12 +181,12 @@ fn an_invalid_parameter_is_named() {
 fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
     let settings = query("rf=2&elr=off").settings().expect("valid settings");
     let report = Ladder::new(settings, 1)
-        .with_most_durable(query("elr=on"))
+        .with_most_durable_changes(query("elr=on"))
         .last()
         .expect("a report");
     assert_eq!(rungs(&report), "...?x");
     assert_eq!(
-        report.search_for(Failure::PowerLoss).outcome,
+        report.search_report(Failure::PowerLoss).outcome,
         Some(Outcome::DependsOn(vec!["eligible.leader.replicas".into()]))
     );
 }

@@ -32,12 +32,12 @@ impl Assessment {
             report.cluster.quorum.majority_without(&[]),
         );
         for status in [Status::Offline, Status::BelowMinIsr] {
-            self.add_partitions_with_status(report, status);
+            self.add_partition_status_reason(report, status);
         }
     }
 
-    fn add_partitions_with_status(&mut self, report: &ImportReport, status: Status) {
-        let count = report.described_with_status(status).count();
+    fn add_partition_status_reason(&mut self, report: &ImportReport, status: Status) {
+        let count = report.described_partitions_with_status(status).count();
         self.add_count(count, |n| Reason::Partitions(status, n));
     }
 
@@ -59,7 +59,7 @@ impl Assessment {
         }
     }
 
-    fn add_not_simulated(&mut self, finding: &PartitionHealth, stopped: &[u32]) {
+    fn add_not_simulated_reason(&mut self, finding: &PartitionHealth, stopped: &[u32]) {
         let partition = &finding.partition;
         let in_sync = partition.isr.iter().filter(|id| !stopped.contains(id));
         self.add(Reason::NotSimulated(partition.name(), in_sync.count()));
@@ -87,7 +87,7 @@ impl Assessment {
 
     /// Adds a reason that says a file's settings may have no effect. It names the first [`Problem::UncertainConfig`], which
     /// is more specific, or else the unknown software at `at`.
-    fn add_unverified_reason(&mut self, report: &ImportReport, at: Location) {
+    fn add_unverified_config_reason(&mut self, report: &ImportReport, at: Location) {
         let uncertain = report
             .problems
             .iter()
@@ -205,13 +205,13 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
         .unknown_software
         .filter(|_| unverified.any(|name| matters(&name)))
     {
-        assessment.add_unverified_reason(report, at);
+        assessment.add_unverified_config_reason(report, at);
     }
     if let Some(impact) = impacts
         .iter()
         .find(|impact| impact.effect == OutageEffect::NotSimulated)
     {
-        assessment.add_not_simulated(&report.findings[impact.partitions[0]], brokers);
+        assessment.add_not_simulated_reason(&report.findings[impact.partitions[0]], brokers);
     }
     PlannedShutdown {
         zones: Vec::new(),
@@ -230,9 +230,9 @@ pub(crate) fn assess_one_failure(
     let mut assessment = Assessment::default();
     let findings = || report.findings.iter();
     assessment.add_current_problems(report);
-    assessment.add_partitions_with_status(report, Status::OneFailureAway);
+    assessment.add_partition_status_reason(report, Status::OneFailureAway);
     let quorum = &report.cluster.quorum;
-    match quorum.too_few_voters() {
+    match quorum.voter_count_if_too_few() {
         Some(count) => assessment.add(Reason::Hazard(Problem::FragileQuorum(count))),
         None if problems(report).any(|problem| matches!(problem, Problem::FragileQuorum(_))) => {}
         None => assessment.add_quorum_reason_if_worse(
@@ -254,7 +254,7 @@ pub(crate) fn assess_one_failure(
     let depends_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
     if let Some(at) = report.unknown_software.filter(|_| depends_on_files) {
-        assessment.add_unverified_reason(report, at);
+        assessment.add_unverified_config_reason(report, at);
     }
     assessment.add_input_problems(report);
     assessment.add_unknown_settings(deciding);
@@ -264,7 +264,7 @@ pub(crate) fn assess_one_failure(
         |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
     assessment.add_unknown_settings(unread.filter(matters));
     if let Some(finding) = findings().find(|finding| finding.status == Status::NotSimulated) {
-        assessment.add_not_simulated(finding, &[]);
+        assessment.add_not_simulated_reason(finding, &[]);
     }
     assessment
 }

@@ -51,7 +51,7 @@ impl Cluster {
         }
 
         let quorum = Quorum::inspect(reading, config, findings);
-        if let Some(count) = quorum.too_few_voters()
+        if let Some(count) = quorum.voter_count_if_too_few()
             && let Some(Origin::Read(at) | Origin::Inferred(at)) =
                 config.row(VOTERS).map(|row| row.origin)
         {

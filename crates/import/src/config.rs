@@ -15,7 +15,7 @@ use crate::keys::{
 use crate::location::Location;
 use crate::precedence;
 use crate::problem::Problem;
-use crate::reading::{Reading, ShownConfigs};
+use crate::reading::{Reading, ConfigVisibility};
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
@@ -254,8 +254,8 @@ impl Config {
             .get(topic)
             .map(|topic| topic.configs)
             .unwrap_or_default();
-        let overrides_are_known = !is_running || shown == ShownConfigs::Overrides;
-        let default_applies = shown == ShownConfigs::Effective
+        let overrides_are_known = !is_running || shown == ConfigVisibility::Overrides;
+        let default_applies = shown == ConfigVisibility::Effective
             || (overrides_are_known
                 && !reading.broker_sections.is_empty()
                 && !self.is_unread(MIN_ISR));
@@ -275,7 +275,7 @@ impl Config {
         };
         // Kafka creates these topics with a min ISR of their own.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
-            && shown == ShownConfigs::Hidden
+            && shown == ConfigVisibility::Hidden
             && self.topic_override_index(topic, MIN_ISR).is_none()
         {
             config.min_isr = self.row(internal.min_isr).map_or("2", |row| &row.value);

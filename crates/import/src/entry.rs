@@ -39,8 +39,9 @@ pub enum Scope {
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// Identifies the values that replace each other: the later of two with the same key wins. It is the key as written or,
-    /// for a setting in a command, the command's topic.
+    /// The key as written or, for a setting in a command, the command's topic. Of two values with the same key in one
+    /// section, the later wins, unless the section is several concatenated files or blocks. `None` if the value takes no
+    /// part in that rule.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,

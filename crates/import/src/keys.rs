@@ -28,7 +28,7 @@ pub const BOOTSTRAP_CONTROLLERS: &str = "controller.quorum.bootstrap.servers";
 pub const RACK: &str = "broker.rack";
 
 /// The settings for new topics that a KRaft controller takes from its own config. Both default to 1.
-pub const DECIDED_BY_CONTROLLER: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];
+pub const CONTROLLER_TOPIC_DEFAULT_KEYS: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];
 
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
@@ -137,7 +137,7 @@ const ALIASES: [(&str, &str); 4] = [
 
 /// The words that may come directly before a setting's name in a key. Any other word usually makes it a different setting,
 /// as in `config.storage.replication.factor`.
-const PARENT_WORDS: [&str; 14] = [
+const ALLOWED_PREFIX_WORDS: [&str; 14] = [
     "streams",
     "kafka",
     "cfg",
@@ -192,7 +192,7 @@ fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
     let has = |word| words().any(|other| other == word);
     let has_parent_word = words()
         .next()
-        .is_some_and(|last| PARENT_WORDS.contains(&last));
+        .is_some_and(|last| ALLOWED_PREFIX_WORDS.contains(&last));
     // The client word nearest to the name decides which client is meant, because a service called "consumer" may
     // configure a producer.
     let client = words()

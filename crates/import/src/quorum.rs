@@ -157,7 +157,7 @@ impl Quorum {
     }
 
     /// The number of voters if it is one or two, so that losing any of them loses the majority.
-    pub(crate) fn too_few_voters(&self) -> Option<usize> {
+    pub(crate) fn voter_count_if_too_few(&self) -> Option<usize> {
         Some(self.voters.len()).filter(|count| (1..MIN_VOTERS).contains(count))
     }
 }

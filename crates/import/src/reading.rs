@@ -49,7 +49,7 @@ pub enum Format {
 
 /// How much of a topic's config the input shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ShownConfigs {
+pub enum ConfigVisibility {
     #[default]
     Hidden,
     /// The topic's own values, but perhaps not those that it inherits from the brokers.
@@ -60,7 +60,7 @@ pub enum ShownConfigs {
 
 #[derive(Default)]
 pub struct TopicReading {
-    pub configs: ShownConfigs,
+    pub configs: ConfigVisibility,
     /// The line of the topic's header, and the partition count that it states.
     pub partition_count: Option<(Location, usize)>,
     /// Where `kafka-configs.sh` shows that the topic exists.
@@ -277,7 +277,7 @@ impl Reading {
 
     /// Records that a topic exists. If `name` is `None`, the topic gets a unique placeholder name, so that its settings
     /// are not mixed with another topic's.
-    pub fn add_topic(&mut self, name: Option<&str>, configs: ShownConfigs) -> Scope {
+    pub fn add_topic(&mut self, name: Option<&str>, configs: ConfigVisibility) -> Scope {
         let name: Rc<str> = name.map_or_else(
             || format!("unnamed{}", self.topics.len() + 1).into(),
             Rc::from,
@@ -291,7 +291,7 @@ impl Reading {
 
     /// Records a topic whose configs `kafka-configs.sh` lists.
     pub fn add_listed_topic(&mut self, at: Location, name: &str) -> Scope {
-        let scope = self.add_topic(Some(name), ShownConfigs::Overrides);
+        let scope = self.add_topic(Some(name), ConfigVisibility::Overrides);
         if let Some(topic) = self.topics.get_mut(name) {
             topic.listed.get_or_insert(at);
         }
@@ -309,7 +309,7 @@ impl Reading {
     }
 
     pub fn add_header(&mut self, at: Location, topic: &str, partitions: usize) {
-        self.add_topic(Some(topic), ShownConfigs::Hidden);
+        self.add_topic(Some(topic), ConfigVisibility::Hidden);
         if let Some(topic) = self.topics.get_mut(topic)
             && topic
                 .partition_count

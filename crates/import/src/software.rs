@@ -83,7 +83,7 @@ const EMPTY_BASE: Software = Software {
     markers: &[],
 };
 
-const COMMAND_PATHS: PathPatterns = &["command", "entrypoint", "args"];
+const CONTAINER_COMMAND_PATHS: PathPatterns = &["command", "entrypoint", "args"];
 
 /// The values in the `server.properties` that Kafka ships as a sample.
 const SAMPLE_CONFIG_DEFAULTS: &[(&str, &str)] = &[
@@ -106,7 +106,7 @@ pub const KAFKA: Software = Software {
 pub const TOOLS: Software = Software {
     name: "Kafka's tools",
     source: "apache/kafka: TopicCommand, ConfigCommand",
-    configs: COMMAND_PATHS,
+    configs: CONTAINER_COMMAND_PATHS,
     ..EMPTY_BASE
 };
 
@@ -114,7 +114,7 @@ pub const TOOLS: Software = Software {
 pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     name: "A container with its own server.properties",
     source: "apache/kafka: Kafka.getPropsFromArgs; bitnami/charts: README.md, \"To 24.0.0\"",
-    configs: COMMAND_PATHS,
+    configs: CONTAINER_COMMAND_PATHS,
     ignores: &["environment.kafka.*", "env.kafka.*"],
     ..EMPTY_BASE
 };
@@ -126,7 +126,7 @@ pub const PLATFORM: Software = EMPTY_BASE;
 // Images
 
 const IMAGE_BASE: Software = Software {
-    configs: COMMAND_PATHS,
+    configs: CONTAINER_COMMAND_PATHS,
     variables: &["environment", "env"],
     has_kafka_defaults: true,
     ..EMPTY_BASE
@@ -417,7 +417,7 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
 /// The applications, frameworks and libraries whose keys may appear in any file.
 pub const APPLICATIONS: [&Software; 7] = [
     &SPRING,
-    &CLOUD_STREAM,
+    &SPRING_CLOUD_STREAM,
     &QUARKUS,
     &CONNECT,
     &STREAMS,
@@ -450,7 +450,7 @@ const SPRING: Software = Software {
 
 /// Spring Cloud Stream. Its default `acks` was 1 up to 5.0.1 and `all` since, and its files do not show the version. Keys
 /// under a named binder's `environment` are not listed, because they do not apply to the other binders.
-const CLOUD_STREAM: Software = Software {
+const SPRING_CLOUD_STREAM: Software = Software {
     name: "Spring Cloud Stream",
     source: "spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties, BindingUtils",
     keys: &[

@@ -14,7 +14,7 @@ use crate::setting::Origin;
 const MAX_EXAMPLES: usize = 3;
 /// The most missing brokers that are reported as one cause each. With more, they share [`CommonCause::ManyBehind`]. The
 /// first still gets its own cause if it is missing at least twice as often as the next.
-const MAX_SEPARATE_BROKERS: usize = 2;
+const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,7 +50,7 @@ pub struct ImportSummary {
 impl ImportSummary {
     /// Summarizes the findings for the shutdown `stop`. If `stop` is `None`, summarizes those for the crash of any one node.
     pub fn new(report: &ImportReport, stop: Option<&PlannedShutdown>) -> ImportSummary {
-        let affected = affected_indexes(report, stop);
+        let affected = at_risk_partition_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
         let mut causes = missing_broker_causes(report, &findings);
         causes.extend(replication_causes(report, &findings));
@@ -64,7 +64,7 @@ impl ImportSummary {
                 causes.sort_by_key(|cause| !explains_most(cause));
             }
             None if report.assessment.reasons.contains(&Reason::LosesRecord) => {
-                causes.extend(has_unclean_election(report).then(|| unclean_cause(report)));
+                causes.extend(has_unclean_election(report).then(|| unclean_election_cause(report)));
             }
             None => {}
         }
@@ -80,7 +80,7 @@ pub(crate) fn has_unclean_election(report: &ImportReport) -> bool {
     profiles.any(|profile| profile.query.value(UNCLEAN) == "true")
 }
 
-fn unclean_cause(report: &ImportReport) -> CommonCause {
+fn unclean_election_cause(report: &ImportReport) -> CommonCause {
     let rows = report.settings.iter();
     let mut rows = rows.filter(|row| row.name == UNCLEAN && row.value == "true");
     if rows.any(|row| matches!(row.origin, Origin::SoftwareDefault(_) | Origin::Inferred(_))) {
@@ -92,7 +92,7 @@ fn unclean_cause(report: &ImportReport) -> CommonCause {
 
 /// The partitions that are or may be at risk, worst first, as indexes in [`ImportReport::findings`]. With `stop`, these are
 /// the ones that the shutdown endangers, then those already unavailable.
-fn affected_indexes(report: &ImportReport, stop: Option<&PlannedShutdown>) -> Vec<usize> {
+fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&PlannedShutdown>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();
         groups
@@ -126,12 +126,12 @@ fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> 
 
 fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
     #[derive(Default)]
-    struct MissingCount {
+    struct MissingReplicaCounts {
         affected: usize,
         all: usize,
         is_down: bool,
     }
-    let mut counts: BTreeMap<u32, MissingCount> = BTreeMap::new();
+    let mut counts: BTreeMap<u32, MissingReplicaCounts> = BTreeMap::new();
     for (id, is_down) in report
         .findings
         .iter()
@@ -155,11 +155,11 @@ fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -
     let dominates =
         matches!(&brokers[..], [(_, first), (_, second), ..] if first.all >= 2 * second.all);
     let named = match brokers.len() {
-        count @ ..=MAX_SEPARATE_BROKERS => count,
+        count @ ..=MAX_BROKERS_REPORTED_SEPARATELY => count,
         _ => usize::from(dominates),
     };
     let others = Vec::from_iter(brokers.drain(named..).map(|(id, _)| id));
-    let cause = |(id, count): (u32, MissingCount)| {
+    let cause = |(id, count): (u32, MissingReplicaCounts)| {
         if count.is_down {
             CommonCause::Down(id, count.all)
         } else {

@@ -2,7 +2,7 @@
 
 mod answer;
 mod location;
-mod next_step;
+mod advice;
 mod problem;
 mod quorum;
 mod summary;
@@ -19,15 +19,15 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 pub use answer::{
     answer_label, choices, config_only_assumptions, describe_reason, headline, how_to_find,
-    premises, question_for_setting,
+    describe_assumed_settings, question_for_setting,
 };
 pub use location::format_location;
-pub use next_step::{how_to_find_racks, next_step, next_steps};
+pub use advice::{advice_for_reason, collect_advice, how_to_find_racks};
 pub use problem::{error, problem};
 pub use quorum::describe_quorum;
 pub use summary::{
-    cause_label, describe_cause, describe_evidence, describe_zone_loss, format_first_ids,
-    located_reason, warnings, warnings_by_kind, zone_coverage,
+    cause_label, describe_cause, describe_evidence, describe_zone_loss, format_truncated_ids,
+    describe_reason_with_location, warnings, warnings_by_kind, describe_zone_tolerance,
 };
 
 /// The name of a status, and what it means.
@@ -80,7 +80,7 @@ pub fn format_partition_state(report: &ImportReport, finding: &PartitionHealth) 
         list(partition.leader.as_slice()),
         list(&partition.replicas),
         list(&partition.isr),
-        value_if_known(profile, keys::MIN_ISR, profile.min_isr.to_string())
+        value_or_question_mark(profile, keys::MIN_ISR, profile.min_isr.to_string())
     )
 }
 
@@ -135,7 +135,7 @@ pub fn describe_profile(text: &Text, profile: &Profile) -> String {
     ];
     settings
         .map(|(name, value)| {
-            kafka_names::setting(text, name, &value_if_known(profile, name, value))
+            kafka_names::setting(text, name, &value_or_question_mark(profile, name, value))
         })
         .join(", ")
 }
@@ -217,7 +217,7 @@ pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     }
 }
 
-fn value_if_known(profile: &Profile, name: &str, value: String) -> String {
+fn value_or_question_mark(profile: &Profile, name: &str, value: String) -> String {
     if profile.is_unknown(name) {
         "?".to_owned()
     } else {

@@ -7,7 +7,7 @@ use highwater_core::scenario::Script;
 use highwater_core::scenario::names::VOTERS;
 use serde::{Deserialize, Serialize};
 
-use super::defaults::{self, MAIN_SETTINGS};
+use super::defaults::{self, PRESET_DURABILITY_SETTINGS};
 use super::lagging::zones_that_can_ack_alone;
 use super::{Incident, RowChange, Simulated, WhatIfReport, WhatIfRow, effects, scripts};
 use crate::query::Query;
@@ -78,7 +78,7 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
 /// acknowledge a record alone.
 fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
     let resumes =
-        |script: &String| Simulated::of(script).is_some_and(|run| !run.writes_stay_stopped());
+        |script: &String| Simulated::of(script).is_some_and(|run| !run.has_ongoing_write_outage());
     (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())
         && scripts::variant_scripts(incident, cluster)
             .iter()
@@ -156,8 +156,10 @@ fn outage_fix_candidates(
     all.split_off(1)
 }
 
-/// Applies `change`, and returns it with the resulting cluster, or `None` if that is invalid. The returned change omits a
-/// redundant `brokers`, and names any of the [`MAIN_SETTINGS`] that changed as a side effect.
+/// Applies `change`, and returns a normalized copy of it with the resulting cluster. `None` if that cluster is invalid.
+///
+/// The copy omits `brokers` if the cluster is the same without it. It also sets each of the
+/// [`PRESET_DURABILITY_SETTINGS`] whose value changed as a side effect, except for `replication.factor`.
 fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;
@@ -169,7 +171,7 @@ fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option
         }
     }
     // Under `defaults=kafka` or a `client`, an upgrade also changes defaults.
-    for name in MAIN_SETTINGS {
+    for name in PRESET_DURABILITY_SETTINGS {
         let value = after.get(name)?;
         if name != "replication.factor" && before.get(name)? != value {
             change.set(name, &value);

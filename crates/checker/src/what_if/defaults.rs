@@ -7,7 +7,7 @@ use crate::query::{InvalidParameter, Query};
 
 /// The settings that decide what can be lost. The What if table always lists them, and defaults them to the commonly
 /// recommended values, whatever the release.
-pub(super) const MAIN_SETTINGS: [&str; 5] = [
+pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] = [
     "acks",
     "min.insync.replicas",
     "replication.factor",
@@ -25,13 +25,13 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
         return Ok(given);
     }
     let mut defaults = Query::from_iter([("defaults", "kafka")]);
-    for name in MAIN_SETTINGS {
+    for name in PRESET_DURABILITY_SETTINGS {
         defaults.set(name, &given.get(name).unwrap_or_default());
     }
     defaults.with(query).cluster()
 }
 
-/// Returns the release's defaults that the table replaces with its own. It covers the [`MAIN_SETTINGS`] that the user left
+/// Returns the release's defaults that the table replaces with its own. It covers the [`PRESET_DURABILITY_SETTINGS`] that the user left
 /// unset, but never the replication factor.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
@@ -41,7 +41,7 @@ pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
         "eligible.leader.replicas" if !settings.elr_enabled() => true,
         _ => query.has(name),
     };
-    let mut names = Vec::from(MAIN_SETTINGS);
+    let mut names = Vec::from(PRESET_DURABILITY_SETTINGS);
     // Topics usually state their replication factor, so the release's default is not worth mentioning.
     names.retain(|name| *name != "replication.factor" && !is_chosen(name));
     let differing = names.into_iter().filter_map(|name| {

@@ -62,15 +62,15 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
 }
 
 /// Whether a row's failure can lose a record. `None` if its search is undecided or it has no search. A zone failure counts
-/// as safe if it has no [`Incident::deciding_search`] and its lagging run lost nothing.
+/// as safe if it has no [`Incident::failure_deciding_loss`] and its lagging run lost nothing.
 fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(LaggingOutcome::Lost(_))) {
         return Some(true);
     }
-    let Some(rung) = row.incident.deciding_search(ladder) else {
+    let Some(rung) = row.incident.failure_deciding_loss(ladder) else {
         return row.incident.is_zone_failure().then_some(false);
     };
-    match ladder.search_for(rung).outcome {
+    match ladder.search_report(rung).outcome {
         Some(Outcome::Violated { .. }) => Some(true),
         Some(Outcome::Safe) => Some(false),
         _ => None,

@@ -70,7 +70,7 @@ impl Incident {
     ///
     /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss proves nothing about a whole
     /// zone, so the result is then `None`.
-    pub fn deciding_search(self, ladder: &LadderReport) -> Option<Failure> {
+    pub fn failure_deciding_loss(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],
             Incident::Silent => &[Failure::NetworkPartition, Failure::PowerLoss],
@@ -80,7 +80,7 @@ impl Incident {
             Incident::CrashesAndPowerLoss => &[Failure::CrashesAndPowerLoss],
             Incident::Restart | Incident::Hang => &[],
         };
-        let outcome = |rung: &Failure| ladder.search_for(*rung).outcome.as_ref();
+        let outcome = |rung: &Failure| ladder.search_report(*rung).outcome.as_ref();
         let worst = rungs
             .iter()
             .copied()

@@ -6,7 +6,7 @@ use highwater_core::scenario::{Script, time};
 use serde::{Deserialize, Serialize};
 
 use super::incident::Incident;
-use super::scripts::{recovery_time, with_preferred_leader};
+use super::scripts::{recovery_wait, with_preferred_leader};
 use super::simulated::Simulated;
 use crate::layout::{brokers_without_rack, format_ids, replicas_by_zone};
 
@@ -41,7 +41,7 @@ impl LaggingOutcome {
         }
         let mut offline = None;
         for (zone, inside) in zones {
-            let run = Simulated::of(&lagging_script(cluster, verb, zone, &inside))?;
+            let run = Simulated::of(&lagging_zone_failure_script(cluster, verb, zone, &inside))?;
             if !run.answer.data.lost_records().is_empty() {
                 return Some(LaggingOutcome::Lost(run.script));
             }
@@ -76,12 +76,12 @@ pub(super) fn zones_that_can_ack_alone(cluster: &Script) -> Vec<(&str, Vec<Broke
 
 /// Returns a script that pauses the followers outside the zone until they leave the ISR, writes a record, and fails the
 /// zone with the action `verb`.
-fn lagging_script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId]) -> String {
+fn lagging_zone_failure_script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId]) -> String {
     let mut outside = cluster.settings().replicas.clone();
     outside.retain(|broker| !inside.contains(broker));
     let (cluster, pause) = (
         with_preferred_leader(cluster, inside[0]),
-        time::print(recovery_time(cluster.settings())),
+        time::print(recovery_wait(cluster.settings())),
     );
     let fault = format!("then {verb} zone:{zone}\n");
     let steps = if outside.is_empty() {

@@ -21,18 +21,18 @@ const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 /// The scripts for the variants of a failure. The table shows the worst of them.
 pub fn variant_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     let scripts = fault_scripts(incident, cluster).into_iter();
-    scripts.map(make_failed_voter_active).collect()
+    scripts.map(with_failed_voter_as_active_controller).collect()
 }
 
 /// The scripts in which a zone is blackholed instead of crashing.
 pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
     let scripts = zone_failure_scripts(cluster, "blackhole").into_iter();
-    scripts.map(make_failed_voter_active).collect()
+    scripts.map(with_failed_voter_as_active_controller).collect()
 }
 
 /// Under KRaft, makes a voter that the script fails the active controller, because that case takes longest to recover from.
 /// Any other script is returned unchanged.
-fn make_failed_voter_active(text: String) -> String {
+fn with_failed_voter_as_active_controller(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
         let voters = 0..script.placement().voters().len();
@@ -128,7 +128,7 @@ pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
 
 /// A wait that is long enough for a lagging follower to leave the ISR, a session to expire and the clients' requests to
 /// time out. At most one hour.
-pub fn recovery_time(settings: &Settings) -> Millis {
+pub fn recovery_wait(settings: &Settings) -> Millis {
     let shrink = settings.replica_lag_time_max.0 + settings.lag_check_period().0;
     let clients = settings
         .request_timeout
@@ -146,7 +146,7 @@ pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> 
     // HW, get empty responses at once, and poll until the run reaches its event limit.
     let at = time::print(cluster.settings().replica_fetch_wait_max.plus(Millis(100)));
     let faults = faults.join("\nafter 0ms ");
-    let pause = time::print(recovery_time(cluster.settings()));
+    let pause = time::print(recovery_wait(cluster.settings()));
     format!(
         "{cluster}{prelude}at 0ms produce\nat {at} {faults}\nafter 10ms produce\nafter {pause} produce\n"
     )

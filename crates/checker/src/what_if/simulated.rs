@@ -9,7 +9,7 @@ use highwater_summary::{Answer, Part};
 
 /// The read delay assigned to a run in which some record never becomes readable. It ranks the run as worse than any outage
 /// that ends, and better than one that never ends.
-const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
+const UNREADABLE_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script, its simulated run and the outcome.
 pub struct Simulated {
@@ -50,23 +50,23 @@ impl Simulated {
         let stop = reads.stop.map_or(Millis(0), |stop| stop.length());
         match part {
             Part::Writes => self.answer.writes.delay(),
-            _ if self.hides_new_records() => stop.max(HIDDEN_RECORDS_DELAY),
+            _ if self.leaves_records_unreadable() => stop.max(UNREADABLE_RECORDS_DELAY),
             // While writes stay stopped, the unacknowledged record is unreadable too, which is not a delay of reads.
-            _ if self.writes_stay_stopped() => stop,
+            _ if self.has_ongoing_write_outage() => stop,
             _ => reads.delay(),
         }
     }
 
     /// Whether writes are acknowledged at the end of the run, but the consumer never receives some record.
-    pub fn hides_new_records(&self) -> bool {
+    pub fn leaves_records_unreadable(&self) -> bool {
         let late = self.answer.reads.wait_longer_than_stop();
-        !self.writes_stay_stopped()
+        !self.has_ongoing_write_outage()
             && !self.answer.cut_off
             && late.is_some_and(|wait| wait.end.is_none())
     }
 
     /// Whether writes are still stopped at the end of the run.
-    pub fn writes_stay_stopped(&self) -> bool {
+    pub fn has_ongoing_write_outage(&self) -> bool {
         self.answer.writes.is_still_stopped()
     }
 

@@ -101,7 +101,7 @@ fn delay(row: &WhatIfRow, part: Part) -> Millis {
     Simulated::of(script).expect("a valid script").delay(part)
 }
 
-fn writes_stay_stopped(row: &WhatIfRow) -> bool {
+fn has_ongoing_write_outage(row: &WhatIfRow) -> bool {
     delay(row, Part::Writes) == Millis(u64::MAX)
 }
 
@@ -109,23 +109,23 @@ fn writes_stay_stopped(row: &WhatIfRow) -> bool {
 /// promised.
 fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
     let is_decided = |report: &WhatIfReport| {
-        let rung = advice.incident.deciding_search(&report.ladder);
+        let rung = advice.incident.failure_deciding_loss(&report.ladder);
         let has_rows = row(report, Incident::CrashesAndPowerLoss).is_some();
         has_rows
             && (advice.problem == AdviceGoal::Outage
-                || rung.is_some_and(|rung| report.ladder.search_for(rung).outcome.is_some()))
+                || rung.is_some_and(|rung| report.ladder.search_report(rung).outcome.is_some()))
     };
     let applied: Query = given.pairs().chain(advice.change.pairs()).collect();
     let after = reports(&applied).find(is_decided).expect("a table");
     let promised = row(&after, advice.incident).expect("the row");
     match advice.problem {
         AdviceGoal::Loss => {
-            let rung = advice.incident.deciding_search(&after.ladder);
-            let outcome = &after.ladder.search_for(rung.expect("a search")).outcome;
+            let rung = advice.incident.failure_deciding_loss(&after.ladder);
+            let outcome = &after.ladder.search_report(rung.expect("a search")).outcome;
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
         }
         AdviceGoal::Outage => {
-            assert!(!writes_stay_stopped(promised), "{advice:?}");
+            assert!(!has_ongoing_write_outage(promised), "{advice:?}");
             let is_spread = promised.lagging == Some(LaggingOutcome::Spread);
             assert_eq!(is_spread, advice.incident == Incident::Zone, "{advice:?}");
         }
@@ -139,7 +139,7 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
             RelativeOutcome::of_durations(delay(old, part), delay(new, part))
                 == RelativeOutcome::Worse
         };
-        let of_writes = match writes_stay_stopped(new) {
+        let of_writes = match has_ongoing_write_outage(new) {
             true => RowChange::WritesStayStopped,
             false => RowChange::WritesSlower,
         };

@@ -13,7 +13,7 @@ use crate::reading::{Format, Reading};
 use crate::software::{self, MIRROR_MAKER, QUARKUS};
 
 /// The start of a kafka-go `WriterConfig` literal. Its `acks` defaults to `all`, and `RequiredAcks: 0` selects that default.
-pub const WRITER_CONFIG_MARKER: &str = "kafka.WriterConfig{";
+pub const KAFKA_GO_WRITER_CONFIG_MARKER: &str = "kafka.WriterConfig{";
 
 /// Substrings of source code or dependency lists, and the client library that each indicates.
 const LIBRARY_MARKERS: [(&str, Client); 13] = [
@@ -21,7 +21,7 @@ const LIBRARY_MARKERS: [(&str, Client); 13] = [
     ("sarama.NewSyncProducer", Client::Sarama),
     ("sarama.NewAsyncProducer", Client::Sarama),
     ("kafka.Writer{", Client::KafkaGo),
-    (WRITER_CONFIG_MARKER, Client::KafkaGo),
+    (KAFKA_GO_WRITER_CONFIG_MARKER, Client::KafkaGo),
     ("kafkajs", Client::KafkaJs),
     ("confluent_kafka", Client::Librdkafka),
     ("confluent-kafka-go", Client::Librdkafka),
@@ -43,7 +43,7 @@ const SPRING_KEY_PREFIXES: [&str; 6] = [
 ];
 
 /// The key suffixes that follow the name of a Quarkus channel, as in `mp.messaging.outgoing.NAME.topic`.
-const CHANNEL_KEY_SUFFIXES: [&str; 6] = [
+const QUARKUS_CHANNEL_KEY_SUFFIXES: [&str; 6] = [
     ".connector",
     ".topic",
     ".acks",
@@ -96,7 +96,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
             if previous.replace((line.section, mark)) != Some((line.section, mark)) {
                 let layer = Layer::new(Scope::SoftwareDefault, line.section);
                 for (name, value) in keys::client_defaults(client) {
-                    let waits_for_all = name == ACKS && mark == WRITER_CONFIG_MARKER;
+                    let waits_for_all = name == ACKS && mark == KAFKA_GO_WRITER_CONFIG_MARKER;
                     let value = if waits_for_all { "all" } else { &value };
                     reading.add_setting(Format::Properties, line.at, layer.clone(), name, value);
                 }
@@ -109,7 +109,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         }
     }
     if previous.is_some() {
-        blank_zero_acks_lines(lines);
+        erase_kafka_go_zero_acks(lines);
     }
 }
 
@@ -120,10 +120,10 @@ fn mentions_library(text: &str, mark: &str) -> bool {
 }
 
 /// Blanks each line that sets `RequiredAcks` to zero inside a `kafka.WriterConfig`, where zero means "use the default".
-fn blank_zero_acks_lines(lines: &mut [Line]) {
+fn erase_kafka_go_zero_acks(lines: &mut [Line]) {
     let mut depth = 0_usize;
     for line in lines {
-        let inside = match line.text.split_once(WRITER_CONFIG_MARKER) {
+        let inside = match line.text.split_once(KAFKA_GO_WRITER_CONFIG_MARKER) {
             Some((_, rest)) => {
                 depth = 1;
                 rest
@@ -164,7 +164,7 @@ pub fn read_literal_acks(
         if is_literal {
             let layer = Layer {
                 section: context.layer.section,
-                is_unverified: !context.is_passed_to_kafka(),
+                is_unverified: !context.passes_settings_to_kafka(),
                 ..Layer::default()
             };
             reading.has_client = true;
@@ -215,7 +215,7 @@ pub fn read_framework(
     let after = |marker| path.split_once(marker).map(|(_, rest)| rest);
     let (mut has_default, mut is_uncertain) = (false, true);
     if let Some(rest) = after("mp.messaging.outgoing.") {
-        let channel = CHANNEL_KEY_SUFFIXES
+        let channel = QUARKUS_CHANNEL_KEY_SUFFIXES
             .iter()
             .find_map(|attribute| rest.strip_suffix(attribute));
         has_default =

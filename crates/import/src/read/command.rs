@@ -8,7 +8,7 @@ use super::image::Image;
 use crate::entry::{Layer, Scope};
 use crate::keys::REPLICATION_FACTOR;
 use crate::location::Location;
-use crate::reading::{Reading, ShownConfigs};
+use crate::reading::{Reading, ConfigVisibility};
 use crate::software::Software;
 
 /// Splits a line that holds several commands.
@@ -35,7 +35,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
         && (command.contains("KAFKA_") || !has("run"))
     {
         image.read_tag(tag, at, reading);
-        if has("run") && context.is_passed_to_kafka() {
+        if has("run") && context.passes_settings_to_kafka() {
             enter_docker_run(command, image.software(tag), at, context, reading);
         }
     }
@@ -61,10 +61,10 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
         return false;
     }
     let topic = option("--topic").or(entity("topics"));
-    context.layer.is_unverified |= !context.is_passed_to_kafka();
+    context.layer.is_unverified |= !context.passes_settings_to_kafka();
     if topic.is_some() || factor.is_some() {
         reading.formats.insert(context.format);
-        context.layer.scope = reading.add_topic(topic.and_then(topic_name), ShownConfigs::Hidden);
+        context.layer.scope = reading.add_topic(topic.and_then(topic_name), ConfigVisibility::Hidden);
     } else if let Some(broker) = option("--broker").or(entity("brokers")).and_then(id) {
         context.layer.scope = Scope::Broker(broker);
     } else if has("--entity-default") || has("--broker-defaults") {

@@ -11,9 +11,9 @@ use super::tree::Node;
 pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
     let has_id = ["NODE_ID", "BROKER_ID"]
         .iter()
-        .any(|name| kafka_variable(service, name).is_some());
+        .any(|name| kafka_env_value(service, name).is_some());
     let is_configured = has_broker_image && service.has_any(&["environment", "env_file"]);
-    let is_controller = kafka_variable(service, "PROCESS_ROLES") == Some("controller");
+    let is_controller = kafka_env_value(service, "PROCESS_ROLES") == Some("controller");
     let replicas = service.text("deploy/replicas").or(service.text("scale"));
     ((has_id || is_configured) && !is_controller)
         .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
@@ -21,7 +21,7 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
 
 /// Finds a tmpfs mount that may hold the broker's logs in a Compose service. A path with a variable is assumed to match.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
-    let directories = match kafka_variable(service, "LOG_DIRS") {
+    let directories = match kafka_env_value(service, "LOG_DIRS") {
         Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
         None => image.data_directories().to_vec(),
     };
@@ -79,7 +79,7 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
 }
 
 /// The value of a Compose service's environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
-fn kafka_variable<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
+fn kafka_env_value<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
     let entries = service.get("environment")?.entries().iter();
     let entries = entries.filter_map(|(key, value)| Some((&**key, value.scalar()?)));
     let items = service

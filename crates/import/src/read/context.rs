@@ -93,7 +93,7 @@ impl Context {
     }
 
     /// Whether `software` passes the settings in the current text to Kafka unchanged.
-    pub fn is_passed_to_kafka(&self) -> bool {
+    pub fn passes_settings_to_kafka(&self) -> bool {
         self.software
             .is_some_and(|software| software.holds_config(&self.relative_path("")))
     }

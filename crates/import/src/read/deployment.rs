@@ -11,7 +11,7 @@ use super::release::{self, leading_version};
 use super::tree::Node;
 use super::{compose, container, uncertain_config};
 use crate::entry::{Layer, Scope};
-use crate::keys::{DECIDED_BY_CONTROLLER, MIN_ISR, VERSION};
+use crate::keys::{CONTROLLER_TOPIC_DEFAULT_KEYS, MIN_ISR, VERSION};
 use crate::location::Location;
 use crate::problem::{Problem, UncertainConfig};
 use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
@@ -161,7 +161,7 @@ impl Deployment<'_> {
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));
             self.add_pool(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 "",
                 count,
                 BROKER_ONLY_ROLES,
@@ -179,12 +179,12 @@ impl Deployment<'_> {
             is_controller: true,
         };
         self.add_pool(
-            self.single_deployment_id(node),
+            self.standalone_deployment_id(node),
             "",
             node.get("spec/replicas"),
             roles,
         );
-        let names = DECIDED_BY_CONTROLLER.into_iter();
+        let names = CONTROLLER_TOPIC_DEFAULT_KEYS.into_iter();
         let omitted = names.filter(|name| !node.has_setting(name));
         self.reading
             .controller_omissions
@@ -217,7 +217,7 @@ impl Deployment<'_> {
             .into_iter()
             .flat_map(|storage| storage.items("volumes").iter().chain([storage]));
         let mut types = volumes.filter_map(|volume| volume.get("type"));
-        self.warn_ephemeral_at(types.find(|kind| kind.scalar() == Some("ephemeral")));
+        self.warn_ephemeral_storage_at(types.find(|kind| kind.scalar() == Some("ephemeral")));
     }
 
     fn read_kubernetes_workload(&mut self, node: &Node) {
@@ -243,7 +243,7 @@ impl Deployment<'_> {
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
             || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
-        self.warn_ephemeral_at(
+        self.warn_ephemeral_storage_at(
             volumes()
                 .find_map(|volume| volume.get("emptyDir"))
                 .filter(|_| !persists),
@@ -266,7 +266,7 @@ impl Deployment<'_> {
         for (name, service) in services.entries() {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
-                self.warn_ephemeral_at(compose::data_on_tmpfs(file, service, image));
+                self.warn_ephemeral_storage_at(compose::data_on_tmpfs(file, service, image));
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
                 self.add_nodes(id.clone(), service, name, count, BROKER_ONLY_ROLES);
@@ -286,7 +286,7 @@ impl Deployment<'_> {
         self.reading.warn((self.locate)(node), problem);
     }
 
-    fn single_deployment_id(&self, node: &Node) -> DeploymentId {
+    fn standalone_deployment_id(&self, node: &Node) -> DeploymentId {
         DeploymentId::Single((self.locate)(node))
     }
 
@@ -314,7 +314,7 @@ impl Deployment<'_> {
         self.reading.add_pool(id, name, Pool { at, count, roles });
     }
 
-    fn warn_ephemeral_at(&mut self, node: Option<&Node>) {
+    fn warn_ephemeral_storage_at(&mut self, node: Option<&Node>) {
         if let Some(node) = node {
             self.warn(node, Problem::EphemeralStorage);
         }

@@ -13,7 +13,7 @@ use crate::entry::Scope;
 use crate::keys;
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, ShownConfigs};
+use crate::reading::{Format, Reading, ConfigVisibility};
 
 /// The maximum number of input lines that are joined into one unwrapped line.
 const MAX_WRAPPED_LINES: usize = 60;
@@ -204,17 +204,17 @@ fn read_partition(
     // The listed configs include inherited values unless `kafka-topics.sh` ran with `--zookeeper`. An ELR column rules
     // that out, because the option was removed before the column was added.
     if let Some(topic) = reading.topics.get_mut(topic)
-        && topic.configs == ShownConfigs::Overrides
+        && topic.configs == ConfigVisibility::Overrides
         && (uses_bootstrap_server || record.get(Field::Elr).is_some())
     {
-        topic.configs = ShownConfigs::Effective;
+        topic.configs = ConfigVisibility::Effective;
     }
 }
 
 fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
     let shown = match record.get(Field::Configs) {
-        Some(configs) if is_complete_config_list(configs) => ShownConfigs::Overrides,
-        _ => ShownConfigs::Hidden,
+        Some(configs) if is_complete_config_list(configs) => ConfigVisibility::Overrides,
+        _ => ConfigVisibility::Hidden,
     };
     let scope = reading.add_topic(Some(topic), shown);
     if let Some(factor) = record.get(Field::ReplicationFactor) {

@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::deployment::Deployment;
 use super::fields::topic_name;
-use super::identify::{MapSoftware, identify_software, is_kafka_helm_values};
+use super::identify::{SoftwareMatch, identify_software, is_kafka_helm_values};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
@@ -12,7 +12,7 @@ use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, ShownConfigs};
+use crate::reading::{Format, Reading, ConfigVisibility};
 use crate::software::{KAFKA, PLATFORM, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
@@ -197,12 +197,12 @@ impl<'a> Visitor<'a> {
         let mut identified = None;
         if context.is_software(&KAFKA) && context.prefix.is_none() {
             match identify_software(&self.keys, node) {
-                MapSoftware::Inherited => {}
-                MapSoftware::Known(software) => {
+                SoftwareMatch::Inherited => {}
+                SoftwareMatch::Known(software) => {
                     identified = Some(software);
                     (context.software, context.root) = (identified, self.path.len());
                 }
-                MapSoftware::Unknown => context.software = None,
+                SoftwareMatch::Unknown => context.software = None,
             }
         }
         // A setting whose value is a map, such as CloudFormation's `{Ref: X}`, cannot be read.
@@ -291,7 +291,7 @@ impl<'a> Visitor<'a> {
         }
         context.layer.scope = self
             .reading
-            .add_topic(name.or(own_key.and_then(topic_name)), ShownConfigs::Hidden);
+            .add_topic(name.or(own_key.and_then(topic_name)), ConfigVisibility::Hidden);
     }
 
     /// Reads the topics that Bitnami's Helm chart creates. Their replication factor defaults to

@@ -20,7 +20,7 @@ const KAFKA_HELM_KEYS: [&str; 5] = [
     "kraft",
 ];
 
-pub enum MapSoftware {
+pub enum SoftwareMatch {
     /// The map belongs to the same software as the map that encloses it.
     Inherited,
     /// The map is the top of this software's config.
@@ -29,24 +29,24 @@ pub enum MapSoftware {
     Unknown,
 }
 
-impl From<Option<&'static Software>> for MapSoftware {
-    fn from(software: Option<&'static Software>) -> MapSoftware {
-        software.map_or(MapSoftware::Unknown, MapSoftware::Known)
+impl From<Option<&'static Software>> for SoftwareMatch {
+    fn from(software: Option<&'static Software>) -> SoftwareMatch {
+        software.map_or(SoftwareMatch::Unknown, SoftwareMatch::Known)
     }
 }
 
 /// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in which a list's items
 /// repeat the list's key.
-pub fn identify_software(keys: &[&str], node: &Node) -> MapSoftware {
+pub fn identify_software(keys: &[&str], node: &Node) -> SoftwareMatch {
     // kubectl wraps several resources in the `items` of a `kind: List`, so that prefix of the path is ignored.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
         [] if node.has_any(&["kind"]) => identify_kubernetes_resource(node),
         [] if is_kafka_helm_values(node) => identify_helm_chart(node).into(),
-        [] if container::image_name(node).is_some() => MapSoftware::Unknown,
+        [] if container::image_name(node).is_some() => SoftwareMatch::Unknown,
         ["cp-kafka"] => identify_cp_helm(node).into(),
         // In Confluent's umbrella Helm chart, only `cp-kafka` runs brokers.
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
-            MapSoftware::Known(&known::TOOLS)
+            SoftwareMatch::Known(&known::TOOLS)
         }
         ["services", _] if node.has_any(&["image", "build", "environment"]) => {
             identify_container(node)
@@ -61,22 +61,22 @@ pub fn identify_software(keys: &[&str], node: &Node) -> MapSoftware {
             identify_container(node)
         }
         ["spec", pod @ .., list, _] if is_pod_spec_path(pod) && *list == "initContainers" => {
-            MapSoftware::Known(&known::TOOLS)
+            SoftwareMatch::Known(&known::TOOLS)
         }
         ["resource", "aws_msk_cluster" | "aws_msk_configuration", _] => {
-            MapSoftware::Known(&known::MSK)
+            SoftwareMatch::Known(&known::MSK)
         }
-        ["resource", "kafka_topic", _] => MapSoftware::Known(&known::TERRAFORM_TOPIC),
-        ["resource", "aiven_kafka_topic", _] => MapSoftware::Known(&known::AIVEN_TOPIC),
+        ["resource", "kafka_topic", _] => SoftwareMatch::Known(&known::TERRAFORM_TOPIC),
+        ["resource", "aiven_kafka_topic", _] => SoftwareMatch::Known(&known::AIVEN_TOPIC),
         ["resource", "confluent_kafka_topic", _] => {
-            MapSoftware::Known(&known::CONFLUENT_CLOUD_TOPIC)
+            SoftwareMatch::Known(&known::CONFLUENT_CLOUD_TOPIC)
         }
         ["Resources", _, "Properties"]
             if node.has_any(&["NumberOfBrokerNodes", "ServerProperties"]) =>
         {
-            MapSoftware::Known(&known::MSK)
+            SoftwareMatch::Known(&known::MSK)
         }
-        _ => MapSoftware::Inherited,
+        _ => SoftwareMatch::Inherited,
     }
 }
 
@@ -87,11 +87,11 @@ fn is_pod_spec_path(keys: &[&str]) -> bool {
     )
 }
 
-fn identify_kubernetes_resource(node: &Node) -> MapSoftware {
+fn identify_kubernetes_resource(node: &Node) -> SoftwareMatch {
     let kind = node.text("kind").unwrap_or_default();
     let api = node.text("apiVersion");
     match api.map(|api| api.split('/').next().unwrap_or_default()) {
-        _ if ["ConfigMap", "Secret"].contains(&kind) => MapSoftware::Known(&known::PLATFORM),
+        _ if ["ConfigMap", "Secret"].contains(&kind) => SoftwareMatch::Known(&known::PLATFORM),
         Some("kafka.strimzi.io") => identify_strimzi(kind, node).into(),
         None if kind.starts_with("Kafka") => identify_strimzi(kind, node).into(),
         Some("platform.confluent.io") => {
@@ -102,8 +102,8 @@ fn identify_kubernetes_resource(node: &Node) -> MapSoftware {
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
         // An unrecognized API group with a dot is assumed to belong to an unknown Kubernetes operator.
-        Some(group) if group.contains('.') => MapSoftware::Unknown,
-        _ => MapSoftware::Inherited,
+        Some(group) if group.contains('.') => SoftwareMatch::Unknown,
+        _ => SoftwareMatch::Inherited,
     }
 }
 
@@ -131,22 +131,22 @@ fn identify_strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
 }
 
 /// Identifies the software of a Compose service or a Kubernetes container.
-fn identify_container(node: &Node) -> MapSoftware {
+fn identify_container(node: &Node) -> SoftwareMatch {
     if container::runs_only_tool(node) {
-        return MapSoftware::Known(&known::TOOLS);
+        return SoftwareMatch::Known(&known::TOOLS);
     }
     let is_built = node.has_any(&["build"]);
     if container::runs_connect(node) && !is_built {
-        return MapSoftware::Known(&known::CONNECT_IMAGE);
+        return SoftwareMatch::Known(&known::CONNECT_IMAGE);
     }
     let image = container::broker_image(node).filter(|_| !is_built);
     let Some((image, tag, _)) = image else {
-        return MapSoftware::Known(&known::PLATFORM);
+        return SoftwareMatch::Known(&known::PLATFORM);
     };
     if container::calls_kafka_server_start(node)
         || (image == Image::Bitnami && container::config_mount(node).is_some())
     {
-        return MapSoftware::Known(&known::CUSTOM_CONFIG_CONTAINER);
+        return SoftwareMatch::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
     let software = image.software(tag);
     software

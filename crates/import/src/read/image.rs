@@ -79,7 +79,7 @@ impl Image {
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
         // A variable such as `${TAG:-7.6.1}` is read as its default value.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
-        if self == Image::Debezium && !uses_configured_voters(tag) {
+        if self == Image::Debezium && !debezium_uses_configured_voters(tag) {
             reading.add_uncertain_config(at, UncertainConfig::OwnQuorum);
         }
         let release = match self {
@@ -107,7 +107,7 @@ impl Image {
 
 /// Whether Debezium's image uses the configured voters. From 3.4 it ignores them and formats every node with
 /// `--standalone`.
-fn uses_configured_voters(debezium_tag: &str) -> bool {
+fn debezium_uses_configured_voters(debezium_tag: &str) -> bool {
     let mut numbers = leading_version(debezium_tag).split('.');
     let mut next = || numbers.next()?.parse::<u32>().ok();
     next().is_some_and(|major| (major, next().unwrap_or(u32::MAX)) < (3, 4))

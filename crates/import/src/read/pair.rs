@@ -7,7 +7,7 @@ use crate::entry::{Layer, Scope};
 use crate::keys::{self, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, ShownConfigs};
+use crate::reading::{Format, Reading, ConfigVisibility};
 use crate::software::{
     CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage, STRIMZI_CONNECT, WURSTMEISTER_IMAGE,
     is_variable, join_dotted,
@@ -24,7 +24,7 @@ const BROKER_IDENTIFYING_KEYS: [&str; 5] = [
 const CLIENT_IDENTIFYING_KEYS: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
 
 /// Maps the start of a misspelt key to the broker setting that was probably meant.
-const BROKER_KEY_PREFIXES: [(&str, &str); 7] = [
+const INTENDED_SETTING_BY_PREFIX: [(&str, &str); 7] = [
     ("offset", keys::OFFSETS_FACTOR),
     ("transaction", keys::TRANSACTIONS_FACTOR),
     ("default.", keys::DEFAULT_REPLICATION_FACTOR),
@@ -66,7 +66,7 @@ impl Pair<'_> {
 
     /// Returns whether the surrounding software reads or ignores this key, and records that software in `reading`.
     /// `setting` is the setting that the key resembles.
-    fn record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> KeyUsage {
+    fn resolve_and_record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> KeyUsage {
         let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent_path(),
             text: self.bare_key(),
@@ -122,7 +122,7 @@ pub fn read(
             || context.is_software(&STRIMZI_CONNECT)
             || context.is_software(&CONNECT_IMAGE)
             || (key.ends_with("bootstrap.servers")
-                && pair.record_usage("bootstrap.servers", Owner::Producer, reading)
+                && pair.resolve_and_record_usage("bootstrap.servers", Owner::Producer, reading)
                     == KeyUsage::Read);
     }
     if key == "KAFKA_CREATE_TOPICS"
@@ -148,7 +148,7 @@ pub fn read(
         warn_lookalike_key(mention::in_key(key)?, &own_key, &pair, reading);
         return None;
     };
-    let usage = pair.record_usage(name, owner, reading);
+    let usage = pair.resolve_and_record_usage(name, owner, reading);
     let needs_exact_name = path.contains("spec.config") || path.contains("spec.kafka.config");
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
         || key.contains("in.sync")
@@ -180,7 +180,7 @@ pub fn read(
 /// Warns about a key that only resembles a setting.
 fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
     let (context, at) = (pair.context, pair.at);
-    let prefix = BROKER_KEY_PREFIXES
+    let prefix = INTENDED_SETTING_BY_PREFIX
         .into_iter()
         .find(|(prefix, _)| own_key.starts_with(prefix));
     let intended = prefix.map(|(_, name)| name).filter(|_| name != keys::ACKS);
@@ -188,7 +188,7 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
         .software
         .is_some_and(|software| software.holds_config(&pair.parent_path()));
     if pair.key.starts_with("KAFKA_")
-        && pair.record_usage(name, Owner::Broker, reading) == KeyUsage::Ignored
+        && pair.resolve_and_record_usage(name, Owner::Broker, reading) == KeyUsage::Ignored
     {
         reading.warn(at, Problem::IgnoredKey(name.to_owned()));
     } else if let Some(intended) = intended
@@ -229,7 +229,7 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let section = context.layer.section;
     let bare = key.trim_start_matches("kafka.").trim_start_matches("cfg.");
     if bare == RACK {
-        let usage = pair.record_usage(RACK, Owner::Broker, reading);
+        let usage = pair.resolve_and_record_usage(RACK, Owner::Broker, reading);
         if usage != KeyUsage::Ignored {
             reading.formats.insert(context.format);
             if usage == KeyUsage::Unknown {
@@ -250,7 +250,7 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     reading.formats.insert(context.format);
     reading.has_client |= client.is_some();
     if broker.is_some() {
-        match pair.record_usage(signature, Owner::Broker, reading) {
+        match pair.resolve_and_record_usage(signature, Owner::Broker, reading) {
             KeyUsage::Read if context.is_software(&KAFKA) => {
                 reading.has_broker_file = true;
                 reading.broker_sections.insert(section);
@@ -293,7 +293,7 @@ fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
     } = *pair;
     let is_read = context.is_software(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
     if !is_read
-        && pair.record_usage(REPLICATION_FACTOR, Owner::Broker, reading) == KeyUsage::Ignored
+        && pair.resolve_and_record_usage(REPLICATION_FACTOR, Owner::Broker, reading) == KeyUsage::Ignored
     {
         return reading.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }
@@ -302,7 +302,7 @@ fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
         .filter(|topic| topic.contains([':', '$']))
     {
         let mut fields = topic.split(':');
-        let scope = reading.add_topic(fields.next().and_then(topic_name), ShownConfigs::Hidden);
+        let scope = reading.add_topic(fields.next().and_then(topic_name), ConfigVisibility::Hidden);
         reading.add_setting(
             context.format,
             at,

@@ -1,6 +1,6 @@
 //! Finds producers in source code that do not set `acks`, so that another producer's value is not assumed for them.
 
-use super::client::WRITER_CONFIG_MARKER;
+use super::client::KAFKA_GO_WRITER_CONFIG_MARKER;
 use super::line::{Line, trailing_comment};
 use super::mention;
 use crate::entry::Scope;
@@ -14,7 +14,7 @@ const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
 const CONSTRUCTOR_MARKERS: [&str; 4] = [
     PYTHON_CONSTRUCTOR,
     "kafka.Writer{",
-    WRITER_CONFIG_MARKER,
+    KAFKA_GO_WRITER_CONFIG_MARKER,
     "sarama.NewConfig(",
 ];
 
@@ -32,7 +32,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
             // Counting two producers on a line is enough to show that the first lacks `acks`.
             producers.extend(std::iter::repeat_n(
-                (line, text.contains(WRITER_CONFIG_MARKER)),
+                (line, text.contains(KAFKA_GO_WRITER_CONFIG_MARKER)),
                 count_producers(text).min(2),
             ));
             if sets_acks(text) {

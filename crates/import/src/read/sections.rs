@@ -6,7 +6,7 @@ use std::mem::take;
 use super::mention;
 use crate::entry::Scope;
 use crate::keys::{
-    self, DECIDED_BY_CONTROLLER, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE, REPLICATION_FACTOR,
+    self, CONTROLLER_TOPIC_DEFAULT_KEYS, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE, REPLICATION_FACTOR,
 };
 use crate::problem::Problem;
 use crate::reading::Reading;
@@ -14,8 +14,8 @@ use crate::reading::Reading;
 pub fn finalize_entries(reading: &mut Reading) {
     drop_ignored_keys(reading);
     record_unknown_software(reading);
-    for name in DECIDED_BY_CONTROLLER {
-        add_default_for_omitting_node(name, reading);
+    for name in CONTROLLER_TOPIC_DEFAULT_KEYS {
+        add_default_where_omitted(name, reading);
     }
 }
 
@@ -77,7 +77,7 @@ fn record_unknown_software(reading: &mut Reading) {
 }
 
 /// If one node sets `name` but a container or a controller omits it, records that the latter uses Kafka's default.
-fn add_default_for_omitting_node(name: &'static str, reading: &mut Reading) {
+fn add_default_where_omitted(name: &'static str, reading: &mut Reading) {
     let entries = reading.entries.iter();
     let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);
     let stating: BTreeSet<_> = stated.map(|entry| entry.layer.section).collect();

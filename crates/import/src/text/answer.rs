@@ -4,7 +4,7 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::format_location;
 use super::problem::problem;
-use super::summary::{format_first_ids, located_reason, weak_acks};
+use super::summary::{format_truncated_ids, describe_reason_with_location, weak_acks};
 use super::{quorum, some_names};
 use crate::answer::{ImportAnswer, Reason};
 use crate::finding::{Status, described_partitions};
@@ -31,7 +31,7 @@ pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) ->
 /// The most important finding, in one sentence.
 pub fn headline(text: &Text, report: &ImportReport) -> String {
     match report.assessment.reasons.first() {
-        Some(first) => located_reason(text, report, first),
+        Some(first) => describe_reason_with_location(text, report, first),
         None if report.has_partitions() => say!(text, ImportHeadHealthy),
         None => say!(text, ImportHeadFiles),
     }
@@ -41,7 +41,7 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
 /// answer.
 pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
-    let parts = [premises(text, report), say!(text, ImportFilesAssumed)];
+    let parts = [describe_assumed_settings(text, report), say!(text, ImportFilesAssumed)];
     applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))
 }
 
@@ -63,7 +63,7 @@ pub fn question_for_setting(text: &Text, name: &str) -> String {
 pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
     let total = described_partitions(&report.findings).count();
     let names = |status| {
-        let findings = Vec::from_iter(report.described_with_status(status));
+        let findings = Vec::from_iter(report.described_partitions_with_status(status));
         some_names(text, findings.iter().map(|it| it.partition.name()))
     };
     match reason {
@@ -92,7 +92,7 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         Reason::UnknownRacks(ids) => say!(
             text,
             ImportUnknownRacks,
-            names = format_first_ids(text, ids)
+            names = format_truncated_ids(text, ids)
         ),
         Reason::Hazard(hazard) => problem(text, hazard),
         Reason::UncertainConfig(_, kind) => problem(text, &Problem::UncertainConfig(*kind)),
@@ -140,7 +140,7 @@ pub fn choices(name: &str) -> &'static [&'static str] {
 }
 
 /// Describes the producer and the topic that were assumed because the input has none. May be empty.
-pub fn premises(text: &Text, report: &ImportReport) -> String {
+pub fn describe_assumed_settings(text: &Text, report: &ImportReport) -> String {
     let rows = || report.settings.iter();
     let typical = rows().filter(|row| row.origin == Origin::Typical);
     let typical = typical.map(|row| (row.name.trim_start_matches("default."), row.value.as_str()));

@@ -49,7 +49,7 @@ pub(super) fn describe_majority(
     text.sentences(absent_voter_sentences(text, quorum).chain([effect]))
 }
 
-pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
+pub(super) fn advice_for_quorum(text: &Text, quorum: &Quorum) -> String {
     let absent = [&quorum.down[..], &quorum.behind].concat();
     if !absent.is_empty() {
         say!(

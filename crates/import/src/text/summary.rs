@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use highwater_i18n::{Text, say};
 
-use super::answer::{config_only_assumptions, describe_unknown_setting, premises};
+use super::answer::{config_only_assumptions, describe_unknown_setting, describe_assumed_settings};
 use super::location::format_location;
 use super::{describe_effect, describe_quorum, describe_reason, problem, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};
@@ -18,7 +18,7 @@ use crate::summary::CommonCause;
 use crate::zone::ZoneLoss;
 
 /// Formats a reason. If the reason comes from a warning, appends that warning's location.
-pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
+pub fn describe_reason_with_location(text: &Text, report: &ImportReport, cause: &Reason) -> String {
     let sentence = describe_reason(text, report, cause);
     match report
         .problems
@@ -55,7 +55,7 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
             say!(
                 text,
                 ImportCauseManyBehind,
-                names = format_first_ids(text, ids)
+                names = format_truncated_ids(text, ids)
             )
         }
         CommonCause::SingleReplica(names) => {
@@ -128,7 +128,7 @@ pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assess
     };
     let premises = match config_only_assumptions(text, report) {
         Some(_) => String::new(),
-        None => premises(text, report),
+        None => describe_assumed_settings(text, report),
     };
     let parts = [basis, premises, describe_quorum(text, report, assessment)];
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
@@ -160,7 +160,7 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
         Majority::Lost => Some(say!(
             text,
             ImportZoneQuorum,
-            names = format_first_ids(text, &zone.voters)
+            names = format_truncated_ids(text, &zone.voters)
         )),
         Majority::InDoubt => Some(say!(text, ImportZoneQuorumInDoubt)),
         Majority::Uncounted => Some(describe_unknown_setting(text, VOTERS)),
@@ -171,7 +171,7 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
 }
 
 /// Lists the zones that can be lost without an outage. If zones were not fully checked, states that instead. May be empty.
-pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
+pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
     }
@@ -185,7 +185,7 @@ pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
         say!(
             text,
             ImportZonesPartial,
-            names = format_first_ids(text, without_rack)
+            names = format_truncated_ids(text, without_rack)
         )
     } else if !report.has_partitions() {
         say!(text, ImportZonesNoPartitions)
@@ -201,7 +201,7 @@ pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
 }
 
 /// The first few ids, and how many more there are.
-pub fn format_first_ids(text: &Text, ids: &[u32]) -> String {
+pub fn format_truncated_ids(text: &Text, ids: &[u32]) -> String {
     some_names(text, ids.iter().map(u32::to_string))
 }
 

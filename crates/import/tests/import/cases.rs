@@ -3,7 +3,7 @@
 use std::fs;
 
 use highwater_i18n::Text;
-use highwater_import::text::premises;
+use highwater_import::text::describe_assumed_settings;
 use highwater_import::{Edit, ImportReport, Source, Target, assess_zone_shutdown, import_ignoring};
 
 use crate::support::import;
@@ -119,7 +119,7 @@ fn an_input_that_yields_nothing_is_never_safe() {
 
 #[test]
 fn a_producer_inferred_from_a_log_is_a_stated_premise() {
-    let premises = premises(&Text::english(), &import(&read("client-log-version.txt")));
+    let premises = describe_assumed_settings(&Text::english(), &import(&read("client-log-version.txt")));
     assert!(
         premises.contains("client release in the log (line 9): acks=all"),
         "{premises}"

@@ -101,7 +101,7 @@ fn brokers_that_are_behind_share_one_next_step() {
         causes,
         [CommonCause::Behind(2, 1), CommonCause::Behind(3, 1)]
     );
-    let steps = text::next_steps(
+    let steps = text::collect_advice(
         &Text::english(),
         &report,
         &causes,
@@ -114,13 +114,13 @@ fn brokers_that_are_behind_share_one_next_step() {
 #[test]
 fn a_terraform_resource_is_not_a_client() {
     let report = import(include_str!("../cases/confluent-terraform-no-client.tf"));
-    assert!(text::premises(&Text::english(), &report).contains("default Java producer"));
+    assert!(text::describe_assumed_settings(&Text::english(), &report).contains("default Java producer"));
 }
 
 fn steps(report: &ImportReport) -> String {
     let (english, causes) = (Text::english(), ImportSummary::new(report, None).causes);
-    let for_reason = |reason: &_| text::next_step(&english, report, reason);
-    text::next_steps(&english, report, &causes, &report.assessment, for_reason).join(" ")
+    let for_reason = |reason: &_| text::advice_for_reason(&english, report, reason);
+    text::collect_advice(&english, report, &causes, &report.assessment, for_reason).join(" ")
 }
 
 #[test]

@@ -38,7 +38,7 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
     let failure = incident_name(text, advice.incident);
-    let mut costs = other_drawbacks(text, &advice.change, &before, &after);
+    let mut costs = describe_unlisted_drawbacks(text, &advice.change, &before, &after);
     costs.extend(effect_sentences(text, &advice.costs));
     if advice.costs.is_empty() {
         costs.push(say!(text, WhatIfCostNothing));
@@ -49,7 +49,7 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
             (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
             (AdviceGoal::Outage, _) => say!(text, WhatIfFixOutage, failure),
         },
-        steps: describe_steps(text, &advice.change, &before, &after),
+        steps: describe_operator_actions(text, &advice.change, &before, &after),
         costs: text.sentences(costs),
     })
 }
@@ -64,7 +64,7 @@ pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     Some(say!(text, LadderNoFix, failure))
 }
 
-fn describe_steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn describe_operator_actions(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let setting =
         |name: &str| kafka_names::setting(text, name, &after.get(name).unwrap_or_default());
@@ -91,7 +91,7 @@ fn describe_steps(text: &Text, change: &Query, before: &Script, after: &Script) 
         steps.push(say!(text, WhatIfStepReassign, list = new.replicas, n));
     }
     if change.has(VOTERS) {
-        steps.push(describe_voters_step(text, after));
+        steps.push(describe_voter_change(text, after));
     }
     for name in [MIN_ISR, UNCLEAN] {
         if change.has(name) {
@@ -113,7 +113,7 @@ fn describe_steps(text: &Text, change: &Query, before: &Script, after: &Script) 
     steps
 }
 
-fn describe_voters_step(text: &Text, cluster: &Script) -> String {
+fn describe_voter_change(text: &Text, cluster: &Script) -> String {
     let (mut brokers, mut zones) = (Vec::new(), Vec::new());
     for voter in cluster.placement().voters() {
         match voter {
@@ -132,7 +132,7 @@ fn describe_voters_step(text: &Text, cluster: &Script) -> String {
 }
 
 /// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or zone.
-fn other_drawbacks(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn describe_unlisted_drawbacks(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let (factor, old_factor) = (new.replicas.len(), old.replicas.len());
     let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;

@@ -117,12 +117,12 @@ impl RowText {
     /// no search decides the failure, or if they already lose a record in a zone failure.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
         let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
-        let Some(rung) = (self.incident.deciding_search(ladder)).filter(|_| !shows_zone_loss)
+        let Some(rung) = (self.incident.failure_deciding_loss(ladder)).filter(|_| !shows_zone_loss)
         else {
             return self.data.clone();
         };
         let plain = |value, severity| CellText::new(value, String::new(), severity);
-        match ladder.search_for(rung).outcome.as_ref() {
+        match ladder.search_report(rung).outcome.as_ref() {
             None => CellText {
                 value: say!(text, WhatIfSearching),
                 ..CellText::default()
@@ -142,7 +142,7 @@ impl RowText {
         // The note that every record is in two zones is shown only if the search for a single broker's failure proved it
         // safe.
         let has_copies_in_two_zones =
-            self.has_copies_in_two_zones && self.incident.deciding_search(ladder).is_none();
+            self.has_copies_in_two_zones && self.incident.failure_deciding_loss(ladder).is_none();
         let spread = has_copies_in_two_zones.then(|| NoteText {
             text: say!(text, WhatIfSpread),
             script: None,
@@ -196,7 +196,7 @@ fn availability_cell(
             false => say!(text, WhatIfStopped),
         })
     } else {
-        (!is_writes && run.hides_new_records()).then(|| say!(text, WhatIfHidden))
+        (!is_writes && run.leaves_records_unreadable()).then(|| say!(text, WhatIfHidden))
     };
     if let Some(value) = lasting {
         let note = match is_below_min_isr {
@@ -208,7 +208,7 @@ fn availability_cell(
     let limit = of.limit;
     let is_client_timeout = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
-    if run.writes_stay_stopped() {
+    if run.has_ongoing_write_outage() {
         // While writes are stopped, the record that the consumer waits for was never acknowledged, so its wait is not
         // reported as a delay of reads.
         answer.reads.longest_wait = None;

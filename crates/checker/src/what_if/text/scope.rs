@@ -12,12 +12,12 @@ use super::{RowText, format_setting};
 use crate::ladder::LadderReport;
 use crate::layout;
 use crate::query::Query;
-use crate::what_if::defaults::{MAIN_SETTINGS, overridden_defaults};
+use crate::what_if::defaults::{PRESET_DURABILITY_SETTINGS, overridden_defaults};
 
-/// Lists the release, the controller type, the [`MAIN_SETTINGS`] and every other setting that the user gave.
+/// Lists the release, the controller type, the [`PRESET_DURABILITY_SETTINGS`] and every other setting that the user gave.
 pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String {
     let names = (["kafka.version", "rule.controller"].into_iter())
-        .chain(MAIN_SETTINGS)
+        .chain(PRESET_DURABILITY_SETTINGS)
         .chain(query.setting_pairs().map(|(name, _)| name));
     let mut all = Vec::new();
     for name in names.filter(|name| *name != "defaults") {

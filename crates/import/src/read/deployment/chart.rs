@@ -1,7 +1,7 @@
 //! Reads the `values.yaml` of Bitnami's and Confluent's Kafka Helm charts.
 
 use super::{BROKER_ONLY_ROLES, Deployment};
-use crate::keys::DECIDED_BY_CONTROLLER;
+use crate::keys::CONTROLLER_TOPIC_DEFAULT_KEYS;
 use crate::problem::Problem;
 use crate::read::identify::{bitnami_node_groups, is_set};
 use crate::read::image::Image;
@@ -25,7 +25,7 @@ impl Deployment<'_> {
             self.read_node_groups(node);
         } else if count.is_none() && self.context.is_software(&BITNAMI_CHART_23) {
             self.add_nodes(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 node,
                 "",
                 1,
@@ -33,7 +33,7 @@ impl Deployment<'_> {
             );
         } else {
             self.add_pool(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 "",
                 count,
                 BROKER_ONLY_ROLES,
@@ -41,7 +41,7 @@ impl Deployment<'_> {
         }
         for group in bitnami_node_groups(node) {
             let enabled = group.get("persistence/enabled");
-            self.warn_ephemeral_at(enabled.filter(|enabled| enabled.scalar() == Some("false")));
+            self.warn_ephemeral_storage_at(enabled.filter(|enabled| enabled.scalar() == Some("false")));
         }
         let Some(software) = software else { return };
 
@@ -90,13 +90,13 @@ impl Deployment<'_> {
         let brokers = node.get("broker/replicaCount");
         match controllers {
             Some(_) => self.add_pool(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 "controller",
                 controllers,
                 roles,
             ),
             None => self.add_nodes(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 node,
                 "controller",
                 3,
@@ -105,13 +105,13 @@ impl Deployment<'_> {
         }
         match brokers {
             Some(_) => self.add_pool(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 "broker",
                 brokers,
                 BROKER_ONLY_ROLES,
             ),
             None => self.add_nodes(
-                self.single_deployment_id(node),
+                self.standalone_deployment_id(node),
                 node,
                 "broker",
                 0,
@@ -122,7 +122,7 @@ impl Deployment<'_> {
         // If only one group of nodes sets a value, the other group uses Kafka's default.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
-        for name in DECIDED_BY_CONTROLLER {
+        for name in CONTROLLER_TOPIC_DEFAULT_KEYS {
             let is_stated = |group| node.get(group).is_some_and(|group| group.has_setting(name));
             let is_shared = node.entries().iter().any(|(key, value)| {
                 !["controller", "broker", "provisioning"].contains(&&**key)

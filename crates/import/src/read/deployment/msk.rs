@@ -37,7 +37,7 @@ impl Deployment<'_> {
             return;
         }
         self.add_pool(
-            self.single_deployment_id(node),
+            self.standalone_deployment_id(node),
             "",
             count,
             BROKER_ONLY_ROLES,

@@ -1,4 +1,4 @@
-//! The next steps in words. They are tailored to the input, and never suggest a value that is already set.
+//! Advice on what to do next. It is tailored to the input, and never suggests a value that is already set.
 
 use std::collections::BTreeSet;
 
@@ -19,9 +19,9 @@ pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// Lists the user's next steps for the causes and then for the reasons, without repeats. `for_reason` returns the step for
+/// Lists the advice for the causes and then for the reasons, without repeats. `for_reason` returns the advice for
 /// one reason.
-pub fn next_steps(
+pub fn collect_advice(
     text: &Text,
     report: &ImportReport,
     causes: &[CommonCause],
@@ -35,7 +35,7 @@ pub fn next_steps(
         if are_several_behind && is_behind(cause) {
             Some(say!(text, ImportNextCatchUpAll))
         } else {
-            step_for_cause(text, report, cause)
+            advice_for_cause(text, report, cause)
         }
     });
     let for_files = assessment.reasons.is_empty() && !report.has_partitions();
@@ -50,7 +50,7 @@ pub fn next_steps(
     steps
 }
 
-fn step_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
+fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
     Some(match cause {
         CommonCause::Down(broker, _) => say!(text, ImportNextStart, broker),
         CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
@@ -58,21 +58,21 @@ fn step_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Op
         CommonCause::SingleReplica(topics) | CommonCause::NoSpareReplica(topics) => {
             let findings = report.findings.iter();
             let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
-            return replication_step(text, report, weak);
+            return replication_advice(text, report, weak);
         }
         CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
         CommonCause::NoControlledShutdown => say!(text, ImportNextControlled),
-        CommonCause::UncleanElection | CommonCause::UncleanByDefault => disable_unclean_step(text),
+        CommonCause::UncleanElection | CommonCause::UncleanByDefault => advice_to_disable_unclean_election(text),
     })
 }
 
-/// The user's next step for a reason that no [`CommonCause`] explains. For an unknown setting, see [`how_to_find`].
-pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
+/// The advice for a reason that no [`CommonCause`] explains. For an unknown setting, see [`how_to_find`].
+pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
-        Reason::LosesRecord if has_unclean_election(report) => disable_unclean_step(text),
-        Reason::LosesRecord => return replication_step(text, report, report.findings.iter()),
-        Reason::Quorum(..) => quorum::next_step(text, &report.cluster.quorum),
+        Reason::LosesRecord if has_unclean_election(report) => advice_to_disable_unclean_election(text),
+        Reason::LosesRecord => return replication_advice(text, report, report.findings.iter()),
+        Reason::Quorum(..) => quorum::advice_for_quorum(text, &report.cluster.quorum),
         Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),
         Reason::Hazard(Problem::TooFewBrokers(_, n) | Problem::TooFewForInternal(_, _, n)) => {
             say!(text, ImportNextBrokers, n)
@@ -105,13 +105,13 @@ pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<
     })
 }
 
-fn disable_unclean_step(text: &Text) -> String {
+fn advice_to_disable_unclean_election(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
 /// Describes how to make these partitions durable: at least three replicas, and a min ISR that is above 1 but below the
 /// number of replicas.
-fn replication_step<'a>(
+fn replication_advice<'a>(
     text: &Text,
     report: &ImportReport,
     findings: impl Iterator<Item = &'a PartitionHealth>,
