@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::{Availability, Data};
 pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
-use highwater_summary::{HypotheticalSend, ServiceStop};
+use highwater_summary::{HypotheticalSend, ServiceOutage};
 
 use crate::arg::{Arg, broker_list, record_range};
 use crate::headline::{cause_clause, sentence};
@@ -25,7 +25,7 @@ pub struct PartText {
 
 impl PartText {
     /// The result with its note in brackets.
-    pub fn full_value(&self, text: &Text) -> String {
+    pub fn value_with_note(&self, text: &Text) -> String {
         match self.note.as_str() {
             "" => self.value.clone(),
             note => say!(text, AnswerWithNote, value = self.value, note),
@@ -34,7 +34,7 @@ impl PartText {
 
     /// The part on one line, such as "Writes: stopped for 10.1 s (1 send rejected)".
     pub fn line(&self, text: &Text) -> String {
-        let value = self.full_value(text);
+        let value = self.value_with_note(text);
         say!(text, AnswerLine, name = self.name, value)
     }
 }
@@ -127,8 +127,8 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
 }
 
 /// Describes the main cause of an outage as a clause, with the timeout that determined its length, if any.
-pub fn outage_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
-    stop.causes.first().map(|cause| cause_clause(text, cause))
+pub fn describe_outage_cause(text: &Text, outage: &ServiceOutage) -> Option<String> {
+    outage.causes.first().map(|cause| cause_clause(text, cause))
 }
 
 /// Formats the answer's Data, Copies, Writes and Reads, one per line, then a line with the cause if there is one.
@@ -236,7 +236,7 @@ fn has_failures_without_delay(answer: &Answer) -> bool {
 fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     let delay = answer
         .writes
-        .wait_longer_than_stop()
+        .wait_longer_than_outage()
         .map(|wait| match wait.duration() {
             Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
             None => say!(text, AnswerAcksPending),
@@ -254,7 +254,7 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
 fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     let delay = answer
         .reads
-        .wait_longer_than_stop()
+        .wait_longer_than_outage()
         .map(|wait| match wait.duration() {
             Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
             None => say!(text, AnswerStillHidden),
@@ -269,7 +269,7 @@ fn describe_availability(
     of: Availability,
     delay: Option<String>,
 ) -> ValueAndNotes {
-    let Some(stop) = of.stop else {
+    let Some(outage) = of.longest_outage else {
         let value = match delay {
             Some(delay) => delay,
             None if answer.cut_off => say!(text, AnswerNotStoppedYet),
@@ -277,14 +277,14 @@ fn describe_availability(
         };
         return (value, Vec::new());
     };
-    let other_stops = |n| (n > 0).then(|| say!(text, AnswerOtherStops, n));
-    let Some(time) = stop.duration() else {
-        let since = match stop.start.0 {
+    let other_outages = |n| (n > 0).then(|| say!(text, AnswerOtherStops, n));
+    let Some(time) = outage.duration() else {
+        let since = match outage.start.0 {
             0 => say!(text, AnswerSinceStart),
-            _ => say!(text, AnswerSince, at = duration(stop.start)),
+            _ => say!(text, AnswerSince, at = duration(outage.start)),
         };
         let until = of.endless.then(|| say!(text, AnswerUntilRepaired));
-        let notes = [Some(since), until, other_stops(of.count - 1)];
+        let notes = [Some(since), until, other_outages(of.count - 1)];
         return (
             say!(text, AnswerStillStopped),
             notes.into_iter().flatten().collect(),
@@ -293,7 +293,7 @@ fn describe_availability(
     let (value, others) = match (of.hypothetical, of.count) {
         (Some(send), n) => (
             describe_hypothetical_send(text, send, time),
-            other_stops(n.saturating_sub(1)),
+            other_outages(n.saturating_sub(1)),
         ),
         (None, ..2) => (say!(text, AnswerStopped, time = duration(time)), None),
         (None, 2) => (say!(text, AnswerStoppedTwice, time = duration(time)), None),
@@ -305,7 +305,7 @@ fn describe_availability(
     let mut words: Vec<String> = [Some(value), others, delay].into_iter().flatten().collect();
     // A delay that outlasts the run matters more than an outage that has ended, so it goes first.
     if of
-        .wait_longer_than_stop()
+        .wait_longer_than_outage()
         .is_some_and(|wait| wait.end.is_none())
     {
         words.rotate_right(1);

@@ -161,7 +161,7 @@ fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Slowdown::Endless => say!(text, CostEndless, traffic),
         Slowdown::Unfinished => say!(text, CostUnfinished, traffic),
         Slowdown::Late(time) => say!(text, CostLate, traffic, time = duration(time)),
-        Slowdown::Stop { before, after } => {
+        Slowdown::Outage { before, after } => {
             let time = match before.0 {
                 0 => duration(after),
                 _ => describe_duration_change(text, [before, after]),

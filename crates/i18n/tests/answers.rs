@@ -84,7 +84,7 @@ fn durations_are_those_of_the_application() {
 }
 
 #[test]
-fn a_stop_is_endless_hypothetical_or_repeated_where_that_is_so() {
+fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
     const NO_QUORUM: &str = "set client=java voters=1,2,3 / then produce";
     for fault in [
         "kill 2,3",
@@ -295,8 +295,8 @@ fn random_runs() -> impl Iterator<Item = (u64, Run)> {
     (0..300).map(|seed| (seed, sim::run(&random::scenario(seed))))
 }
 
-fn is_inside(stop: Option<Period>, at: Millis) -> bool {
-    stop.is_some_and(|stop| stop.start < at && stop.end.is_none_or(|end| at < end))
+fn is_inside(outage: Option<Period>, at: Millis) -> bool {
+    outage.is_some_and(|outage| outage.start < at && outage.end.is_none_or(|end| at < end))
 }
 
 /// Counts the logs that hold each acknowledged record, in the state just after the leader sent its response.
@@ -322,7 +322,7 @@ fn fewest_copies(run: &Run) -> Option<usize> {
 
 #[test]
 fn random_answers_agree_with_their_runs() {
-    let (languages, mut stops, mut acks) = (every_language(), 0, 0);
+    let (languages, mut outages, mut acks) = (every_language(), 0, 0);
     for (seed, run) in random_runs() {
         let (answer, verdict) = (Answer::of(&run), sim::verdict(&run));
         let calls = &run.last().cluster().producer.calls;
@@ -330,14 +330,14 @@ fn random_answers_agree_with_their_runs() {
             let is_exempt = answer.only_acks_all && calls[record.send.0 as usize].acks != Acks::All;
             let ack = record.acknowledged.filter(|_| !is_exempt);
             assert!(
-                !ack.is_some_and(|ack| is_inside(answer.writes.stop, ack.at)),
+                !ack.is_some_and(|ack| is_inside(answer.writes.longest_outage, ack.at)),
                 "seed {seed}"
             );
         }
         for event in &run.events {
             let is_read = matches!(event.kind, EventKind::Consumed { .. });
             assert!(
-                !(is_read && is_inside(answer.reads.stop, event.at)),
+                !(is_read && is_inside(answer.reads.longest_outage, event.at)),
                 "seed {seed}"
             );
         }
@@ -352,11 +352,11 @@ fn random_answers_agree_with_their_runs() {
                 "seed {seed}"
             );
         }
-        stops += usize::from(answer.writes.stop.is_some() && answer.reads.stop.is_some());
+        outages += usize::from(answer.writes.longest_outage.is_some() && answer.reads.longest_outage.is_some());
         acks += usize::from(answer.copies.is_some());
     }
     assert!(
-        stops > 30 && acks > 30,
-        "only {stops} runs with stops and {acks} with acks"
+        outages > 30 && acks > 30,
+        "only {outages} runs with stops and {acks} with acks"
     );
 }

@@ -91,7 +91,7 @@ fn settings_are_combined_only_if_none_helps_alone() {
 }
 
 #[test]
-fn an_endless_stop_is_traded_for_a_risk() {
+fn an_endless_outage_is_traded_for_a_risk() {
     assert_lines(&[
         (
             "then stop 2 / then stop 3 / then produce",

@@ -116,7 +116,7 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
 }
 
 #[test]
-fn a_stall_that_ends_below_min_isr_is_one_stop() {
+fn a_stall_that_ends_below_min_isr_is_one_outage() {
     let script =
         read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
     assert_verdict(&script, "stopped for 14.1 s … replica.lag.time.max.ms");
@@ -349,7 +349,7 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
         );
         assert_eq!(states_loss, lost, "seed {seed}");
         if impact.downtime().is_none() {
-            assert!(answer.writes.is_still_stopped(), "seed {seed}");
+            assert!(answer.writes.has_ongoing_outage(), "seed {seed}");
         }
         if matches!(answer.full.title[0], Finding::Survived(_)) {
             assert!(

@@ -32,7 +32,7 @@ use service::ServiceDelays;
 use crate::cause::Cause;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
-use crate::stops::ServiceStop;
+use crate::outages::ServiceOutage;
 use crate::{NOTICEABLE, Summary};
 
 /// Whether an attempt to write failed without appending anything.
@@ -64,7 +64,7 @@ pub struct Answer {
     pub all_rejected: bool,
     /// The broker's error for the last failed send, if writes stay stopped because the ISR is below min ISR.
     pub rejection: Option<KafkaError>,
-    /// The main blocker of the longest outage of writes. See [`ServiceStop::blocker`].
+    /// The main blocker of the longest outage of writes. See [`ServiceOutage::blocker`].
     pub writes_blocked_by: Option<Blocker>,
     /// Whether the longest outage of writes blocked only `acks=all` sends. True if another send was acknowledged during it.
     pub only_acks_all: bool,
@@ -92,21 +92,21 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The error with which the broker last rejected a send during the final partition outage. Returns `None` unless `stop` is
+/// The error with which the broker last rejected a send during the final partition outage. Returns `None` unless `outage` is
 /// permanent and is caused by an ISR below `min.insync.replicas`.
-fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
-    let is_below_min_isr = stop.causes.iter().any(|found| {
+fn last_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError> {
+    let is_below_min_isr = outage.causes.iter().any(|found| {
         matches!(
             found.cause,
             Cause::SmallIsr { .. } | Cause::ImpossibleMinIsr { .. }
         )
     });
-    let outage = facts
+    let partition_outage = facts
         .impact
         .outages
         .last()
-        .filter(|_| stop.endless && is_below_min_isr)?;
-    let since = Some(outage.wait.start);
+        .filter(|_| outage.endless && is_below_min_isr)?;
+    let since = Some(partition_outage.wait.start);
     let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= since;
     let mut recent = facts.impact.writes.iter().rev().filter(is_recent);
     recent.find_map(|write| match write.delivery {
@@ -119,7 +119,7 @@ fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
     let terms = facts.index.spans(|status| Some(status.partition.leader));
-    let has_moved = terms.len() > 1 || facts.index.after(0).partition.leader != Some(leader);
+    let has_moved = terms.len() > 1 || facts.index.after_events(0).partition.leader != Some(leader);
     has_moved.then_some(leader)
 }
 
@@ -141,10 +141,10 @@ impl Answer {
             |problem| problem.data.clone(),
         );
         let services = [ServiceDelays::writes(facts), ServiceDelays::reads(facts)];
-        let write_stop = services[0].longest_stop();
-        let is_during_stop = |at: Millis| {
-            write_stop
-                .is_some_and(|stop| stop.period.start < at && at < stop.period.end_or_forever())
+        let write_outage = services[0].longest_outage();
+        let is_during_outage = |at: Millis| {
+            write_outage
+                .is_some_and(|outage| outage.period.start < at && at < outage.period.end_or_forever())
         };
         let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
         let failed = (facts.impact.writes.iter())
@@ -157,13 +157,13 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: services[0].availability,
             reads: services[1].availability,
-            rejection: write_stop.and_then(|stop| last_rejection(facts, stop)),
-            writes_blocked_by: write_stop.and_then(|stop| stop.blocker.clone()),
+            rejection: write_outage.and_then(|outage| last_rejection(facts, outage)),
+            writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             all_rejected: (failed.clone()).all(|write| matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))),
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),
-            only_acks_all: acks.any(|ack| is_during_stop(ack.at)),
+            only_acks_all: acks.any(|ack| is_during_outage(ack.at)),
             cut_off: facts.run.cut_off,
             awaits_transaction_timeout: (facts.impact.open_transaction)
                 .is_some_and(|open| open.expires.is_some()),

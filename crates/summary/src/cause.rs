@@ -1,4 +1,4 @@
-//! The causes of a service stop or of a record's wait, with the timeouts that decided their length.
+//! The causes of a service outage or of a record's wait, with the timeouts that decided their length.
 
 mod clients;
 mod followers;
@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use clients::{explain_consumer_fetch_wait, explain_stopped_reads};
+pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::{Facts, NOTICEABLE};
@@ -140,7 +140,7 @@ pub enum FollowerFault {
     Unreachable,
 }
 
-/// One cause of a service stop or of a record's wait, with its timeout and its share of the time.
+/// One cause of a service outage or of a record's wait, with its timeout and its share of the time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
     pub cause: Cause,
@@ -226,7 +226,7 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
         }
         Blocker::Unreachable(broker) => Cause::Unreachable(*broker).into(),
         &Blocker::Connecting(broker) => {
-            Cause::Connecting(broker).limited_by(Limit::CONNECTION_SETUP)
+            Cause::Connecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT)
         }
         Blocker::Network => Cause::Network.into(),
         Blocker::ProducerQueue => clients::explain_producer_queue(facts, interval),

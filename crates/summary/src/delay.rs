@@ -8,7 +8,7 @@ use crate::cause::{
 };
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period};
-use crate::stops::ServiceStop;
+use crate::outages::ServiceOutage;
 
 /// One record's wait for its ack, or for the consumer to receive it.
 #[derive(Clone, Copy)]
@@ -64,19 +64,19 @@ pub fn longest<'a>(
     waits.rev().max_by_key(|wait| wait.period.length())
 }
 
-/// The longest wait that outages do not explain, if it lasts at least `SHORTEST_STALL`. `stops` has one list of outages per
+/// The longest wait that outages do not explain, if it lasts at least `SHORTEST_STALL`. `outages` has one list of outages per
 /// service. A list explains a wait if it covers more than half of it.
-pub fn longest_outside_stops<'a>(
+pub fn longest_wait_outside_outages<'a>(
     waits: &[RecordWait<'a>],
-    stops: &[&[ServiceStop]],
+    outages: &[&[ServiceOutage]],
 ) -> Option<RecordWait<'a>> {
     let is_unexplained = |wait: &RecordWait<'_>| {
         let length = wait.period.length();
-        let covers = |stops: &&[ServiceStop]| {
-            let overlaps = stops.iter().map(|stop| stop.period.overlap(wait.period));
+        let covers = |outages: &&[ServiceOutage]| {
+            let overlaps = outages.iter().map(|outage| outage.period.overlap(wait.period));
             overlaps.fold(Millis(0), Millis::plus).0 > length.0 / 2
         };
-        length >= SHORTEST_STALL && !stops.iter().any(covers)
+        length >= SHORTEST_STALL && !outages.iter().any(covers)
     };
     longest(waits.iter().copied().filter(is_unexplained))
 }
@@ -124,12 +124,12 @@ impl RecordWait<'_> {
 
 /// Explains the time between a record becoming readable and the consumer receiving it.
 fn explain_delivery_delay(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let mut stops = facts.index.stops.reads.iter();
-    let stop = stops.find(|stop| {
-        (stop.period.start..stop.period.end_or_forever()).contains(&interval.middle())
+    let mut outages = facts.index.service_outages.reads.iter();
+    let outage = outages.find(|outage| {
+        (outage.period.start..outage.period.end_or_forever()).contains(&interval.middle())
     });
-    match stop {
-        Some(stop) => stop.causes.first().cloned(),
+    match outage {
+        Some(outage) => outage.causes.first().cloned(),
         None => explain_consumer_fetch_wait(facts, interval),
     }
 }

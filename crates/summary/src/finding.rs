@@ -11,7 +11,7 @@ use crate::answer::{Data, Part};
 use crate::cause::WaitCause;
 use crate::interval::Period;
 use crate::limit::Limit;
-use crate::stops::HypotheticalSend;
+use crate::outages::HypotheticalSend;
 
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
@@ -102,7 +102,7 @@ pub enum Finding {
     StaleLatestOffset,
 
     /// Writes or reads (`part`) were unavailable during `period`. `is_longest` is true for their longest outage.
-    Stopped {
+    Outage {
         part: Part,
         period: Period,
         hypothetical: Option<HypotheticalSend>,
@@ -118,7 +118,7 @@ pub enum Finding {
     Because(WaitCause),
     /// The cause of an outage that outlasts the run. Unlike `Because`, it follows no finding about the outage, so its
     /// `Part` says whether writes or reads are stopped.
-    StillStoppedBecause(Part, WaitCause),
+    OngoingOutageCause(Part, WaitCause),
     /// The remaining time of an outage or record wait, which the preceding causes do not account for.
     OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.
@@ -193,7 +193,7 @@ impl Finding {
     /// The cause of an outage or record wait that this finding states, if it states one.
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
-            Finding::Because(cause) | Finding::StillStoppedBecause(_, cause) => Some(cause),
+            Finding::Because(cause) | Finding::OngoingOutageCause(_, cause) => Some(cause),
             _ => None,
         }
     }

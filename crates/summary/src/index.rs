@@ -17,13 +17,13 @@ use crate::cause::HangingTransaction;
 use crate::facts::Facts;
 use crate::interval::Period;
 use crate::losses::{UnnamedLoss, unnamed_losses};
-use crate::stops::Stops;
+use crate::outages::ServiceOutages;
 
 /// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunIndex {
     /// The periods in which the producer could get no ack, or the consumer no committed record.
-    pub stops: Stops,
+    pub service_outages: ServiceOutages,
     /// The losses of transaction markers and of records that predate the script. Each has the event in which it happened.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     pub(crate) hanging_transaction: Option<HangingTransaction>,
@@ -67,7 +67,7 @@ impl RunIndex {
             verdict,
             impact,
         };
-        (index.stops, index.unnamed_losses) = (Stops::new(facts), unnamed_losses(facts));
+        (index.service_outages, index.unnamed_losses) = (ServiceOutages::new(facts), unnamed_losses(facts));
         index
     }
 
@@ -104,7 +104,7 @@ impl RunIndex {
             }
         }
         RunIndex {
-            stops: Stops::default(),
+            service_outages: ServiceOutages::default(),
             unnamed_losses: Vec::new(),
             hanging_transaction: None,
             controller_outages: Vec::new(),
@@ -115,7 +115,7 @@ impl RunIndex {
     }
 
     /// The status after the first `events` events.
-    pub fn after(&self, events: u32) -> &ClusterStatus {
+    pub fn after_events(&self, events: u32) -> &ClusterStatus {
         let count = self.changes.partition_point(|c| c.events <= events);
         &self.changes[count - 1].status
     }
@@ -127,7 +127,7 @@ impl RunIndex {
     }
 
     pub fn last(&self) -> &ClusterStatus {
-        self.after(u32::MAX)
+        self.after_events(u32::MAX)
     }
 
     /// The coordinator's state of a transaction at time `at`. The leader's log may not have the transaction's marker.

@@ -1,4 +1,4 @@
-//! Summarizes a run. The [`RunIndex`] has its faults, roles, ISR and service stops (periods without writes or reads).
+//! Summarizes a run. The [`RunIndex`] has its faults, roles, ISR and service outages (periods without writes or reads).
 //! The [`Answer`] has the outcome for the application, in four [`Part`]s: data, copies, writes and reads.
 //!
 //! The facts come from `highwater-core`, and `highwater-i18n` puts the findings into words.
@@ -15,7 +15,7 @@ pub mod losses;
 pub mod prevention;
 mod prominence;
 pub mod scenes;
-mod stops;
+mod outages;
 pub mod trial;
 
 use highwater_core::sim::{Impact, Run, Verdict};
@@ -28,7 +28,7 @@ pub use finding::{Finding, LONG_WAIT, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 pub use limit::Limit;
 pub use prominence::Prominence;
-pub use stops::{HypotheticalSend, Service, ServiceStop, Stops};
+pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
 
 /// A run's index, and the answer that is derived from it.
 #[derive(Clone, Debug, PartialEq, Eq)]

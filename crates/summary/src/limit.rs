@@ -24,12 +24,12 @@ pub struct Limit {
 }
 
 impl Limit {
-    pub(crate) const METADATA_AGE: Limit = Limit::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
-    pub(crate) const CONNECTION_SETUP: Limit = Limit::fixed(
+    pub(crate) const METADATA_MAX_AGE: Limit = Limit::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
+    pub(crate) const CONNECTION_SETUP_TIMEOUT: Limit = Limit::fixed(
         "socket.connection.setup.timeout.ms",
         CONNECTION_SETUP_TIMEOUT,
     );
-    pub(crate) const QUORUM_FETCH: Limit =
+    pub(crate) const QUORUM_FETCH_TIMEOUT: Limit =
         Limit::fixed("controller.quorum.fetch.timeout.ms", QUORUM_FETCH_TIMEOUT);
 
     pub(crate) const fn new(setting: &'static str, value: Millis) -> Limit {
@@ -54,7 +54,7 @@ impl Limit {
         interval.length().0 / 2 <= self.value.0
     }
 
-    pub(crate) fn session(settings: &Settings) -> Limit {
+    pub(crate) fn session_timeout(settings: &Settings) -> Limit {
         let (setting, checked_every) = match settings.rules.controller {
             ControllerKind::ZooKeeper => ("zookeeper.session.timeout.ms", None),
             _ => (
@@ -69,14 +69,14 @@ impl Limit {
         }
     }
 
-    pub(crate) fn replica_lag(settings: &Settings) -> Limit {
+    pub(crate) fn replica_lag_time(settings: &Settings) -> Limit {
         Limit {
             checked_every: Some(settings.lag_check_period()),
             ..Limit::new("replica.lag.time.max.ms", settings.replica_lag_time_max)
         }
     }
 
-    pub(crate) fn transaction(settings: &Settings) -> Limit {
+    pub(crate) fn transaction_timeout(settings: &Settings) -> Limit {
         Limit {
             checked_every: Some(settings.transaction_cleanup_interval),
             ..Limit::new("transaction.timeout.ms", settings.transaction_timeout)

@@ -87,17 +87,17 @@ impl RelativeOutcome {
         }
     }
 
-    /// Compares the longest delays of writes or reads and, if those are the same, the longest service stops. If neither
-    /// stop ends, the one that starts earlier is the worse.
+    /// Compares the longest delays of writes or reads and, if those are the same, the longest service outages. If neither
+    /// outage ends, the one that starts earlier is the worse.
     pub fn of_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
-            (before.stop, after.stop)
+            (before.longest_outage, after.longest_outage)
         {
             return RelativeOutcome::of_durations(new.start, old.start);
         }
-        let stop = |of: Availability| of.stop.map_or(Millis(0), Period::length);
+        let outage = |of: Availability| of.longest_outage.map_or(Millis(0), Period::length);
         RelativeOutcome::of_durations(before.delay(), after.delay())
-            .then(RelativeOutcome::of_durations(stop(before), stop(after)))
+            .then(RelativeOutcome::of_durations(outage(before), outage(after)))
     }
 
     /// Returns `next` if this comparison found no difference, like [`Ordering::then`].

@@ -40,7 +40,7 @@ impl Narrator<'_> {
         say!(text, ChangeAssignment, replicas, leader, isr = after.isr)
     }
 
-    pub(super) fn why_incident(&self, rule: Rule) -> Option<String> {
+    pub(super) fn explain_incident_rule(&self, rule: Rule) -> Option<String> {
         let text = self.text;
         Some(match rule {
             Rule::Retention => say!(text, WhyRetention),

@@ -18,13 +18,13 @@ impl Narrator<'_> {
     pub(super) fn why(&self, event: &Event) -> Option<String> {
         match event.kind {
             EventKind::ProduceAnswered { retry: true, .. } => {
-                return Some(self.why_retry(&event.cause));
+                return Some(self.explain_retry(&event.cause));
             }
             EventKind::ProduceAnswered {
                 send,
                 outcome: Outcome::Ok(_) | Outcome::Refused(_),
                 ..
-            } if !is_decided_by_client(event) => return self.why_broker_responded(event, send),
+            } if !is_decided_by_client(event) => return self.explain_produce_response(event, send),
             EventKind::PartitionChanged {
                 ref before,
                 ref after,
@@ -64,23 +64,23 @@ impl Narrator<'_> {
                 say!(self.text, WhyElrUnproven)
             }
             Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
-            Rule::LeaderHw => self.why_leader_hw(event),
-            Rule::UnstableOffset => self.why_lso(&event.cause),
+            Rule::LeaderHw => self.explain_leader_hw_advance(event),
+            Rule::UnstableOffset => self.explain_lso(&event.cause),
             Rule::FetchRead if !is_requested_by_broker(&event.kind) => return None,
             rule => self
-                .why_zookeeper(rule)
-                .or_else(|| self.why_producer(rule, &event.cause))
-                .or_else(|| self.why_incident(rule))
-                .or_else(|| self.why_leader(rule, event))
-                .or_else(|| self.why_follower(rule, &event.cause))
-                .or_else(|| self.why_controller(rule, &event.cause))
-                .or_else(|| self.why_client(rule))?,
+                .explain_zookeeper_rule(rule)
+                .or_else(|| self.explain_producer_rule(rule, &event.cause))
+                .or_else(|| self.explain_incident_rule(rule))
+                .or_else(|| self.explain_leader_rule(rule, event))
+                .or_else(|| self.explain_follower_rule(rule, &event.cause))
+                .or_else(|| self.explain_controller_rule(rule, &event.cause))
+                .or_else(|| self.explain_client_rule(rule))?,
         })
     }
 
     /// Explains a produce response through the event in which the broker completed or rejected the request. If the error was
     /// not-leader and no retries were left, it blames the producer's cached metadata instead.
-    fn why_broker_responded(&self, event: &Event, of: SendId) -> Option<String> {
+    fn explain_produce_response(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
             matches!(event.kind, EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
@@ -102,7 +102,7 @@ impl Narrator<'_> {
         self.why(decided)
     }
 
-    fn why_retry(&self, cause: &Cause) -> String {
+    fn explain_retry(&self, cause: &Cause) -> String {
         match millis_input(cause, Quantity::Backoff) {
             _ if cause.rule == Rule::ProducerEpochBump => say!(self.text, WhyProducerEpochBump),
             _ if cause.rule == Rule::ProducerNewLeader => say!(self.text, WhyProducerNewLeader),
@@ -114,7 +114,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn why_producer(&self, rule: Rule, cause: &Cause) -> Option<String> {
+    fn explain_producer_rule(&self, rule: Rule, cause: &Cause) -> Option<String> {
         let text = self.text;
         Some(match rule {
             Rule::Script => say!(text, WhyScript),
@@ -145,7 +145,7 @@ impl Narrator<'_> {
     }
 
     /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
-    fn why_leader_hw(&self, event: &Event) -> String {
+    fn explain_leader_hw_advance(&self, event: &Event) -> String {
         let (text, cause) = (self.text, &event.cause);
         let isr = find_input(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
             .or_else(|| find_input(cause, |q| matches!(q, Quantity::CommittedIsr(_))));
@@ -167,18 +167,18 @@ impl Narrator<'_> {
         }
     }
 
-    fn why_lso(&self, cause: &Cause) -> String {
+    fn explain_lso(&self, cause: &Cause) -> String {
         match cause.value(Quantity::FirstUnstable) {
             Some(Value::Offset(None)) => say!(self.text, WhyLsoFollowsHw),
             _ => say!(self.text, WhyUnstable),
         }
     }
 
-    fn why_leader(&self, rule: Rule, event: &Event) -> Option<String> {
+    fn explain_leader_rule(&self, rule: Rule, event: &Event) -> Option<String> {
         let (text, cause) = (self.text, &event.cause);
         Some(match rule {
             Rule::LeaderAppend => say!(text, WhyLeaderAppend),
-            Rule::MinIsrGate => self.why_min_isr_gate(cause),
+            Rule::MinIsrGate => self.explain_min_isr_gate(cause),
             Rule::ValidAcks => say!(text, WhyValidAcks),
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),
@@ -224,7 +224,7 @@ impl Narrator<'_> {
             Rule::FollowerState => say!(text, WhyFollowerState),
             Rule::PreviousFetch => say!(text, WhyPreviousFetch),
             Rule::FetchBrokerEpoch => say!(text, WhyFetchBrokerEpoch),
-            Rule::IsrShrink => self.why_isr_shrink(cause),
+            Rule::IsrShrink => self.explain_isr_shrink(cause),
             Rule::IsrExpand => {
                 let leo = find_input(cause, |q| matches!(q, Quantity::FollowerLeo { .. }))
                     .and_then(offset_of);
@@ -242,7 +242,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn why_isr_shrink(&self, cause: &Cause) -> String {
+    fn explain_isr_shrink(&self, cause: &Cause) -> String {
         let settings = self.settings();
         let max =
             millis_input(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
@@ -261,7 +261,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn why_min_isr_gate(&self, cause: &Cause) -> String {
+    fn explain_min_isr_gate(&self, cause: &Cause) -> String {
         let text = self.text;
         let isr = count_input(cause, Quantity::IsrSize).or_else(|| {
             match find_input(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
@@ -275,7 +275,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn why_follower(&self, rule: Rule, cause: &Cause) -> Option<String> {
+    fn explain_follower_rule(&self, rule: Rule, cause: &Cause) -> Option<String> {
         let text = self.text;
         Some(match rule {
             Rule::MakeLeader => say!(text, WhyMakeLeader),
@@ -307,7 +307,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn why_controller(&self, rule: Rule, cause: &Cause) -> Option<String> {
+    fn explain_controller_rule(&self, rule: Rule, cause: &Cause) -> Option<String> {
         let text = self.text;
         Some(match rule {
             Rule::Registration => say!(text, WhyRegistration),
@@ -340,7 +340,7 @@ impl Narrator<'_> {
         })
     }
 
-    fn why_client(&self, rule: Rule) -> Option<String> {
+    fn explain_client_rule(&self, rule: Rule) -> Option<String> {
         let text = self.text;
         Some(match rule {
             Rule::ConsumerRead | Rule::ConsumerLso if !self.settings().rules.transactions => {

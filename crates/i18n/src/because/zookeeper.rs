@@ -42,7 +42,7 @@ impl Narrator<'_> {
     }
 
     /// Explains a replication rule for a ZooKeeper cluster. Returns `None` if the KRaft explanation applies.
-    pub(super) fn why_zookeeper(&self, rule: Rule) -> Option<String> {
+    pub(super) fn explain_zookeeper_rule(&self, rule: Rule) -> Option<String> {
         let (text, settings) = (self.text, self.settings());
         Some(match rule {
             _ if !self.uses_zookeeper() => return None,

@@ -109,7 +109,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),
         Finding::StaleLatestOffset => say!(text, WhyStaleLatest),
 
-        &Finding::Stopped {
+        &Finding::Outage {
             part,
             period,
             hypothetical,
@@ -157,10 +157,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 None => say!(text, CauseWhole, cause),
             }
         }
-        Finding::StillStoppedBecause(Part::Writes, found) => {
+        Finding::OngoingOutageCause(Part::Writes, found) => {
             say!(text, CauseOfWrites, cause = cause_clause(text, found))
         }
-        Finding::StillStoppedBecause(_, found) => {
+        Finding::OngoingOutageCause(_, found) => {
             say!(text, CauseOfReads, cause = cause_clause(text, found))
         }
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),

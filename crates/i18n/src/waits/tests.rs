@@ -19,7 +19,7 @@ fn in_language(text: &Text, script: &str, record: usize, at: u64) -> Vec<String>
         at: Millis(at),
         position: u32::MAX,
     };
-    why_not(text, &run, &verdict.records[record - 1], instant)
+    explain_record_wait(text, &run, &verdict.records[record - 1], instant)
 }
 
 const LATE: &str =

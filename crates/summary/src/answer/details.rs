@@ -8,13 +8,13 @@ use super::record_problem::RecordProblem;
 use super::service::ServiceDelays;
 use super::{Data, Part, notes};
 use crate::cause::Cause;
-use crate::delay::longest_outside_stops;
+use crate::delay::longest_wait_outside_outages;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT};
-use crate::stops::ServiceStop;
+use crate::outages::ServiceOutage;
 
 /// The full verdict lists at most this many outages of writes, and as many of reads. It keeps the longest.
-const MAX_LISTED_STOPS: usize = 8;
+const MAX_LISTED_OUTAGES: usize = 8;
 
 /// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,8 +38,8 @@ impl FullVerdict {
         };
         let mut problems: Vec<Vec<Finding>> = record_problems.iter().map(of_problem).collect();
         problems.extend(notes::falling_latest_offset_findings(facts));
-        problems.extend(service_stop_findings(writes, &[]));
-        problems.extend(service_stop_findings(reads, writes.stops));
+        problems.extend(service_outage_findings(writes, &[]));
+        problems.extend(service_outage_findings(reads, writes.outages));
         problems.extend(failed_send_findings(facts));
         problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));
@@ -90,28 +90,28 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
 
 /// Reports the longest outage, then the others of a second or more. `reported` holds outages that are already reported.
 /// An outage is omitted if it overlaps some of those and adds no new cause.
-fn service_stop_findings(
+fn service_outage_findings(
     service: &ServiceDelays<'_>,
-    reported: &[ServiceStop],
+    reported: &[ServiceOutage],
 ) -> Vec<Vec<Finding>> {
-    let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
-    stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
-    let is_reported = |stop: &ServiceStop| {
-        let overlapping = (reported.iter()).filter(|other| other.period.overlap(stop.period).0 > 0);
+    let mut outages: Vec<&ServiceOutage> = service.outages.iter().collect();
+    outages.sort_by_key(|outage| std::cmp::Reverse(outage.length()));
+    let is_reported = |outage: &ServiceOutage| {
+        let overlapping = (reported.iter()).filter(|other| other.period.overlap(outage.period).0 > 0);
         let causes = overlapping.flat_map(|other| &other.causes);
-        (stop.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
+        (outage.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
     };
-    let listed = stops.into_iter().take(MAX_LISTED_STOPS).enumerate();
+    let listed = outages.into_iter().take(MAX_LISTED_OUTAGES).enumerate();
     listed
-        .filter(|(rank, stop)| (*rank == 0 || stop.length() >= LONG_WAIT) && !is_reported(stop))
-        .map(|(rank, stop)| {
-            let statement = Finding::Stopped {
+        .filter(|(rank, outage)| (*rank == 0 || outage.length() >= LONG_WAIT) && !is_reported(outage))
+        .map(|(rank, outage)| {
+            let statement = Finding::Outage {
                 part: service.part,
-                period: stop.period,
-                hypothetical: stop.hypothetical,
+                period: outage.period,
+                hypothetical: outage.hypothetical,
                 is_longest: rank == 0,
             };
-            [vec![statement], cause_findings(&stop.causes, stop.period)].concat()
+            [vec![statement], cause_findings(&outage.causes, outage.period)].concat()
         })
         .collect()
 }
@@ -123,9 +123,9 @@ fn wait_findings(
     writes: &ServiceDelays<'_>,
     reads: &ServiceDelays<'_>,
 ) -> Vec<Vec<Finding>> {
-    let ack = longest_outside_stops(&writes.waits, &[writes.stops]);
+    let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
     // With acks=all one stall delays both the producer and the consumer, and is reported once.
-    let read = longest_outside_stops(&reads.waits, &[writes.stops, reads.stops]).filter(|read| {
+    let read = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages]).filter(|read| {
         ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
     });
     let waits = [
@@ -146,10 +146,10 @@ fn wait_findings(
 /// Reports a controller that is down at the end of the run, unless that is already a cause of the last outage of writes.
 fn controller_down_finding(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
     let mut causes = writes
-        .stops
+        .outages
         .last()
         .into_iter()
-        .flat_map(|stop| &stop.causes);
+        .flat_map(|outage| &outage.causes);
     let is_reported = causes.any(|found| matches!(found.cause, Cause::NoController { .. }));
     (facts.index.last().controller_down && !is_reported).then_some(Finding::ControllerDown)
 }

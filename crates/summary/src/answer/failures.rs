@@ -83,12 +83,12 @@ fn explain_failure(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
     );
-    let mut stops = facts.index.stops.writes.iter();
-    let overlaps_stop = stops.any(|stop| stop.period.overlap(wait.into()) > Millis(0));
+    let mut outages = facts.index.service_outages.writes.iter();
+    let overlaps_outage = outages.any(|outage| outage.period.overlap(wait.into()) > Millis(0));
     let hold = wait.main_hold().filter(|hold| {
         hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. })
     });
-    if let Some(hold) = hold.filter(|_| !is_connection_broken && !overlaps_stop) {
+    if let Some(hold) = hold.filter(|_| !is_connection_broken && !overlaps_outage) {
         findings.extend(explain(facts, &hold.into()).map(Finding::Because));
     }
     Some(findings)

@@ -23,8 +23,8 @@ impl From<&Answer> for AnswerJson {
         AnswerJson {
             lost: answer.data.lost_records().to_vec(),
             fewest_copies: answer.copies.map(|copies| copies.fewest),
-            writes_stopped_ms: ms(answer.writes.stop),
-            reads_stopped_ms: ms(answer.reads.stop),
+            writes_stopped_ms: ms(answer.writes.longest_outage),
+            reads_stopped_ms: ms(answer.reads.longest_outage),
             reads_late_ms: ms(answer.reads.longest_wait),
         }
     }

@@ -78,7 +78,7 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut findings = vec![Finding::LeaderLostContact {
         broker,
         at,
-        limit: Limit::session(facts.settings()),
+        limit: Limit::session_timeout(facts.settings()),
     }];
     findings.extend((!cut_off.is_empty()).then_some(Finding::CutOffFromFollowers(cut_off)));
     Some(findings)

@@ -33,14 +33,14 @@ pub(super) fn choose_reasons(
             |found: &Finding| !reasons.iter().any(|r| r.wait_cause() == found.wait_cause());
         let lasting = services
             .iter()
-            .filter_map(explain_lasting_stop)
+            .filter_map(explain_ongoing_outage)
             .find(is_new);
         reasons.extend(lasting);
         return reasons;
     }
     // An election from outside the ISR is worth naming: without it, writes would have stopped for longer.
     reasons.extend(lossless_election_finding(facts));
-    match services.iter().find_map(explain_lasting_stop) {
+    match services.iter().find_map(explain_ongoing_outage) {
         Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
         _ => reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len())),
     }
@@ -50,12 +50,12 @@ pub(super) fn choose_reasons(
     reasons
 }
 
-fn explain_lasting_stop(service: &ServiceDelays<'_>) -> Option<Finding> {
-    let stop = service
-        .longest_stop()
-        .filter(|stop| stop.period.end.is_none())?;
-    let cause = stop.causes.first()?.clone();
-    Some(Finding::StillStoppedBecause(service.part, cause))
+fn explain_ongoing_outage(service: &ServiceDelays<'_>) -> Option<Finding> {
+    let outage = service
+        .longest_outage()
+        .filter(|outage| outage.period.end.is_none())?;
+    let cause = outage.causes.first()?.clone();
+    Some(Finding::OngoingOutageCause(service.part, cause))
 }
 
 /// Explains the longest outage or record wait of either writes or reads, with at most `max_causes` causes.

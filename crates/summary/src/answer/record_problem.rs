@@ -127,7 +127,7 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     Some(RecordProblem::new(Data::Skipped(records), [cause]))
 }
 
-/// Finds the records whose outcome the producer cannot know. No cause is given, because the service stop or the error
+/// Finds the records whose outcome the producer cannot know. No cause is given, because the service outage or the error
 /// that affected them is reported separately.
 fn find_unknown_outcomes(facts: Facts<'_>) -> Option<RecordProblem> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);

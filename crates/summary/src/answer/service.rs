@@ -9,14 +9,14 @@ use crate::facts::{Facts, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::interval::Period;
 use crate::limit::Limit;
-use crate::stops::{self, HypotheticalSend, ServiceStop};
+use crate::outages::{self, HypotheticalSend, ServiceOutage};
 use crate::trial::RelativeOutcome;
 
 /// The interruptions and delays of either writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Availability {
-    /// The longest service stop: a continuous period in which the client could get no ack, or no committed record.
-    pub stop: Option<Period>,
+    /// The longest service outage: a continuous period in which the client could get no ack, or no committed record.
+    pub longest_outage: Option<Period>,
     /// Whether the longest outage outlasts the run, and no timer will end it.
     pub endless: bool,
     /// What would have happened to a send during the longest outage. `None` for reads, or if a real send was in progress.
@@ -26,38 +26,38 @@ pub struct Availability {
     /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
     pub longest_wait: Option<Period>,
     /// The timeout that decided how long the longest outage lasted. If there was no outage, it is the timeout behind
-    /// [`Availability::wait_longer_than_stop`].
+    /// [`Availability::wait_longer_than_outage`].
     pub limit: Option<Limit>,
 }
 
 impl Availability {
     /// Whether the longest outage outlasts the run, even if a timer would end it later.
-    pub fn is_still_stopped(self) -> bool {
-        self.stop.is_some_and(|stop| stop.end.is_none())
+    pub fn has_ongoing_outage(self) -> bool {
+        self.longest_outage.is_some_and(|outage| outage.end.is_none())
     }
 
     /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest outage.
-    pub fn wait_longer_than_stop(self) -> Option<Period> {
-        let stop = self.stop.map_or(Millis(0), Period::length);
+    pub fn wait_longer_than_outage(self) -> Option<Period> {
+        let outage = self.longest_outage.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
             wait.length() >= SHORTEST_STALL
-                && RelativeOutcome::of_durations(stop, wait.length()) == RelativeOutcome::Worse
+                && RelativeOutcome::of_durations(outage, wait.length()) == RelativeOutcome::Worse
         })
     }
 
-    /// The worst delay: the length of [`Availability::wait_longer_than_stop`], or else of the longest outage. It is zero if
+    /// The worst delay: the length of [`Availability::wait_longer_than_outage`], or else of the longest outage. It is zero if
     /// there is neither, and `u64::MAX` ms if it outlasts the run.
     pub fn delay(self) -> Millis {
-        let worst = self.wait_longer_than_stop().or(self.stop);
+        let worst = self.wait_longer_than_outage().or(self.longest_outage);
         worst.map_or(Millis(0), Period::length)
     }
 }
 
-/// The service stops and record waits from which one [`Availability`] is computed.
+/// The service outages and record waits from which one [`Availability`] is computed.
 pub(super) struct ServiceDelays<'a> {
     pub part: Part,
     pub availability: Availability,
-    pub stops: &'a [ServiceStop],
+    pub outages: &'a [ServiceOutage],
     pub waits: Vec<RecordWait<'a>>,
     /// The outage or record wait that [`Availability::delay`] measures, with its causes.
     pub worst: Option<(Period, Vec<WaitCause>)>,
@@ -65,46 +65,46 @@ pub(super) struct ServiceDelays<'a> {
 
 impl<'a> ServiceDelays<'a> {
     pub fn writes(facts: Facts<'a>) -> ServiceDelays<'a> {
-        let (stops, waits) = (&facts.index.stops.writes, delay::ack_waits(facts));
-        ServiceDelays::new(Part::Writes, stops, waits, |wait| wait.ack_causes(facts))
+        let (outages, waits) = (&facts.index.service_outages.writes, delay::ack_waits(facts));
+        ServiceDelays::new(Part::Writes, outages, waits, |wait| wait.ack_causes(facts))
     }
 
     pub fn reads(facts: Facts<'a>) -> ServiceDelays<'a> {
-        let (stops, waits) = (&facts.index.stops.reads, delay::read_waits(facts));
-        ServiceDelays::new(Part::Reads, stops, waits, |wait| wait.read_causes(facts))
+        let (outages, waits) = (&facts.index.service_outages.reads, delay::read_waits(facts));
+        ServiceDelays::new(Part::Reads, outages, waits, |wait| wait.read_causes(facts))
     }
 
     fn new(
         part: Part,
-        stops: &'a [ServiceStop],
+        outages: &'a [ServiceOutage],
         waits: Vec<RecordWait<'a>>,
         explain: impl Fn(RecordWait<'a>) -> Vec<WaitCause>,
     ) -> ServiceDelays<'a> {
-        let (stop, wait) = (stops::longest(stops), delay::longest(waits.iter().copied()));
+        let (outage, wait) = (outages::longest(outages), delay::longest(waits.iter().copied()));
         let mut availability = Availability {
-            stop: stop.map(|stop| stop.period),
-            endless: stop.is_some_and(|stop| stop.endless),
-            hypothetical: stop.and_then(|stop| stop.hypothetical),
-            count: stops.iter().filter(|s| s.length() >= LONG_WAIT).count(),
+            longest_outage: outage.map(|outage| outage.period),
+            endless: outage.is_some_and(|outage| outage.endless),
+            hypothetical: outage.and_then(|outage| outage.hypothetical),
+            count: outages.iter().filter(|s| s.length() >= LONG_WAIT).count(),
             longest_wait: wait.map(|wait| wait.period),
             limit: None,
         };
-        let late = (availability.wait_longer_than_stop().and(wait))
+        let late = (availability.wait_longer_than_outage().and(wait))
             .map(|wait| (wait.period, explain(wait)));
-        let stopped = stop.map(|stop| (stop.period, stop.causes.clone()));
-        let limiting = stopped.as_ref().or(late.as_ref());
+        let interrupted = outage.map(|outage| (outage.period, outage.causes.clone()));
+        let limiting = interrupted.as_ref().or(late.as_ref());
         availability.limit = limiting.and_then(|(_, causes)| causes.first()?.limit);
         ServiceDelays {
             part,
             availability,
-            stops,
+            outages,
             waits,
-            worst: late.or(stopped),
+            worst: late.or(interrupted),
         }
     }
 
-    /// The longest service stop, or the first one in a tie.
-    pub fn longest_stop(&self) -> Option<&'a ServiceStop> {
-        stops::longest(self.stops)
+    /// The longest service outage, or the first one in a tie.
+    pub fn longest_outage(&self) -> Option<&'a ServiceOutage> {
+        outages::longest(self.outages)
     }
 }

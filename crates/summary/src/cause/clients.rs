@@ -50,14 +50,14 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
 
 /// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
 /// from the leader.
-pub fn explain_stopped_reads(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut events = facts.events_during(interval).iter();
     let broker = match interval.by {
         Blocker::Unreachable(broker) => broker,
         Blocker::WrongLeader(broker) => {
             // The periodic metadata refresh ended the wait only if the broker had not yet learned that it was replaced.
             let refreshes = |end| facts.index.at(end).replaced.contains(broker);
-            let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_AGE);
+            let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_MAX_AGE);
             return Some(Cause::ConsumerAtDeposed(broker).limited_by(limit));
         }
         _ => return explain(facts, interval),
@@ -82,7 +82,7 @@ pub fn explain_stopped_reads(facts: Facts<'_>, interval: &Interval) -> Option<Wa
     }
     let state = facts.state_at(interval.middle().min(facts.run.end));
     if let Some(broker) = state.cluster().consumer.connecting_to() {
-        return Some(Cause::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP));
+        return Some(Cause::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT));
     }
     let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
     let timeout = facts.settings().consumer_request_timeout;

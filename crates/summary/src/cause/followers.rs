@@ -27,7 +27,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         return cause.limited_by(session_limit(facts, interval));
     }
     let fault = fault_of(facts, interval, &brokers);
-    let shrink = shrink_rule(facts, interval, &brokers);
+    let shrink = applied_isr_shrink_rule(facts, interval, &brokers);
     let was_due = shrink.is_some()
         || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
     // Under ZooKeeper, the leader writes ISR changes without the controller.
@@ -38,7 +38,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         _ if !interval.end.is_some_and(are_outside_isr) => None,
         Some(Rule::LagMessages) => return Cause::TooFarBehind(brokers).into(),
         _ if waited_for_session(facts, interval) => Some(session_limit(facts, interval)),
-        Some(_) => Some(Limit::replica_lag(settings)),
+        Some(_) => Some(Limit::replica_lag_time(settings)),
         None => None,
     };
     let limit = removal.or_else(|| {
@@ -87,7 +87,7 @@ fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Follo
 }
 
 /// If the leader itself proposed to remove one of `brokers` from the ISR during the interval, returns the rule it applied.
-fn shrink_rule(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Option<Rule> {
+fn applied_isr_shrink_rule(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Option<Rule> {
     let events = facts.events_during(interval).iter();
     let mut shrinks = events.filter(|event| {
         matches!(&event.kind, EventKind::IsrProposed { change: IsrChange::Shrink, members, .. }

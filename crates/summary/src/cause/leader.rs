@@ -30,7 +30,7 @@ pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
         !facts.uses_zookeeper() && events.any(|event| event.kind == EventKind::ControllerStarted);
     Limit {
         from_heartbeat: !is_restarted,
-        ..Limit::session(facts.settings())
+        ..Limit::session_timeout(facts.settings())
     }
 }
 
@@ -42,9 +42,9 @@ pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option
 
 pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     if controller_election_time(facts, interval).is_some()
-        && Limit::QUORUM_FETCH.can_explain(interval)
+        && Limit::QUORUM_FETCH_TIMEOUT.can_explain(interval)
     {
-        return Cause::ControllerElection.limited_by(Limit::QUORUM_FETCH);
+        return Cause::ControllerElection.limited_by(Limit::QUORUM_FETCH_TIMEOUT);
     }
     let quorum = !facts.uses_zookeeper();
     Cause::NoController { quorum }.into()

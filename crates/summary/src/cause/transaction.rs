@@ -83,7 +83,7 @@ pub fn explain_held_lso(
         event.cause.rule == Rule::TransactionTimeout
             && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
     });
-    let limit = (timed_out || open.is_some()).then(|| Limit::transaction(facts.settings()));
+    let limit = (timed_out || open.is_some()).then(|| Limit::transaction_timeout(facts.settings()));
     let cause = Cause::Transaction {
         number,
         offset,

@@ -28,17 +28,17 @@ pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
         std::mem::swap(&mut helpful, &mut opposite);
     }
     if !settings.elr {
-        helpful.insert(0, single_change("eligible.leader.replicas", "on"));
+        helpful.insert(0, single_setting_change("eligible.leader.replicas", "on"));
     } else if settings.elr_enabled() {
-        opposite.push(single_change("eligible.leader.replicas", "off"));
+        opposite.push(single_setting_change("eligible.leader.replicas", "off"));
     }
     if matches!(harm, Harm::Skip(_) | Harm::Stall { .. })
         && settings.auto_offset_reset != OffsetReset::Earliest
     {
-        helpful.push(single_change("auto.offset.reset", "earliest"));
+        helpful.push(single_setting_change("auto.offset.reset", "earliest"));
     }
     let newer = Version::ALL.into_iter().filter(|v| *v > settings.version);
-    let releases = Vec::from_iter(newer.map(|version| single_change("kafka.version", version)));
+    let releases = Vec::from_iter(newer.map(|version| single_setting_change("kafka.version", version)));
 
     let mut combinations = vec![Candidate {
         size: 0,
@@ -59,7 +59,7 @@ pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     singles.chain(combinations).collect()
 }
 
-fn single_change(name: &str, value: impl ToString) -> SettingsChange {
+fn single_setting_change(name: &str, value: impl ToString) -> SettingsChange {
     SettingsChange::from_iter([(name, value.to_string())])
 }
 
@@ -67,13 +67,13 @@ fn single_change(name: &str, value: impl ToString) -> SettingsChange {
 fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let mut changes = Vec::new();
     if settings.acks != Acks::All {
-        changes.push(single_change("acks", "all"));
+        changes.push(single_setting_change("acks", "all"));
     }
     if settings.unclean_leader_election {
-        changes.push(single_change("unclean.leader.election.enable", false));
+        changes.push(single_setting_change("unclean.leader.election.enable", false));
     }
     let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
-    changes.extend(higher.map(|min| single_change("min.insync.replicas", min)));
+    changes.extend(higher.map(|min| single_setting_change("min.insync.replicas", min)));
     if !settings.idempotence_in_force() {
         changes.extend(idempotence_change(settings));
     }
@@ -86,20 +86,20 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     let mut changes = Vec::from_iter(
         (1..min)
             .rev()
-            .map(|min| single_change("min.insync.replicas", min)),
+            .map(|min| single_setting_change("min.insync.replicas", min)),
     );
     if !settings.unclean_leader_election {
-        changes.push(single_change("unclean.leader.election.enable", true));
+        changes.push(single_setting_change("unclean.leader.election.enable", true));
     }
     // A producer with explicit `enable.idempotence=true` refuses to start unless `acks=all`.
     if settings.acks != Acks::Leader && (!settings.idempotence || settings.idempotence_by_default) {
-        changes.push(single_change("acks", 1));
+        changes.push(single_setting_change("acks", 1));
     }
     changes
 }
 
-/// The change that enables idempotence and sets any missing prerequisites. `None` if there is nothing to change, which
-/// means that the Kafka release does not support idempotence.
+/// The change that enables idempotence and sets any missing prerequisites. `None` if there is nothing to change:
+/// either idempotence is already in force, or the Kafka release does not support it.
 fn idempotence_change(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {

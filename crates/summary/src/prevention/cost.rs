@@ -51,7 +51,7 @@ pub enum Slowdown {
     /// Writes or reads are unavailable when the run ends, but a timer would end the outage later.
     Unfinished,
     /// The longest outage of writes or reads grows.
-    Stop {
+    Outage {
         /// The longest outage with the original settings. Zero if there was none.
         before: Millis,
         /// The longest outage with the changed settings.
@@ -69,18 +69,18 @@ impl Slowdown {
         if after.endless {
             return Some(Slowdown::Endless);
         }
-        if after.is_still_stopped() {
+        if after.has_ongoing_outage() {
             return Some(Slowdown::Unfinished);
         }
         let is_longer =
             |old, new| RelativeOutcome::of_durations(old, new) == RelativeOutcome::Worse;
-        let late = after.wait_longer_than_stop().and_then(Period::duration);
+        let late = after.wait_longer_than_outage().and_then(Period::duration);
         if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
             return Some(Slowdown::Late(late));
         }
-        let before = before.stop.map_or(Millis(0), Period::length);
-        let after = after.stop?.duration()?;
-        is_longer(before, after).then_some(Slowdown::Stop { before, after })
+        let before = before.longest_outage.map_or(Millis(0), Period::length);
+        let after = after.longest_outage?.duration()?;
+        is_longer(before, after).then_some(Slowdown::Outage { before, after })
     }
 
     /// Whether two slowdowns are so similar that one phrase can describe both.
@@ -89,8 +89,8 @@ impl Slowdown {
         match (self, other) {
             (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
             (
-                Slowdown::Stop { before, after },
-                Slowdown::Stop {
+                Slowdown::Outage { before, after },
+                Slowdown::Outage {
                     before: b,
                     after: a,
                 },
@@ -109,7 +109,7 @@ impl Harm {
         [before, after]: [&Answer; 2],
         verdicts: [&Verdict; 2],
     ) -> Vec<ChangeCost> {
-        let (refused, unacknowledged) = refused_and_unacknowledged(self.records(), verdicts);
+        let (refused, unacknowledged) = refused_and_unacknowledged_records(self.records(), verdicts);
         let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
         let mut costs = Vec::new();
         if !refused.is_empty() {
@@ -172,7 +172,7 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
 
 /// Returns the `harmed` records that are rejected after the change of settings, then the others that get no ack.
 /// A missing ack is ignored if the record is in the final log and had no ack before the change either.
-fn refused_and_unacknowledged(
+fn refused_and_unacknowledged_records(
     harmed: &[u64],
     [before, after]: [&Verdict; 2],
 ) -> (Records, Records) {
@@ -206,7 +206,7 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
         }
         ChangeCost::FailedSends(count) => (3, *count),
         ChangeCost::FewerCopies(copies) => (2, (copies.replicas - copies.fewest) as u64),
-        ChangeCost::Slower(_, Slowdown::Stop { after: time, .. } | Slowdown::Late(time)) => {
+        ChangeCost::Slower(_, Slowdown::Outage { after: time, .. } | Slowdown::Late(time)) => {
             (1, time.0)
         }
     };

@@ -67,8 +67,8 @@ impl Harm {
                 },
                 _,
             ) => {
-                !((writes && other.writes.is_still_stopped())
-                    || (reads && other.reads.is_still_stopped())
+                !((writes && other.writes.has_ongoing_outage())
+                    || (reads && other.reads.has_ongoing_outage())
                     || (hidden && has_unreadable_records(other)))
             }
             (_, Data::Lost { .. })

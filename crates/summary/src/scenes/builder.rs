@@ -10,15 +10,15 @@ use highwater_core::scenario::{Action, Script, Statement, StepOrigin};
 use highwater_core::sim::{Instant, Run};
 
 use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
-use crate::{NOTICEABLE, Service, Stops};
+use crate::{NOTICEABLE, Service, ServiceOutages};
 
 /// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and `role`.
-pub fn build_scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
+pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec<Scene> {
     let ends = |service| {
-        let with_sends = stops
-            .long_stops(service)
-            .filter(|stop| stop.hypothetical.is_none());
-        with_sends.filter_map(move |stop| Some((stop.period.end?, service)))
+        let with_sends = outages
+            .long_outages(service)
+            .filter(|outage| outage.hypothetical.is_none());
+        with_sends.filter_map(move |outage| Some((outage.period.end?, service)))
     };
     let mut recoveries = Map::new();
     for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {

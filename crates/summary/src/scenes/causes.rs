@@ -57,20 +57,20 @@ pub fn assign_roles(
     }
     let last_event = |at| Some(run.last_event(Instant::end_of(at))?.id);
     for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
-        let period = of.stop.or(of.wait_longer_than_stop());
+        let period = of.longest_outage.or(of.wait_longer_than_outage());
         let start = period.filter(|_| answer.severity(part) >= Severity::Warning);
         if let Some(event) = start.and_then(|period| last_event(period.start)) {
             mark(event, Role::Cause);
         }
     }
     for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-        origin_events(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
+        events_leading_to_cause(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
     }
 }
 
 /// Finds the event that led up to `cause`, for each broker that it blames. This is the broker's last exit from the ISR
 /// before the delay began. For a follower that held the HW back, it is the last pause of its fetching.
-fn origin_events<'a>(
+fn events_leading_to_cause<'a>(
     run: &'a Run,
     answer: &Answer,
     cause: &'a Cause,
@@ -90,9 +90,9 @@ fn origin_events<'a>(
     };
     let delay = answer
         .writes
-        .stop
-        .or(answer.writes.wait_longer_than_stop())
-        .or(answer.reads.wait_longer_than_stop());
+        .longest_outage
+        .or(answer.writes.wait_longer_than_outage())
+        .or(answer.reads.wait_longer_than_outage());
     let start = delay.map_or(Millis(0), |period| period.start);
     let brokers = brokers.into_iter().flat_map(|set| set.iter());
     brokers.filter_map(move |broker| {

@@ -1,4 +1,4 @@
-//! Finds the outages of writes and reads ([`ServiceStop`], or "stop" in names), and their causes. Each is a period in
+//! Finds the outages of writes and reads ([`ServiceOutage`]), and their causes. Each is a period in
 //! which the producer can get no ack, or the consumer no committed record. Unlike a partition outage (the core's
 //! `Outage`), it can occur while the partition has a working leader.
 
@@ -18,12 +18,12 @@ use crate::interval::{Gap, Interval, Period};
 
 /// The periods in which writes or reads were interrupted, in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Stops {
+pub struct ServiceOutages {
     /// The periods in which the producer could get no ack. If the `acks` setting or any send uses `all`, only `acks=all`
     /// sends count.
-    pub writes: Vec<ServiceStop>,
+    pub writes: Vec<ServiceOutage>,
     /// The times in which the consumer could receive no committed record.
-    pub reads: Vec<ServiceStop>,
+    pub reads: Vec<ServiceOutage>,
 }
 
 /// The two ways in which an application uses the partition.
@@ -35,7 +35,7 @@ pub enum Service {
 
 /// A continuous period in which the producer could get no ack, or the consumer no committed record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ServiceStop {
+pub struct ServiceOutage {
     /// When service stopped and resumed. It has no end if service had not resumed when the run ended.
     pub period: Period,
     /// Whether the outage outlasts the run, and no timer will end it.
@@ -60,34 +60,34 @@ pub enum HypotheticalSend {
     Rejected,
 }
 
-impl Stops {
-    pub(crate) fn new(facts: Facts<'_>) -> Stops {
-        Stops {
-            writes: writes::find_stops(facts),
-            reads: reads::find_stops(facts),
+impl ServiceOutages {
+    pub(crate) fn new(facts: Facts<'_>) -> ServiceOutages {
+        ServiceOutages {
+            writes: writes::find_outages(facts),
+            reads: reads::find_outages(facts),
         }
     }
 
     /// The outages of `service` that last at least [`LONG_WAIT`].
-    pub fn long_stops(&self, service: Service) -> impl Iterator<Item = &ServiceStop> {
-        let stops = match service {
+    pub fn long_outages(&self, service: Service) -> impl Iterator<Item = &ServiceOutage> {
+        let outages = match service {
             Service::Writes => &self.writes,
             Service::Reads => &self.reads,
         };
-        stops.iter().filter(|stop| stop.length() >= LONG_WAIT)
+        outages.iter().filter(|outage| outage.length() >= LONG_WAIT)
     }
 }
 
-impl ServiceStop {
+impl ServiceOutage {
     fn new(
         facts: Facts<'_>,
         gap: &Gap,
         explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
-    ) -> ServiceStop {
+    ) -> ServiceOutage {
         let (period, intervals) = (gap.period(), gap.intervals());
         let causes = causes_of(facts, intervals, period, explain);
         let longest = intervals.iter().max_by_key(|part| part.length());
-        ServiceStop {
+        ServiceOutage {
             endless: period.end.is_none()
                 && causes.iter().any(|cause| needs_operator(facts, cause)),
             hypothetical: None,
@@ -104,8 +104,8 @@ impl ServiceStop {
 }
 
 /// The outage that the answer reports: the longest, or the first one in a tie.
-pub(crate) fn longest(stops: &[ServiceStop]) -> Option<&ServiceStop> {
-    stops.iter().rev().max_by_key(|stop| stop.length())
+pub(crate) fn longest(outages: &[ServiceOutage]) -> Option<&ServiceOutage> {
+    outages.iter().rev().max_by_key(|outage| outage.length())
 }
 
 /// Whether a cause that applies at the end of the run will apply until an operator acts.

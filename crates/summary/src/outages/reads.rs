@@ -6,8 +6,8 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
-use super::ServiceStop;
-use crate::cause::{Cause, HangingTransaction, explain_stopped_reads};
+use super::ServiceOutage;
+use crate::cause::{Cause, HangingTransaction, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
     FOREVER, Gap, Interval, Period, intervals_of_waits, remove_overlaps, subtract_intervals,
@@ -16,35 +16,35 @@ use crate::interval::{
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
 const FETCH_RESPONSE_MARGIN: Millis = Millis(1_000);
 
-pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
-    let outages = facts.impact.outages.iter();
-    let outages = outages.filter(|outage| outage.kind == OutageKind::NoLeader);
-    let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
+pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
+    let leaderless = facts.impact.outages.iter();
+    let leaderless = leaderless.filter(|outage| outage.kind == OutageKind::NoLeader);
+    let leaderless = intervals_of_waits(leaderless.map(|outage| &outage.wait));
 
-    let mut waits = subtract_intervals(&consumer_waits(facts), &outages);
+    let mut waits = subtract_intervals(&consumer_waits(facts), &leaderless);
     // After any leader change the consumer backs off once before it finds the new leader, so short waits are ignored.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
 
     let reads = &facts.index.read_times;
-    let gaps = Gap::from_intervals(&remove_overlaps([outages, waits].concat()), reads);
-    let mut stops: Vec<ServiceStop> = (gaps.iter())
+    let gaps = Gap::from_intervals(&remove_overlaps([leaderless, waits].concat()), reads);
+    let mut outages: Vec<ServiceOutage> = (gaps.iter())
         .filter(|gap| gap.period().length() >= NOTICEABLE)
-        .map(|gap| ServiceStop::new(facts, gap, explain_stopped_reads))
+        .map(|gap| ServiceOutage::new(facts, gap, explain_read_outage))
         .collect();
-    if let Some(mut hanging) = hanging_transaction_stop(facts, reads.last().copied()) {
-        while let Some(stop) =
-            stops.pop_if(|stop| stop.period.end_or_forever() >= hanging.period.start)
+    if let Some(mut hanging) = hanging_transaction_outage(facts, reads.last().copied()) {
+        while let Some(outage) =
+            outages.pop_if(|outage| outage.period.end_or_forever() >= hanging.period.start)
         {
-            hanging.period.start = hanging.period.start.min(stop.period.start);
+            hanging.period.start = hanging.period.start.min(outage.period.start);
         }
-        stops.push(hanging);
+        outages.push(hanging);
     }
-    stops
+    outages
 }
 
 /// The permanent outage of reads that a [`HangingTransaction`] causes. Only a `read_committed` consumer has one.
-fn hanging_transaction_stop(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
+fn hanging_transaction_outage(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceOutage> {
     let HangingTransaction {
         number,
         offset,
@@ -60,7 +60,7 @@ fn hanging_transaction_stop(facts: Facts<'_>, last_read: Option<Millis>) -> Opti
             (*ended, Cause::HangingTransaction { number, offset }.into())
         }
     };
-    Some(ServiceStop {
+    Some(ServiceOutage {
         period: Period {
             start: since.max(last_read.unwrap_or_default()),
             end: None,

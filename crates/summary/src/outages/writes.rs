@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{HypotheticalSend, ServiceStop};
+use super::{HypotheticalSend, ServiceOutage};
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
@@ -17,7 +17,7 @@ use crate::interval::{
     FOREVER, Gap, Interval, Period, intervals_of_waits, overlay, remove_overlaps,
 };
 
-pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
+pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let waits_for_isr = facts.uses_acks_all();
     let calls = facts.calls();
     let is_relevant =
@@ -33,26 +33,26 @@ pub fn find_stops(facts: Facts<'_>) -> Vec<ServiceStop> {
         }
     });
     let sends: Vec<Period> = sends.collect();
-    let stop = |gap: &Gap| {
+    let outage = |gap: &Gap| {
         let period = gap.period();
         let has_send = sends.iter().any(|send| {
             period.overlap(*send) > Millis(0)
                 || (period.start..period.end_or_forever()).contains(&send.start)
         });
-        ServiceStop {
+        ServiceOutage {
             hypothetical: (!has_send).then(|| hypothetical_send(facts, gap)),
-            ..ServiceStop::new(facts, gap, explain)
+            ..ServiceOutage::new(facts, gap, explain)
         }
     };
-    gaps_counting_as_stops(facts, &writes)
+    gaps_counting_as_outages(facts, &writes)
         .iter()
-        .map(stop)
+        .map(outage)
         .collect()
 }
 
 /// Finds the periods without an ack, and keeps those that count as outages of writes. A short period counts only if a
 /// partition outage or a fault explains it.
-fn gaps_counting_as_stops(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
+fn gaps_counting_as_outages(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
     let acked = writes
@@ -69,7 +69,7 @@ fn gaps_counting_as_stops(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let layers = [
         specific,
         unreachable_leader_intervals(facts),
-        uncommitted_after_failure_intervals(facts, writes),
+        intervals_blocked_by_failed_sends(facts, writes),
         follower_faults_that_block_sends(facts, &faults),
         vague,
     ];
@@ -113,7 +113,7 @@ fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
 
 /// The periods after a failed `acks=all` send in which followers still kept its record uncommitted. The next send would
 /// have waited behind that record, so the failure does not end the outage. Empty with manual fetching.
-fn uncommitted_after_failure_intervals(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
+fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
     }

@@ -14,37 +14,37 @@ fn index(run: &Run) -> (RunIndex, Verdict) {
     )
 }
 
-fn stops(script: &str) -> (Stops, Verdict) {
+fn outages(script: &str) -> (ServiceOutages, Verdict) {
     let (index, verdict) = index(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()));
-    (index.stops, verdict)
+    (index.service_outages, verdict)
 }
 
-fn only(stops: &[ServiceStop]) -> &ServiceStop {
-    assert_eq!(stops.len(), 1, "{stops:?}");
-    &stops[0]
-}
-
-#[test]
-fn a_run_without_a_fault_has_no_stop() {
-    assert_eq!(stops("at 0ms produce / at 5s produce").0, Stops::default());
+fn only(outages: &[ServiceOutage]) -> &ServiceOutage {
+    assert_eq!(outages.len(), 1, "{outages:?}");
+    &outages[0]
 }
 
 #[test]
-fn a_stop_of_writes_lasts_from_the_fault_to_the_next_ack() {
-    let (stops, verdict) = stops("set defaults=kafka / at 1s kill 1 / at 2s produce");
-    let stop = only(&stops.writes);
-    assert_eq!(stop.period.start, Millis(1_000));
+fn a_run_without_a_fault_has_no_outage() {
+    assert_eq!(outages("at 0ms produce / at 5s produce").0, ServiceOutages::default());
+}
+
+#[test]
+fn an_outage_of_writes_lasts_from_the_fault_to_the_next_ack() {
+    let (outages, verdict) = outages("set defaults=kafka / at 1s kill 1 / at 2s produce");
+    let outage = only(&outages.writes);
+    assert_eq!(outage.period.start, Millis(1_000));
     let ack = verdict.records[0].acknowledged.unwrap().at;
-    assert_eq!(stop.period.end, Some(ack));
-    assert_eq!((stop.endless, stop.hypothetical), (false, None));
+    assert_eq!(outage.period.end, Some(ack));
+    assert_eq!((outage.endless, outage.hypothetical), (false, None));
     assert_eq!(
-        stop.causes[0].limit.unwrap().setting,
+        outage.causes[0].limit.unwrap().setting,
         "broker.session.timeout.ms"
     );
 }
 
 #[test]
-fn a_stop_that_no_send_met_says_what_a_send_would_have_got() {
+fn an_outage_that_no_send_met_says_what_a_send_would_have_got() {
     for (faults, expected) in [
         ("at 1s kill 1", HypotheticalSend::Waits),
         ("at 1s freeze 1", HypotheticalSend::WaitsLonger),
@@ -53,33 +53,33 @@ fn a_stop_that_no_send_met_says_what_a_send_would_have_got() {
             HypotheticalSend::Rejected,
         ),
     ] {
-        let (stops, _) = stops(&format!(
+        let (outages, _) = outages(&format!(
             "set min.insync.replicas=2 / at 0ms produce / {faults}"
         ));
-        assert_eq!(only(&stops.writes).hypothetical, Some(expected), "{faults}");
+        assert_eq!(only(&outages.writes).hypothetical, Some(expected), "{faults}");
     }
 }
 
 #[test]
 fn too_few_replicas_stop_writes_for_good_but_not_reads() {
-    let (stops, _) = stops("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
-    let stop = only(&stops.writes);
-    assert!(stop.endless && stop.period.end.is_none());
+    let (outages, _) = outages("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
+    let outage = only(&outages.writes);
+    assert!(outage.endless && outage.period.end.is_none());
     assert!(matches!(
-        stop.causes[0].cause,
+        outage.causes[0].cause,
         Cause::SmallIsr { min: 2, .. }
     ));
-    assert_eq!(stops.reads, []);
+    assert_eq!(outages.reads, []);
 }
 
 #[test]
-fn a_second_fault_does_not_shorten_a_stop_of_reads() {
+fn a_second_fault_does_not_shorten_an_outage_of_reads() {
     let period = |second: &str| {
-        let (stops, _) = stops(&format!(
+        let (outages, _) = outages(&format!(
             "at 0ms produce / at 1s hold consumer 1 / at 3s produce / at 9s {second} \
              / at 12s release consumer 1 / at 12s release 1 consumer / at 20s produce"
         ));
-        only(&stops.reads).period.start
+        only(&outages.reads).period.start
     };
     let start = period("check");
     assert!(start < Millis(2_000), "{start:?}");
@@ -89,27 +89,27 @@ fn a_second_fault_does_not_shorten_a_stop_of_reads() {
 }
 
 #[test]
-fn a_stop_is_not_endless_while_a_deposed_leader_takes_writes() {
+fn an_outage_is_not_endless_while_a_deposed_leader_takes_writes() {
     for fault in ["kill 2", "freeze 2"] {
-        let (stops, _) = stops(&format!(
+        let (outages, _) = outages(&format!(
             "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s {fault}"
         ));
-        let stop = stops.writes.last().unwrap();
-        assert!(stop.period.end.is_none() && !stop.endless, "{fault}");
+        let outage = outages.writes.last().unwrap();
+        assert!(outage.period.end.is_none() && !outage.endless, "{fault}");
     }
 }
 
 #[test]
 fn a_cut_off_consumer_stops_only_reads() {
-    let (stops, _) = stops("at 1s cut consumer 1 / at 2s produce / at 5s check");
-    let stop = only(&stops.reads);
-    assert_eq!((stop.period.start, stop.endless), (Millis(1_000), true));
-    assert_eq!(stops.writes, []);
+    let (outages, _) = outages("at 1s cut consumer 1 / at 2s produce / at 5s check");
+    let outage = only(&outages.reads);
+    assert_eq!((outage.period.start, outage.endless), (Millis(1_000), true));
+    assert_eq!(outages.writes, []);
 }
 
 #[test]
-fn the_longest_stop_is_the_first_of_equals_or_the_one_without_an_end() {
-    let stop = |(start, end): (u64, Option<u64>)| ServiceStop {
+fn the_longest_outage_is_the_first_of_equals_or_the_one_without_an_end() {
+    let outage = |(start, end): (u64, Option<u64>)| ServiceOutage {
         period: Period {
             start: Millis(start),
             end: end.map(Millis),
@@ -125,18 +125,18 @@ fn the_longest_stop_is_the_first_of_equals_or_the_one_without_an_end() {
         (4_000, Some(5_000)),
         (6_000, None),
     ]
-    .map(stop);
+    .map(outage);
     assert_eq!(longest(&all[..3]), Some(&all[1]));
     assert_eq!(longest(&all), Some(&all[3]));
-    let stops = Stops {
+    let outages = ServiceOutages {
         writes: all.to_vec(),
         reads: Vec::new(),
     };
-    assert!(stops.long_stops(Service::Writes).eq(&all[1..]));
+    assert!(outages.long_outages(Service::Writes).eq(&all[1..]));
 }
 
 #[test]
-fn stops_are_in_order_and_no_client_is_served_during_one() {
+fn outages_are_in_order_and_no_client_is_served_during_one() {
     let mut checked = 0;
     for seed in 0..150 {
         let run = sim::run_watched(&random::scenario(seed), 2_000, &mut |_, _| {});
@@ -145,12 +145,12 @@ fn stops_are_in_order_and_no_client_is_served_during_one() {
         let records = verdict.records.iter();
         let of_acks_all = records.filter(|record| calls[record.send.0 as usize].acks == Acks::All);
         let acks = Vec::from_iter(of_acks_all.filter_map(|record| Some(record.acknowledged?.at)));
-        for (stops, served) in [
-            (&index.stops.writes, &acks),
-            (&index.stops.reads, &index.read_times),
+        for (outages, served) in [
+            (&index.service_outages.writes, &acks),
+            (&index.service_outages.reads, &index.read_times),
         ] {
             let mut previous_end = Millis(0);
-            for ServiceStop { period, .. } in stops {
+            for ServiceOutage { period, .. } in outages {
                 assert!(
                     period.start >= previous_end && period.length() >= NOTICEABLE,
                     "seed {seed}"
