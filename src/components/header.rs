@@ -42,7 +42,7 @@ fn Navigation() -> impl IntoView {
         let current = match (&route, &target) {
             (Route::Lesson(_), Route::Course) => Some("true"),
             // The front page has the same route as the lab.
-            (Route::Lab, _) if link::is_bare(&root::query()) => None,
+            (Route::Lab, _) if link::opens_front_page(&root::query()) => None,
             _ => (route == target).then_some("page"),
         };
         let href = match target {

@@ -8,7 +8,7 @@ mod table;
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_lab::export::main_settings;
+use highwater_lab::export::settings_for_display;
 use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
 use highwater_lab::session::{Session, naming, query};
@@ -137,7 +137,7 @@ fn OlderReleaseLabel() -> impl IntoView {
 fn Settings() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let items = move || {
-        let pairs = main_settings(text, &lab.run.read().run.scenario);
+        let pairs = settings_for_display(text, &lab.run.read().run.scenario);
         pairs
             .into_iter()
             .map(|pair| view! { <li>{pair}</li> })

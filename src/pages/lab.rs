@@ -45,8 +45,11 @@ use workspace::Workspace;
 #[component]
 pub fn LabPage() -> impl IntoView {
     let query = root::query();
-    let lab = Lab::new(Session::from_link(&link::or_front_scenario(&query)));
-    let (page, language) = (Page::new(lab, link::is_bare(&query)), use_language());
+    let lab = Lab::new(Session::from_link(&link::query_or_front_page(&query)));
+    let (page, language) = (
+        Page::new(lab, link::opens_front_page(&query)),
+        use_language(),
+    );
     provide_context(lab);
     provide_context(page);
     Effect::new(move || {

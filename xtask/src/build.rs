@@ -37,7 +37,10 @@ pub fn add_erase_components_to_rustflags(sh: &Shell) {
 pub fn release(sh: &Shell) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let phases = &Phases::new(4);
-    let (for_wasm, for_native) = (shell_without_progress_bar(sh), shell_without_progress_bar(sh));
+    let (for_wasm, for_native) = (
+        shell_without_progress_bar(sh),
+        shell_without_progress_bar(sh),
+    );
     let trunk = thread::scope(|scope| {
         let wasm = scope
             .spawn(move || phases.run(1, "Compile the app to wasm", || compile_wasm(&for_wasm)));

@@ -71,6 +71,9 @@ mod tests {
         let labels = summary.lines().filter_map(|line| line.split_once(": "));
         let labels: Vec<_> = labels.map(|(label, _)| label.trim()).collect();
         assert_eq!(labels, ["[1/3] first", "[2/3] second"]);
-        assert_eq!(format_minutes_and_seconds(Duration::from_secs(605)), "10:05");
+        assert_eq!(
+            format_minutes_and_seconds(Duration::from_secs(605)),
+            "10:05"
+        );
     }
 }

@@ -73,7 +73,9 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let own = choice(cluster).filter(|_| brokers_without_rack(cluster).is_empty());
     let evenly_spread = |zones| {
         let mut placed = cluster.clone();
-        placed.set(RACKS, &evenly_spread_racks(cluster, zones)).ok()?;
+        placed
+            .set(RACKS, &evenly_spread_racks(cluster, zones))
+            .ok()?;
         let generated = choice(&placed)?;
         Some(
             own.clone()
@@ -182,7 +184,10 @@ pub fn set_replication_factor(query: &mut Query, factor: &str) {
     query.set("replication.factor", factor);
     let (after, _) = query.resolve();
     if zones > 0 {
-        query.set(RACKS, &evenly_spread_racks(&after, zones.min(ZONE_NAMES.len())));
+        query.set(
+            RACKS,
+            &evenly_spread_racks(&after, zones.min(ZONE_NAMES.len())),
+        );
     }
     let is_broker = |voter: &Voter| matches!(voter, Voter::Broker(_));
     if before.placement().voters().iter().any(is_broker) {

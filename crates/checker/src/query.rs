@@ -149,7 +149,10 @@ impl Query {
     /// Like [`Query::cluster`], but skips invalid settings. Also returns the error for the first of them.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.cluster_from_valid_settings();
-        match error.as_ref().and_then(|_| self.cluster_with_implied_brokers()) {
+        match error
+            .as_ref()
+            .and_then(|_| self.cluster_with_implied_brokers())
+        {
             Some(cluster) => (cluster, None),
             None => (cluster, error),
         }

@@ -153,8 +153,8 @@ impl FinishedTable {
 
     fn failure_json(&self, row: &WhatIfRow, words: &RowText) -> Value {
         let ladder = &self.report.ladder;
-        let search = row.incident.deciding_search(ladder).map(|rung| {
-            let (result, scenario) = match &ladder.search_for(rung).outcome {
+        let search = row.incident.failure_deciding_loss(ladder).map(|rung| {
+            let (result, scenario) = match &ladder.search_report(rung).outcome {
                 Some(Outcome::Safe) => ("holds", None),
                 Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
                 Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),

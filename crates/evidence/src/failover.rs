@@ -197,7 +197,10 @@ impl FailoverRecording {
             fault,
             leader,
             active,
-            writes: OutageDurations::new(takes.iter().map(|take| take.writes), model.writes.delay()),
+            writes: OutageDurations::new(
+                takes.iter().map(|take| take.writes),
+                model.writes.delay(),
+            ),
             reads: OutageDurations::new(takes.iter().map(|take| take.reads), model.reads.delay()),
             difference: match fault {
                 NodeFault::Stop => Some(KnownDifference::Handover),

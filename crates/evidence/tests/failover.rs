@@ -3,7 +3,9 @@
 
 use highwater_checker::what_if::{Incident, Simulated, WhatIfRow};
 use highwater_core::kafka::ids::Millis;
-use highwater_evidence::failover::{FailoverRecording, KnownDifference, NodeFault, OutageDurations};
+use highwater_evidence::failover::{
+    FailoverRecording, KnownDifference, NodeFault, OutageDurations,
+};
 
 fn recording() -> FailoverRecording {
     FailoverRecording::load("../..".as_ref()).unwrap()

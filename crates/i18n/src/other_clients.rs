@@ -23,7 +23,9 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     let writes = Impact::new(run, &verdict).writes;
     let mut found = Vec::new();
 
-    if spends_retries_on_failed_connections(client, run) && writes.iter().any(waited_for_reachable_leader) {
+    if spends_retries_on_failed_connections(client, run)
+        && writes.iter().any(waited_for_reachable_leader)
+    {
         found.push(say!(
             text,
             ClientRetriesConnections,
@@ -67,7 +69,8 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
 /// Whether `client` would use up retries while this run has no reachable leader. The Java client only waits in that case.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
-    spends_retries_on_failed_connections(client, run) && writes().iter().any(waited_for_reachable_leader)
+    spends_retries_on_failed_connections(client, run)
+        && writes().iter().any(waited_for_reachable_leader)
 }
 
 /// Whether the client library counts a failed connection as a retry, and the run's `retries` setting is finite.

@@ -9,7 +9,12 @@ use crate::say;
 
 /// Explains why a record is not yet acknowledged, committed or visible, or says that it is all three. Also reports a
 /// loss up to that instant.
-pub fn explain_record_wait(text: &Text, run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<String> {
+pub fn explain_record_wait(
+    text: &Text,
+    run: &Run,
+    record: &RecordVerdict,
+    instant: Instant,
+) -> Vec<String> {
     let mut sentences: Vec<String> = waits(run, record, instant)
         .iter()
         .map(|(fact, wait)| sentence(text, record.record, *fact, wait))

@@ -352,7 +352,9 @@ fn random_answers_agree_with_their_runs() {
                 "seed {seed}"
             );
         }
-        outages += usize::from(answer.writes.longest_outage.is_some() && answer.reads.longest_outage.is_some());
+        outages += usize::from(
+            answer.writes.longest_outage.is_some() && answer.reads.longest_outage.is_some(),
+        );
         acks += usize::from(answer.copies.is_some());
     }
     assert!(

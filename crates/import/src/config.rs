@@ -15,7 +15,7 @@ use crate::keys::{
 use crate::location::Location;
 use crate::precedence;
 use crate::problem::Problem;
-use crate::reading::{Reading, ConfigVisibility};
+use crate::reading::{ConfigVisibility, Reading};
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.

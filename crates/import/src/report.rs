@@ -104,7 +104,10 @@ impl ImportReport {
     }
 
     /// The partitions with this status that the input describes, without the invented examples.
-    pub fn described_partitions_with_status(&self, status: Status) -> impl Iterator<Item = &PartitionHealth> {
+    pub fn described_partitions_with_status(
+        &self,
+        status: Status,
+    ) -> impl Iterator<Item = &PartitionHealth> {
         let findings = self.findings.iter();
         findings.filter(move |finding| !finding.is_example() && finding.status == status)
     }

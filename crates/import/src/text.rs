@@ -1,8 +1,8 @@
 //! A report in words, for the page and the command line.
 
+mod advice;
 mod answer;
 mod location;
-mod advice;
 mod problem;
 mod quorum;
 mod summary;
@@ -17,17 +17,17 @@ use crate::profile::Profile;
 use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::setting::Origin;
+pub use advice::{advice_for_reason, collect_advice, how_to_find_racks};
 pub use answer::{
-    answer_label, choices, config_only_assumptions, describe_reason, headline, how_to_find,
-    describe_assumed_settings, question_for_setting,
+    answer_label, choices, config_only_assumptions, describe_assumed_settings, describe_reason,
+    headline, how_to_find, question_for_setting,
 };
 pub use location::format_location;
-pub use advice::{advice_for_reason, collect_advice, how_to_find_racks};
 pub use problem::{error, problem};
 pub use quorum::describe_quorum;
 pub use summary::{
-    cause_label, describe_cause, describe_evidence, describe_zone_loss, format_truncated_ids,
-    describe_reason_with_location, warnings, warnings_by_kind, describe_zone_tolerance,
+    cause_label, describe_cause, describe_evidence, describe_reason_with_location,
+    describe_zone_loss, describe_zone_tolerance, format_truncated_ids, warnings, warnings_by_kind,
 };
 
 /// The name of a status, and what it means.

@@ -58,7 +58,11 @@ impl Export {
             let sentences;
             (drawing, sentences) = table::draw(text, outcomes, parts, width);
             (title, about) = (name.clone(), sentences.join(" "));
-            alt = alt::compose_alt_text(&with_trailing_colon(&name), &options.figure.caption, sentences);
+            alt = alt::compose_alt_text(
+                &with_trailing_colon(&name),
+                &options.figure.caption,
+                sentences,
+            );
             settings = shared_settings_for_display(text, outcomes.scenarios(), parts);
         } else {
             let legend;
@@ -66,7 +70,11 @@ impl Export {
             (title, about) =
                 title_and_description(&session, text, &name, legend, options.figure.answer);
             let sentences = alt::describe_run(text, &session, &options.figure);
-            alt = alt::compose_alt_text(&with_trailing_colon(&title), &options.figure.caption, sentences);
+            alt = alt::compose_alt_text(
+                &with_trailing_colon(&title),
+                &options.figure.caption,
+                sentences,
+            );
             settings = shared_settings_for_display(
                 text,
                 session.runs().map(|result| result.script.scenario()),
@@ -167,7 +175,10 @@ fn title_and_description(
 ) -> (String, String) {
     if let Some(question) = session.question() {
         let question = question.wording(text);
-        return (format!("{} {question}", with_trailing_colon(name)), question);
+        return (
+            format!("{} {question}", with_trailing_colon(name)),
+            question,
+        );
     }
     if !has_answer {
         return (name.to_owned(), legend);

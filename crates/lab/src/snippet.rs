@@ -189,7 +189,10 @@ impl Embed {
 
     /// Applies the Share dialog's options to a copy of `session`, as the published widget will. Also runs the figure's
     /// table of outcomes, if it has one.
-    fn simulate_widget(&self, session: &Session) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
+    fn simulate_widget(
+        &self,
+        session: &Session,
+    ) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
         attributes.extend(self.author_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_url(attributes));

@@ -98,7 +98,7 @@ impl LessonClip {
     pub fn session(&self, answered: bool) -> Session {
         let mut session = self.sandbox();
         if let Some(Ok(other)) = self.scripts.get(1).map(|script| Script::parse(script)) {
-            session.compare_script(other);
+            session.run_script_as_b(other);
         }
         if let Some(from) = self.from.filter(|_| !self.is_animated()) {
             session.set_window(Window {

@@ -25,7 +25,7 @@ use crate::document::PageMetadata;
 use crate::site::{self, Site};
 use claims::ClaimsSection;
 use failover::FailoverSection;
-use lead::{EXAMPLE_RECORDING_ID, ExampleLogComparison, AgreementSummary};
+use lead::{AgreementSummary, EXAMPLE_RECORDING_ID, ExampleLogComparison};
 use omissions::OmissionsSection;
 use sources::{
     IncidentsSection, RandomRunsSection, RecordingsSection, SearchesSection, UnitTestsSection,

@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::Write;
 
 use anyhow::{Context, Result};
-use highwater_lab::snippet::hosting::{ARCHIVE_FILE_NAME, FOLDER};
+use highwater_lab::snippet::hosting::{ARCHIVE_FILE_NAME, ARCHIVE_FOLDER_NAME};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -21,7 +21,10 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
         ZipWriter::new(archive.with_context(|| format!("cannot write {ARCHIVE_FILE_NAME}"))?);
     let mut add = |name: &str, content: std::io::Result<Vec<u8>>| -> Result<()> {
         let content = content.with_context(|| format!("cannot read {name}"))?;
-        zip.start_file(format!("{FOLDER}/{name}"), SimpleFileOptions::default())?;
+        zip.start_file(
+            format!("{ARCHIVE_FOLDER_NAME}/{name}"),
+            SimpleFileOptions::default(),
+        )?;
         Ok(zip.write_all(&content)?)
     };
     add(

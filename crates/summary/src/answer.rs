@@ -143,8 +143,9 @@ impl Answer {
         let services = [ServiceDelays::writes(facts), ServiceDelays::reads(facts)];
         let write_outage = services[0].longest_outage();
         let is_during_outage = |at: Millis| {
-            write_outage
-                .is_some_and(|outage| outage.period.start < at && at < outage.period.end_or_forever())
+            write_outage.is_some_and(|outage| {
+                outage.period.start < at && at < outage.period.end_or_forever()
+            })
         };
         let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
         let failed = (facts.impact.writes.iter())

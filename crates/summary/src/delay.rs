@@ -73,7 +73,9 @@ pub fn longest_wait_outside_outages<'a>(
     let is_unexplained = |wait: &RecordWait<'_>| {
         let length = wait.period.length();
         let covers = |outages: &&[ServiceOutage]| {
-            let overlaps = outages.iter().map(|outage| outage.period.overlap(wait.period));
+            let overlaps = outages
+                .iter()
+                .map(|outage| outage.period.overlap(wait.period));
             overlaps.fold(Millis(0), Millis::plus).0 > length.0 / 2
         };
         length >= SHORTEST_STALL && !outages.iter().any(covers)

@@ -67,7 +67,8 @@ impl RunIndex {
             verdict,
             impact,
         };
-        (index.service_outages, index.unnamed_losses) = (ServiceOutages::new(facts), unnamed_losses(facts));
+        (index.service_outages, index.unnamed_losses) =
+            (ServiceOutages::new(facts), unnamed_losses(facts));
         index
     }
 

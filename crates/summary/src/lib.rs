@@ -12,10 +12,10 @@ mod index;
 mod interval;
 mod limit;
 pub mod losses;
+mod outages;
 pub mod prevention;
 mod prominence;
 pub mod scenes;
-mod outages;
 pub mod trial;
 
 use highwater_core::sim::{Impact, Run, Verdict};
@@ -27,8 +27,8 @@ pub use facts::NOTICEABLE;
 pub use finding::{Finding, LONG_WAIT, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 pub use limit::Limit;
-pub use prominence::Prominence;
 pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
+pub use prominence::Prominence;
 
 /// A run's index, and the answer that is derived from it.
 #[derive(Clone, Debug, PartialEq, Eq)]

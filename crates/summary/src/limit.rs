@@ -24,7 +24,8 @@ pub struct Limit {
 }
 
 impl Limit {
-    pub(crate) const METADATA_MAX_AGE: Limit = Limit::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
+    pub(crate) const METADATA_MAX_AGE: Limit =
+        Limit::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
     pub(crate) const CONNECTION_SETUP_TIMEOUT: Limit = Limit::fixed(
         "socket.connection.setup.timeout.ms",
         CONNECTION_SETUP_TIMEOUT,

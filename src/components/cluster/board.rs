@@ -23,7 +23,7 @@ impl Board {
         controls: Signal<Controls>,
         hw_guess: Option<Callback<Offset>>,
     ) -> Board {
-        let rows = Memo::new(move |_| snapshot.read().grouped_rows(parts.get()));
+        let rows = Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get()));
         Board {
             snapshot,
             rows,

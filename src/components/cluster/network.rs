@@ -44,7 +44,7 @@ fn connection_style(board: Board, from: Node, to: Node) -> Option<String> {
 #[component]
 fn MessageInFlight(board: Board, flight: Flight, connection_style: String) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let label = labels::flight_label(text, &flight, board.parts.get_untracked());
+    let label = labels::in_flight_message_label(text, &flight, board.parts.get_untracked());
     let (from, to) = (flight.message.from, flight.message.to);
     let position = move || {
         let now = lab.playhead.get().at;

@@ -13,7 +13,7 @@ use crate::store::use_lab;
 #[component]
 pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let timer = board.select(move |snapshot, parts| snapshot.timer_on(node, parts));
+    let timer = board.select(move |snapshot, parts| snapshot.timer_shown_on(node, parts));
     let now = move || {
         let at = lab.playhead.get().at;
         at.plus(Millis(

@@ -20,7 +20,7 @@ pub fn SnippetPanel() -> impl IntoView {
         let session = share.session.read_value();
         embed.read().picture(&session, share.text.get())
     };
-    let has_picture = Memo::new(move |_| embed.read().has_picture());
+    let has_picture = Memo::new(move |_| embed.read().needs_published_picture());
     let described = Memo::new(move |_| {
         embed
             .get()
@@ -48,7 +48,7 @@ pub fn SnippetPanel() -> impl IntoView {
         <PlatformField />
         <div hidden=move || !can_self_host.get()><SelfHostingField /></div>
         <PublicAddressField is_optional=uses_files />
-        <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().is_live()>
+        <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().shows_live_figure()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </fieldset>

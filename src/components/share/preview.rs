@@ -4,7 +4,7 @@ use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::callback::Timeout;
 use highwater_i18n::say;
 use highwater_lab::link::message;
-use highwater_lab::snippet::COLUMNS;
+use highwater_lab::snippet::TEXT_COLUMN_WIDTHS;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::{ev, html};
@@ -25,7 +25,7 @@ pub fn Preview() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let is_live = Memo::new(move |_| {
         let embed = share.embed.read();
-        embed.is_live() && embed.validate_url_length().is_ok()
+        embed.shows_live_figure() && embed.validate_url_length().is_ok()
     });
     let wants_picture = RwSignal::new(false);
     let shows_picture = Memo::new(move |_| wants_picture.get() || !is_live.get());
@@ -107,7 +107,7 @@ fn OptionErrors() -> impl IntoView {
     }
 }
 
-/// Previews the widget at the width of one of [`COLUMNS`]. It loads even while hidden, because the snippet needs the
+/// Previews the widget at the width of one of [`TEXT_COLUMN_WIDTHS`]. It loads even while hidden, because the snippet needs the
 /// height at both widths.
 #[component]
 fn WidgetPreview(
@@ -158,7 +158,7 @@ fn WidgetPreview(
         }
     });
     // A frame that is wider than the dialog is scaled down, which preserves its layout.
-    let width = COLUMNS[column];
+    let width = TEXT_COLUMN_WIDTHS[column];
     let percent = move || (100 * available.get() / width).min(100);
     view! {
         <div class="share-frame" class:share-unseen=move || !shown.get() style:height=move || format!("{}px", height.get() * percent() / 100)>
@@ -216,7 +216,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     });
     move || {
         let (url, alt) = shown.get();
-        let width = COLUMNS[usize::from(share.form.read().narrow)];
+        let width = TEXT_COLUMN_WIDTHS[usize::from(share.form.read().narrow)];
         Some(view! { <img src=url? alt=alt width=width /> })
     }
 }

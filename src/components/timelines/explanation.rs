@@ -16,7 +16,7 @@ pub fn RowExplanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let sentences = move || {
         let timelines = table.timelines.get();
         let sentences = table.lab.peek(|session| {
-            describe::explain_row(text, session, &timelines[..sides.min(timelines.len())], at)
+            describe::explain_events_at(text, session, &timelines[..sides.min(timelines.len())], at)
         });
         sentences
             .into_iter()

@@ -2,7 +2,7 @@
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading};
 use highwater_i18n::{answer, arg, say};
-use highwater_lab::export::shared_settings;
+use highwater_lab::export::shared_settings_for_display;
 use leptos::prelude::*;
 
 use super::state::Widget;
@@ -16,7 +16,7 @@ pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
     let outcomes = outcomes.as_ref()?;
     let parts = widget.options.read_value().figure.parts;
     let table = outcomes.table(text, parts);
-    let settings = shared_settings(text, outcomes.scenarios(), parts);
+    let settings = shared_settings_for_display(text, outcomes.scenarios(), parts);
     let is_grid = table.is_grid;
     let shares: String = table
         .columns

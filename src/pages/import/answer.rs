@@ -41,7 +41,7 @@ pub fn AnswerReasons(
         reasons
             .clone()
             .skip(1)
-            .map(|reason| words::located_reason(text, &report, reason)),
+            .map(|reason| words::describe_reason_with_location(text, &report, reason)),
     );
     // Ask for unknown settings only while the result is "Unknown". No value could change a result of "At risk".
     let is_open = report.assessment.answer() == ImportAnswer::Unknown;
@@ -52,8 +52,8 @@ pub fn AnswerReasons(
     let questions = questions
         .map(|name| view! { <SettingQuestion name on_answer /> })
         .collect_view();
-    let steps = words::next_steps(text, &report, &causes, &report.assessment, |reason| {
-        words::next_step(text, &report, reason)
+    let steps = words::collect_advice(text, &report, &causes, &report.assessment, |reason| {
+        words::advice_for_reason(text, &report, reason)
     });
     let labelled = |label: String, sentences: String| {
         (!sentences.is_empty()).then(|| view! { <p><strong>{label}</strong>" "{sentences}</p> })
@@ -85,7 +85,7 @@ pub fn AnswerReasons(
 #[component]
 fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();
-    let coverage = words::zone_coverage(text, &report);
+    let coverage = words::describe_zone_tolerance(text, &report);
     // Zones are sorted worst first, so the zones to list are the first `total`.
     let total = report
         .zones

@@ -41,7 +41,11 @@ fn history_entry_key(session: &Session) -> Option<(u64, bool)> {
 /// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers reduced motion.
 pub fn autoplay_if_requested(page: Page) {
     Effect::new(move || {
-        if location().hash().is_ok_and(|hash| hash == AUTOPLAY_FRAGMENT) && !prefers_reduced_motion() {
+        if location()
+            .hash()
+            .is_ok_and(|hash| hash == AUTOPLAY_FRAGMENT)
+            && !prefers_reduced_motion()
+        {
             untrack(|| page.lab.play_from_start());
         }
     });
@@ -109,8 +113,8 @@ pub fn synchronize(page: Page) {
     on_window(ev::popstate, move |_| {
         // The skip link changes only the fragment.
         if query() != current_query.get_value() {
-            lab.dispatch(Command::OpenLink(link::or_front_scenario(&query())));
-            if link::is_bare(&query()) {
+            lab.dispatch(Command::OpenLink(link::query_or_front_page(&query())));
+            if link::opens_front_page(&query()) {
                 page.wants_front.set(true);
             }
             current_key.set_value(lab.peek(history_entry_key));

@@ -137,7 +137,7 @@ pub fn WhyNot() -> impl IntoView {
             .find(|record| record.record == selected)?;
         Some(view! {
             <h2 class="h">{say!(text, WhyNotOf, record = record_range(selected, 1))}</h2>
-            <p>{text.sentences(waits::why_not(text, &result.run, record, lab.playhead.get()))}</p>
+            <p>{text.sentences(waits::explain_record_wait(text, &result.run, record, lab.playhead.get()))}</p>
         })
     };
     view! {

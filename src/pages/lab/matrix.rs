@@ -4,8 +4,8 @@ use gloo_timers::callback::Timeout;
 use highwater_core::sim::matrix::Toggles;
 use highwater_i18n::arg::acks_word;
 use highwater_i18n::say;
-use highwater_lab::session::comparison::toggle_pairs;
-use highwater_lab::session::matrix::{Matrix, describe};
+use highwater_lab::session::comparison::toggles_as_overrides;
+use highwater_lab::session::matrix::{Matrix, cell_for_answer};
 use highwater_lab::session::{Command, Session};
 use js_sys::Date;
 use leptos::prelude::*;
@@ -107,9 +107,9 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
         [(a, "A"), (b, "B")]
             .map(|(shown, letter)| shown.then(|| view! { " "<b class="run-letter">{letter}</b> }))
     };
-    let open = move |_| compare(page, toggle_pairs(toggles));
+    let open = move |_| compare(page, toggles_as_overrides(toggles));
     let content = move || {
-        let label = describe(text, &cell.get()?);
+        let label = cell_for_answer(text, &cell.get()?);
         Some(view! {
             <button type="button" on:click=open>
                 <span class=label.tone.class()>{label.data}</span>{letters}" "

@@ -64,7 +64,8 @@ impl SummarizedRun {
         let is_ordinary = |send: &Produce| {
             send.to.is_none()
                 && !send.lose_request
-                && send.acks.unwrap_or(self.run.scenario.settings.acks) == self.acks_setting_for_write_outage()
+                && send.acks.unwrap_or(self.run.scenario.settings.acks)
+                    == self.acks_setting_for_write_outage()
         };
         matches!(last, Some(Action::Produce(send)) if is_ordinary(send))
     }
@@ -110,7 +111,7 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     let is_written = probes.iter().any(is_written);
     if answer.writes.endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
-    } else if !answer.writes.is_still_stopped() && !is_written && before.ends_with_send() {
+    } else if !answer.writes.has_ongoing_outage() && !is_written && before.ends_with_send() {
         return Err("writes are said to work, but no later send succeeds".to_owned());
     }
 
@@ -132,7 +133,7 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     } else if !is_reported && !is_read && probes.iter().any(is_readable) {
         return Err("reads are said to work, but no later record is read".to_owned());
     }
-    let stops = [answer.writes.stop, answer.reads.stop];
+    let stops = [answer.writes.longest_outage, answer.reads.longest_outage];
     Ok(stops.iter().flatten().count() as u64)
 }
 
@@ -170,8 +171,10 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
         .max()
         .unwrap_or_default();
     let writes = summary.answer.writes;
-    let claimed = writes.stop.map_or(Millis(0), Period::length);
-    let is_over = writes.stop.is_none_or(|stop| stop.start < last.sent.at);
+    let claimed = writes.longest_outage.map_or(Millis(0), Period::length);
+    let is_over = writes
+        .longest_outage
+        .is_none_or(|stop| stop.start < last.sent.at);
     if is_over && claimed.0.abs_diff(measured.0) > 2 * SEND_INTERVAL.0 {
         return Err(format!(
             "writes are said to stop for {claimed} ms, but the longest time without an ack is {measured} ms"
@@ -186,8 +189,8 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// Fails if that send waits longer.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) =
-        SummarizedRun::simulate(scenario).filter(|found| found.acks_setting_for_write_outage() != Acks::None)
+    let Some(before) = SummarizedRun::simulate(scenario)
+        .filter(|found| found.acks_setting_for_write_outage() != Acks::None)
     else {
         return Ok(0);
     };
@@ -198,7 +201,7 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
             start,
             end: Some(end),
         }),
-    ) = (writes.hypothetical, writes.stop)
+    ) = (writes.hypothetical, writes.longest_outage)
     else {
         return Ok(0);
     };
@@ -240,7 +243,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
     };
     let times = |found: &SummarizedRun| {
         let answer = &found.summary.answer;
-        [answer.writes, answer.reads].map(|part| (part.stop, part.longest_wait))
+        [answer.writes, answer.reads].map(|part| (part.longest_outage, part.longest_wait))
     };
     let answer = &before.summary.answer;
     // Skip an outage that outlasts the run, because changing its timeout would change nothing before the run ends.

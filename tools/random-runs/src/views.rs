@@ -23,7 +23,7 @@ use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 use highwater_summary::answer::Data;
 use highwater_summary::scenes::Scenes;
-use highwater_summary::{ServiceStop, Summary};
+use highwater_summary::{ServiceOutage, Summary};
 
 use crate::MOST_EVENTS;
 
@@ -163,7 +163,7 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
             ));
         }
     }
-    let stops = &views.summary.index.stops;
+    let stops = &views.summary.index.service_outages;
     let writes = check_story_shows_outages(&story, "writes", &stops.writes)?;
     let reads = check_story_shows_outages(&story, "reads", &stops.reads)?;
     let harms = all
@@ -174,10 +174,14 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
 
 /// Checks that the story shows exactly the outages in `stops` that last 1 s or more. Each must have the right first row,
 /// last row and duration. Returns their number.
-fn check_story_shows_outages(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
+fn check_story_shows_outages(
+    story: &Story,
+    name: &str,
+    stops: &[ServiceOutage],
+) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
     let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
-    let expected = long.map(|ServiceStop { period, .. }| {
+    let expected = long.map(|ServiceOutage { period, .. }| {
         let end = period
             .end
             .map(|end| (number_at(end), duration(end.since(period.start))));

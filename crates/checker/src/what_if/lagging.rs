@@ -76,7 +76,12 @@ pub(super) fn zones_that_can_ack_alone(cluster: &Script) -> Vec<(&str, Vec<Broke
 
 /// Returns a script that pauses the followers outside the zone until they leave the ISR, writes a record, and fails the
 /// zone with the action `verb`.
-fn lagging_zone_failure_script(cluster: &Script, verb: &str, zone: &str, inside: &[BrokerId]) -> String {
+fn lagging_zone_failure_script(
+    cluster: &Script,
+    verb: &str,
+    zone: &str,
+    inside: &[BrokerId],
+) -> String {
     let mut outside = cluster.settings().replicas.clone();
     outside.retain(|broker| !inside.contains(broker));
     let (cluster, pause) = (

@@ -21,13 +21,17 @@ const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 /// The scripts for the variants of a failure. The table shows the worst of them.
 pub fn variant_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     let scripts = fault_scripts(incident, cluster).into_iter();
-    scripts.map(with_failed_voter_as_active_controller).collect()
+    scripts
+        .map(with_failed_voter_as_active_controller)
+        .collect()
 }
 
 /// The scripts in which a zone is blackholed instead of crashing.
 pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
     let scripts = zone_failure_scripts(cluster, "blackhole").into_iter();
-    scripts.map(with_failed_voter_as_active_controller).collect()
+    scripts
+        .map(with_failed_voter_as_active_controller)
+        .collect()
 }
 
 /// Under KRaft, makes a voter that the script fails the active controller, because that case takes longest to recover from.

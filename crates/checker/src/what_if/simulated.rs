@@ -47,7 +47,7 @@ impl Simulated {
     /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. Longer than any run if they never resume.
     pub fn delay(&self, part: Part) -> Millis {
         let reads = self.answer.reads;
-        let stop = reads.stop.map_or(Millis(0), |stop| stop.length());
+        let stop = reads.longest_outage.map_or(Millis(0), |stop| stop.length());
         match part {
             Part::Writes => self.answer.writes.delay(),
             _ if self.leaves_records_unreadable() => stop.max(UNREADABLE_RECORDS_DELAY),
@@ -59,7 +59,7 @@ impl Simulated {
 
     /// Whether writes are acknowledged at the end of the run, but the consumer never receives some record.
     pub fn leaves_records_unreadable(&self) -> bool {
-        let late = self.answer.reads.wait_longer_than_stop();
+        let late = self.answer.reads.wait_longer_than_outage();
         !self.has_ongoing_write_outage()
             && !self.answer.cut_off
             && late.is_some_and(|wait| wait.end.is_none())
@@ -67,7 +67,7 @@ impl Simulated {
 
     /// Whether writes are still stopped at the end of the run.
     pub fn has_ongoing_write_outage(&self) -> bool {
-        self.answer.writes.is_still_stopped()
+        self.answer.writes.has_ongoing_outage()
     }
 
     /// Whether the voters have no majority at the end. In the table's scripts, only that leaves the controller stopped.

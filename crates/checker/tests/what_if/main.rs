@@ -36,7 +36,7 @@ fn row(incident: Incident, settings: &str) -> (WhatIfRow, Simulated) {
 
 /// How long writes and reads are interrupted, in whole seconds. `None` if they do not resume.
 fn stops(run: &Simulated) -> [Option<u64>; 2] {
-    [run.answer.writes, run.answer.reads].map(|part| match part.stop {
+    [run.answer.writes, run.answer.reads].map(|part| match part.longest_outage {
         Some(stop) => stop.duration().map(|time| (time.0 + 500) / 1_000),
         None => Some(0),
     })

@@ -62,7 +62,7 @@ fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
     let object = |query: &Query| json!(BTreeMap::from_iter(query.pairs()));
     let failures = Failure::ALL.map(|failure| {
         let (verdict, script) =
-            match ladder.and_then(|ladder| ladder.search_for(failure).outcome.as_ref()) {
+            match ladder.and_then(|ladder| ladder.search_report(failure).outcome.as_ref()) {
                 Some(Outcome::Safe) => ("safe", None),
                 Some(Outcome::Violated { script, .. }) => ("loses_record", script.as_ref()),
                 Some(Outcome::NothingAcknowledged) => ("rejects_writes", None),

@@ -41,7 +41,7 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
         {
             report.get_or_init(|| {
                 Ladder::new(settings, MAX_STATES)
-                    .with_most_durable(changes)
+                    .with_most_durable_changes(changes)
                     .finish(&shared)
             });
         }

@@ -96,7 +96,7 @@ impl ReportWriter<'_> {
         };
         self.print_line(2, ladder_words::headline(text, ladder));
         for failure in Failure::ALL {
-            let outcome = ladder.search_for(failure).outcome.as_ref();
+            let outcome = ladder.search_report(failure).outcome.as_ref();
             let name = ladder_words::failure(text, failure);
             let result = ladder_words::outcome(text, outcome);
             self.print_line(2, format!("{name:<28}{result}"));

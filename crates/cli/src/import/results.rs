@@ -26,7 +26,7 @@ impl ImportResults {
         // The search tries every order of events, so it can find a loss that the simulated crashes miss.
         for ladder in ladders.iter().flatten() {
             for failure in [Failure::OneCrash, Failure::NetworkPartition] {
-                match &ladder.search_for(failure).outcome {
+                match &ladder.search_report(failure).outcome {
                     Some(Outcome::Violated { .. }) => report.assessment.add(Reason::LosesRecord),
                     Some(Outcome::DependsOn(names)) if report.assessment.reasons.is_empty() => {
                         for name in names {

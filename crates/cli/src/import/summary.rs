@@ -33,7 +33,7 @@ fn advice_for_reason(report: &ImportReport, reason: &Reason) -> Option<String> {
             words::how_to_find(text, name)
         )),
         Reason::NotSimulated(..) => Some("Use --ignore-topic to leave it out.".to_owned()),
-        _ => words::next_step(text, report, reason),
+        _ => words::advice_for_reason(text, report, reason),
     }
 }
 
@@ -85,7 +85,8 @@ pub fn print_answer(
     let limit = |max| if is_full { usize::MAX } else { max };
     let label = words::answer_label(text, report, assessment.answer()).map(|label| label + ".");
     let reasons = assessment.reasons.iter();
-    let mut reasons = reasons.map(|reason| words::located_reason(text, report, reason));
+    let mut reasons =
+        reasons.map(|reason| words::describe_reason_with_location(text, report, reason));
     let first_line = match (reasons.next(), &results.stop) {
         (Some(reason), _) => text.sentences(label.into_iter().chain([reason])),
         (None, Some(_)) => "Safe: every partition that was checked stays available.".to_owned(),
@@ -113,7 +114,7 @@ pub fn print_answer(
         let label = words::cause_label(text, assessment.answer());
         writer.print_line(0, format!("{label} {causes}"));
     }
-    let steps = words::next_steps(text, report, &summary.causes, assessment, |reason| {
+    let steps = words::collect_advice(text, report, &summary.causes, assessment, |reason| {
         advice_for_reason(report, reason)
     });
     for step in steps.into_iter().take(limit(MAX_ADVICE_LINES)) {
@@ -150,7 +151,7 @@ fn print_example_partitions(
 }
 
 pub fn stopped_brokers_heading(text: &Text, stop: &PlannedShutdown) -> String {
-    let ids = words::format_first_ids(text, &stop.brokers);
+    let ids = words::format_truncated_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),
         zones => format!(" (zone {})", words::some_names(text, zones.iter().cloned())),
@@ -183,7 +184,7 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
         0 => String::new(),
         n => format!("Other zones whose loss stops something: {n}. "),
     };
-    writer.print_line(0, more + &words::zone_coverage(text, report));
+    writer.print_line(0, more + &words::describe_zone_tolerance(text, report));
 }
 
 /// Returns the question that introduces the results of the searches for lost records.
@@ -214,7 +215,7 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
         ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
     ];
     writer.print_line(0, text.sentences(sentences.into_iter().flatten()));
-    if let Some(Outcome::Violated { script, .. }) = &ladder.search_for(failure).outcome {
+    if let Some(Outcome::Violated { script, .. }) = &ladder.search_report(failure).outcome {
         writer.print_link(|| script.clone());
     }
 }

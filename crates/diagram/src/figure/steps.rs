@@ -230,8 +230,11 @@ impl<'a> TableLayout<'a> {
     fn draw_gap(&self, row: &StepsRow) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {
-            let label =
-                Figure::paragraph(TextStyle::NOTE, &gap.text, self.width - TIME_COLUMN_WIDTH - GAP);
+            let label = Figure::paragraph(
+                TextStyle::NOTE,
+                &gap.text,
+                self.width - TIME_COLUMN_WIDTH - GAP,
+            );
             figure.rect("x-gap", [0, 1, self.width - GAP, label.height], 4);
             figure.place(&label, TIME_COLUMN_WIDTH, 1);
             figure.height += 2;
@@ -263,7 +266,11 @@ impl<'a> TableLayout<'a> {
                 );
             }
         }
-        if self.runs.iter().any(|columns| columns.left < TIME_COLUMN_WIDTH) {
+        if self
+            .runs
+            .iter()
+            .any(|columns| columns.left < TIME_COLUMN_WIDTH)
+        {
             above.height = above.height.max(LINE_HEIGHT);
         }
         let (top, bottom) = (
@@ -293,7 +300,11 @@ impl<'a> TableLayout<'a> {
         } else {
             TextStyle::NOTE
         };
-        figure.place(&Figure::paragraph(style, &row.time(), TIME_COLUMN_WIDTH - 2), 0, 0);
+        figure.place(
+            &Figure::paragraph(style, &row.time(), TIME_COLUMN_WIDTH - 2),
+            0,
+            0,
+        );
         figure.place(&above, 0, 0);
         figure.place(&content, 0, top);
         figure

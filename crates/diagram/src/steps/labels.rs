@@ -86,7 +86,12 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
 
 /// Explains why consumers cannot read a record at time `at`. If its transaction has ended, the explanation names the
 /// commit or abort marker that still holds back the LSO.
-pub fn explain_unreadable_record(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
+pub fn explain_unreadable_record(
+    text: &Text,
+    index: &RunIndex,
+    by: &Blocker,
+    at: Millis,
+) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
     };

@@ -10,7 +10,7 @@ use highwater_summary::Service;
 use super::context::SceneContext;
 use super::{ClientCell, outages};
 use crate::steps::labels::{
-    duration, label, plain_label, strong_label, unnamed_loss_label, explain_unreadable_record,
+    duration, explain_unreadable_record, label, plain_label, strong_label, unnamed_loss_label,
 };
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};

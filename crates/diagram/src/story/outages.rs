@@ -2,11 +2,11 @@
 //! summary reports.
 
 use highwater_core::sim::impact::Blocker;
-use highwater_i18n::answer::outage_cause;
+use highwater_i18n::answer::describe_outage_cause;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
-use highwater_summary::{Service, ServiceStop};
+use highwater_summary::{Service, ServiceOutage};
 
 use super::context::SceneContext;
 use crate::steps::labels::{duration, plain_label, strong_label};
@@ -17,11 +17,11 @@ use crate::steps::{Label, Tone};
 pub fn outages_overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
-) -> impl Iterator<Item = &'a ServiceStop> {
+) -> impl Iterator<Item = &'a ServiceOutage> {
     context
         .index()
-        .stops
-        .long_stops(service)
+        .service_outages
+        .long_outages(service)
         .filter(move |outage| {
             let (period, times) = (&outage.period, &context.times);
             let is_known =
@@ -46,7 +46,7 @@ pub fn outage_labels(
         Service::Writes => say!(text, StoryWrites),
         Service::Reads => say!(text, StoryReadsName),
     };
-    let label = |outage: &ServiceStop| {
+    let label = |outage: &ServiceOutage| {
         let (start, length) = (outage.period.start, outage.period.duration().map(duration));
         let begins = times.contains(&start);
         let ends = outage.period.end.is_some_and(|end| end < times.end);
@@ -90,8 +90,8 @@ pub fn describe_outage_cause(context: &SceneContext<'_>, scene: &Scene) -> Optio
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };
-    let mut outages = context.index().stops.long_stops(service);
-    outage_cause(
+    let mut outages = context.index().service_outages.long_outages(service);
+    describe_outage_cause(
         context.text,
         outages.find(|outage| outage.period.end == Some(scene.start.at))?,
     )

@@ -31,7 +31,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
         update_spans(
             &replicas,
-            visible_run.index.after(0),
+            visible_run.index.after_events(0),
             spans,
             &mut open,
             Millis(0),
@@ -46,7 +46,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
             }
         }
         let last = &events[events.len() - 1];
-        let status = visible_run.index.after(last.id.0 + 1);
+        let status = visible_run.index.after_events(last.id.0 + 1);
         update_spans(&replicas, status, spans, &mut open, last.at);
     }
 }
@@ -66,7 +66,7 @@ fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> V
             ..ReplicaLog::default()
         };
         if visible_run.run.scenario.start.is_some() {
-            let is_leader = visible_run.index.after(0).leaders.contains(id);
+            let is_leader = visible_run.index.after_events(0).leaders.contains(id);
             let kinds = [MarkKind::Loaded(leo), replica.hw_mark_kind(is_leader)];
             timeline
                 .marks
@@ -157,8 +157,13 @@ fn current_span_kinds(
 impl ReplicaLog {
     fn apply(&mut self, event: &Event, visible_run: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
         let (lane, hw_before) = (Lane::Broker(self.id), self.hw);
-        let [was_leader, is_leader] = [event.id.0, event.id.0 + 1]
-            .map(|events| visible_run.index.after(events).leaders.contains(self.id));
+        let [was_leader, is_leader] = [event.id.0, event.id.0 + 1].map(|events| {
+            visible_run
+                .index
+                .after_events(events)
+                .leaders
+                .contains(self.id)
+        });
         let mut mark = |kind, records| marks.push(Mark::from_event(lane, event, kind, records));
         match event.kind {
             EventKind::Appended { batch, leo, .. } => {

@@ -245,7 +245,10 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
         ("records", record_names(lost)),
         ("count", lost.len().to_string()),
         ("crashed", broker_names(&killed_brokers(newest.replay))),
-        ("power", broker_names(&brokers_that_lost_power(newest.replay))),
+        (
+            "power",
+            broker_names(&brokers_that_lost_power(newest.replay)),
+        ),
         (
             "min",
             newest.replay.trace.settings.min_insync_replicas.to_string(),
@@ -326,7 +329,9 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
 }
 
 /// Confirms that a config change empties the ELR of a leaderless partition, which then needs an unclean election.
-fn confirm_min_isr_change_empties_elr(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
+fn confirm_min_isr_change_empties_elr(
+    recordings: &[SupportingRecording<'_>],
+) -> Result<PlaceholderValues> {
     let mut slots = Vec::new();
     for SupportingRecording { replay, facts } in recordings {
         let emptied = facts.emptied.as_ref().with_context(|| {

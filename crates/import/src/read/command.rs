@@ -8,7 +8,7 @@ use super::image::Image;
 use crate::entry::{Layer, Scope};
 use crate::keys::REPLICATION_FACTOR;
 use crate::location::Location;
-use crate::reading::{Reading, ConfigVisibility};
+use crate::reading::{ConfigVisibility, Reading};
 use crate::software::Software;
 
 /// Splits a line that holds several commands.
@@ -64,7 +64,8 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     context.layer.is_unverified |= !context.passes_settings_to_kafka();
     if topic.is_some() || factor.is_some() {
         reading.formats.insert(context.format);
-        context.layer.scope = reading.add_topic(topic.and_then(topic_name), ConfigVisibility::Hidden);
+        context.layer.scope =
+            reading.add_topic(topic.and_then(topic_name), ConfigVisibility::Hidden);
     } else if let Some(broker) = option("--broker").or(entity("brokers")).and_then(id) {
         context.layer.scope = Scope::Broker(broker);
     } else if has("--entity-default") || has("--broker-defaults") {

@@ -13,7 +13,7 @@ use crate::entry::Scope;
 use crate::keys;
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, ConfigVisibility};
+use crate::reading::{ConfigVisibility, Format, Reading};
 
 /// The maximum number of input lines that are joined into one unwrapped line.
 const MAX_WRAPPED_LINES: usize = 60;

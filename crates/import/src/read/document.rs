@@ -12,7 +12,7 @@ use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, ConfigVisibility};
+use crate::reading::{ConfigVisibility, Format, Reading};
 use crate::software::{KAFKA, PLATFORM, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
@@ -289,9 +289,10 @@ impl<'a> Visitor<'a> {
             self.reading
                 .add_unknown_software(locate(self.lines, node.line));
         }
-        context.layer.scope = self
-            .reading
-            .add_topic(name.or(own_key.and_then(topic_name)), ConfigVisibility::Hidden);
+        context.layer.scope = self.reading.add_topic(
+            name.or(own_key.and_then(topic_name)),
+            ConfigVisibility::Hidden,
+        );
     }
 
     /// Reads the topics that Bitnami's Helm chart creates. Their replication factor defaults to

@@ -7,7 +7,7 @@ use crate::entry::{Layer, Scope};
 use crate::keys::{self, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, ConfigVisibility};
+use crate::reading::{ConfigVisibility, Format, Reading};
 use crate::software::{
     CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage, STRIMZI_CONNECT, WURSTMEISTER_IMAGE,
     is_variable, join_dotted,
@@ -66,7 +66,12 @@ impl Pair<'_> {
 
     /// Returns whether the surrounding software reads or ignores this key, and records that software in `reading`.
     /// `setting` is the setting that the key resembles.
-    fn resolve_and_record_usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> KeyUsage {
+    fn resolve_and_record_usage(
+        &self,
+        setting: &str,
+        owner: Owner,
+        reading: &mut Reading,
+    ) -> KeyUsage {
         let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent_path(),
             text: self.bare_key(),
@@ -293,7 +298,8 @@ fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
     } = *pair;
     let is_read = context.is_software(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
     if !is_read
-        && pair.resolve_and_record_usage(REPLICATION_FACTOR, Owner::Broker, reading) == KeyUsage::Ignored
+        && pair.resolve_and_record_usage(REPLICATION_FACTOR, Owner::Broker, reading)
+            == KeyUsage::Ignored
     {
         return reading.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }

@@ -6,7 +6,8 @@ use std::mem::take;
 use super::mention;
 use crate::entry::Scope;
 use crate::keys::{
-    self, CONTROLLER_TOPIC_DEFAULT_KEYS, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE, REPLICATION_FACTOR,
+    self, CONTROLLER_TOPIC_DEFAULT_KEYS, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE,
+    REPLICATION_FACTOR,
 };
 use crate::problem::Problem;
 use crate::reading::Reading;

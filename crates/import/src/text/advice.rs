@@ -62,7 +62,9 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
         }
         CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
         CommonCause::NoControlledShutdown => say!(text, ImportNextControlled),
-        CommonCause::UncleanElection | CommonCause::UncleanByDefault => advice_to_disable_unclean_election(text),
+        CommonCause::UncleanElection | CommonCause::UncleanByDefault => {
+            advice_to_disable_unclean_election(text)
+        }
     })
 }
 
@@ -70,7 +72,9 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
 pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
-        Reason::LosesRecord if has_unclean_election(report) => advice_to_disable_unclean_election(text),
+        Reason::LosesRecord if has_unclean_election(report) => {
+            advice_to_disable_unclean_election(text)
+        }
         Reason::LosesRecord => return replication_advice(text, report, report.findings.iter()),
         Reason::Quorum(..) => quorum::advice_for_quorum(text, &report.cluster.quorum),
         Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),

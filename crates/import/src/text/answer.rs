@@ -4,7 +4,7 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::format_location;
 use super::problem::problem;
-use super::summary::{format_truncated_ids, describe_reason_with_location, weak_acks};
+use super::summary::{describe_reason_with_location, format_truncated_ids, weak_acks};
 use super::{quorum, some_names};
 use crate::answer::{ImportAnswer, Reason};
 use crate::finding::{Status, described_partitions};
@@ -41,7 +41,10 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
 /// answer.
 pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
-    let parts = [describe_assumed_settings(text, report), say!(text, ImportFilesAssumed)];
+    let parts = [
+        describe_assumed_settings(text, report),
+        say!(text, ImportFilesAssumed),
+    ];
     applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))
 }
 

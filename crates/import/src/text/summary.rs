@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use highwater_i18n::{Text, say};
 
-use super::answer::{config_only_assumptions, describe_unknown_setting, describe_assumed_settings};
+use super::answer::{config_only_assumptions, describe_assumed_settings, describe_unknown_setting};
 use super::location::format_location;
 use super::{describe_effect, describe_quorum, describe_reason, problem, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};

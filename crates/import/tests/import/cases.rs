@@ -119,7 +119,8 @@ fn an_input_that_yields_nothing_is_never_safe() {
 
 #[test]
 fn a_producer_inferred_from_a_log_is_a_stated_premise() {
-    let premises = describe_assumed_settings(&Text::english(), &import(&read("client-log-version.txt")));
+    let premises =
+        describe_assumed_settings(&Text::english(), &import(&read("client-log-version.txt")));
     assert!(
         premises.contains("client release in the log (line 9): acks=all"),
         "{premises}"

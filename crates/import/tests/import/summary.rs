@@ -114,7 +114,10 @@ fn brokers_that_are_behind_share_one_next_step() {
 #[test]
 fn a_terraform_resource_is_not_a_client() {
     let report = import(include_str!("../cases/confluent-terraform-no-client.tf"));
-    assert!(text::describe_assumed_settings(&Text::english(), &report).contains("default Java producer"));
+    assert!(
+        text::describe_assumed_settings(&Text::english(), &report)
+            .contains("default Java producer")
+    );
 }
 
 fn steps(report: &ImportReport) -> String {

@@ -154,7 +154,7 @@ fn draw_verdict(text: &Text, session: &Session, result: &RunResult, width: u32) 
             prevention::prevented_by_line(text, &found)
         });
     let blocks = [
-        figure::draw_answer(&parts, width),
+        figure::draw_result_tiles(&parts, width),
         Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width),
         Figure::paragraph(TextStyle::BODY, &prevented_by, width),
         Figure::paragraph(TextStyle::BODY, &warnings, width),

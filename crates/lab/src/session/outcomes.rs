@@ -59,7 +59,10 @@ impl Outcomes {
         rows.retain(|row| {
             let sessions = match columns.is_empty() {
                 true => Ok(vec![row.session.clone()]),
-                false => columns.iter().map(|column| run_grid_cell(row, column)).collect(),
+                false => columns
+                    .iter()
+                    .map(|column| run_grid_cell(row, column))
+                    .collect(),
             };
             let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(reset_view)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
@@ -153,7 +156,8 @@ fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, Lin
         Some(Setting { name, value }) => Err(LinkError::new(name, 0, value, Expected::Once)),
         None => with_settings(&first.session, &second.settings),
     };
-    result.map_err(|error| prefix_error_with_place(&format!("{} {}", row.place, column.place), error))
+    result
+        .map_err(|error| prefix_error_with_place(&format!("{} {}", row.place, column.place), error))
 }
 
 /// Resets a session to the default view of the whole run, and ends its comparison.

@@ -70,7 +70,9 @@ impl Session {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
             |scene: &Scene| scene.start <= self.playhead && scene.end.at <= self.playhead.at;
-        if self.scene_ends_around_playhead().1.is_none() || (!self.player.playing && last_scenes.all(is_over)) {
+        if self.scene_ends_around_playhead().1.is_none()
+            || (!self.player.playing && last_scenes.all(is_over))
+        {
             Progress::Finished
         } else if self.player.playing {
             Progress::Playing

@@ -2,7 +2,7 @@
 
 use highwater_i18n::{Key, Text, say};
 
-use super::hosting::{Addresses, DEFAULT_FOLDER_URL, ARCHIVE_FOLDER_NAME};
+use super::hosting::{ARCHIVE_FOLDER_NAME, Addresses, DEFAULT_FOLDER_URL};
 use super::{Embed, Platform};
 use crate::link::widget::{self, NARROW_BREAKPOINT};
 
@@ -15,7 +15,9 @@ impl Addresses {
 </highwater-lab>"#;
         let script = match self.widget_base_url() {
             DEFAULT_FOLDER_URL => {
-                format!(r#"<script async src="{{{{ relURL `{ARCHIVE_FOLDER_NAME}/embed.js` }}}}"></script>"#)
+                format!(
+                    r#"<script async src="{{{{ relURL `{ARCHIVE_FOLDER_NAME}/embed.js` }}}}"></script>"#
+                )
             }
             _ => self.script_tag(platform),
         };

@@ -26,7 +26,9 @@ impl Embed {
     /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure. A
     /// lesson gets no summary.
     pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
-        if self.needs_published_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
+        if self.needs_published_picture()
+            || (self.gallery_id.is_some() && self.form.platform.runs_scripts())
+        {
             self.alt = self.picture(session, text).alt;
         } else if !self.form.kind.is_lesson() {
             self.summary = self.summarize(session, text);
@@ -40,7 +42,8 @@ impl Embed {
         let (run, options, outcomes) = self.simulate_widget(session);
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
-            let settings = shared_settings_for_display(text, outcomes.scenarios(), parts).join(" · ");
+            let settings =
+                shared_settings_for_display(text, outcomes.scenarios(), parts).join(" · ");
             return table_lines(text, settings, outcomes.table(text, parts));
         }
         if let Some(question) = run.question() {

@@ -111,8 +111,11 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
         return Toggle::Acks;
     }
     let toggles = outcome_changing_toggles(session);
-    let with =
-        |part| toggles.iter().find(|found| found.0 != Toggle::Acks && found.1 == part);
+    let with = |part| {
+        toggles
+            .iter()
+            .find(|found| found.0 != Toggle::Acks && found.1 == part)
+    };
     let found = AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find_map(with);
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }

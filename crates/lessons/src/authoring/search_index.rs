@@ -14,7 +14,7 @@ const KEYWORDS: &str = include_str!("../../../../search/keywords.txt");
 /// The search index of one language. `pages` must be in that language.
 pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> IndexFile {
     let english = Text::english();
-    let scenarios = library::featured_first().map(|entry| Document {
+    let scenarios = library::entries_featured_first().map(|entry| Document {
         kind: DocumentKind::Scenario,
         id: entry.id.to_owned(),
         title: text.fill(entry.name, &[]),

@@ -68,7 +68,7 @@ pub fn value(result: &RunResult, when: Instant, what: &str) -> Result<Value, Mis
             return Ok(Value::Millis(Millis(total)));
         }
         "writes_stopped" => {
-            let stop = result.answer().writes.stop;
+            let stop = result.answer().writes.longest_outage;
             return stop
                 .map_or(Some(Millis(0)), |stop| stop.duration())
                 .map(Value::Millis)

@@ -24,7 +24,7 @@ fn pending_picture(step: &Step) -> String {
         .flights
         .iter()
         .filter(|_| parts.has(FigurePart::Messages));
-    let flights = flights.map(|flight| labels::flight_label(&text, flight, parts).text);
+    let flights = flights.map(|flight| labels::in_flight_message_label(&text, flight, parts).text);
     text.sentences(
         [labels::describe_cluster(&text, &snapshot, parts)]
             .into_iter()

@@ -4,8 +4,8 @@
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;
 use highwater_evidence::failover::{
-    FailoverCase, FailoverRecording, KnownDifference, NodeFault, OutageDurations, ABSOLUTE_TOLERANCE,
-    TOLERANCE_PERCENT,
+    ABSOLUTE_TOLERANCE, FailoverCase, FailoverRecording, KnownDifference, NodeFault,
+    OutageDurations, TOLERANCE_PERCENT,
 };
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, say};

@@ -97,13 +97,16 @@ fn service_outage_findings(
     let mut outages: Vec<&ServiceOutage> = service.outages.iter().collect();
     outages.sort_by_key(|outage| std::cmp::Reverse(outage.length()));
     let is_reported = |outage: &ServiceOutage| {
-        let overlapping = (reported.iter()).filter(|other| other.period.overlap(outage.period).0 > 0);
+        let overlapping =
+            (reported.iter()).filter(|other| other.period.overlap(outage.period).0 > 0);
         let causes = overlapping.flat_map(|other| &other.causes);
         (outage.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
     };
     let listed = outages.into_iter().take(MAX_LISTED_OUTAGES).enumerate();
     listed
-        .filter(|(rank, outage)| (*rank == 0 || outage.length() >= LONG_WAIT) && !is_reported(outage))
+        .filter(|(rank, outage)| {
+            (*rank == 0 || outage.length() >= LONG_WAIT) && !is_reported(outage)
+        })
         .map(|(rank, outage)| {
             let statement = Finding::Outage {
                 part: service.part,
@@ -111,7 +114,11 @@ fn service_outage_findings(
                 hypothetical: outage.hypothetical,
                 is_longest: rank == 0,
             };
-            [vec![statement], cause_findings(&outage.causes, outage.period)].concat()
+            [
+                vec![statement],
+                cause_findings(&outage.causes, outage.period),
+            ]
+            .concat()
         })
         .collect()
 }
@@ -125,9 +132,11 @@ fn wait_findings(
 ) -> Vec<Vec<Finding>> {
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
     // With acks=all one stall delays both the producer and the consumer, and is reported once.
-    let read = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages]).filter(|read| {
-        ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
-    });
+    let read = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages]).filter(
+        |read| {
+            ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
+        },
+    );
     let waits = [
         ack.map(|wait| (Part::Writes, wait, wait.ack_causes(facts))),
         read.map(|wait| (Part::Reads, wait, wait.read_causes(facts))),

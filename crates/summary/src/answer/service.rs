@@ -33,7 +33,8 @@ pub struct Availability {
 impl Availability {
     /// Whether the longest outage outlasts the run, even if a timer would end it later.
     pub fn has_ongoing_outage(self) -> bool {
-        self.longest_outage.is_some_and(|outage| outage.end.is_none())
+        self.longest_outage
+            .is_some_and(|outage| outage.end.is_none())
     }
 
     /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest outage.
@@ -80,7 +81,10 @@ impl<'a> ServiceDelays<'a> {
         waits: Vec<RecordWait<'a>>,
         explain: impl Fn(RecordWait<'a>) -> Vec<WaitCause>,
     ) -> ServiceDelays<'a> {
-        let (outage, wait) = (outages::longest(outages), delay::longest(waits.iter().copied()));
+        let (outage, wait) = (
+            outages::longest(outages),
+            delay::longest(waits.iter().copied()),
+        );
         let mut availability = Availability {
             longest_outage: outage.map(|outage| outage.period),
             endless: outage.is_some_and(|outage| outage.endless),

@@ -87,7 +87,11 @@ fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Follo
 }
 
 /// If the leader itself proposed to remove one of `brokers` from the ISR during the interval, returns the rule it applied.
-fn applied_isr_shrink_rule(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Option<Rule> {
+fn applied_isr_shrink_rule(
+    facts: Facts<'_>,
+    interval: &Interval,
+    brokers: &BrokerSet,
+) -> Option<Rule> {
     let events = facts.events_during(interval).iter();
     let mut shrinks = events.filter(|event| {
         matches!(&event.kind, EventKind::IsrProposed { change: IsrChange::Shrink, members, .. }

@@ -44,7 +44,10 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
 }
 
 /// The permanent outage of reads that a [`HangingTransaction`] causes. Only a `read_committed` consumer has one.
-fn hanging_transaction_outage(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceOutage> {
+fn hanging_transaction_outage(
+    facts: Facts<'_>,
+    last_read: Option<Millis>,
+) -> Option<ServiceOutage> {
     let HangingTransaction {
         number,
         offset,

@@ -26,7 +26,10 @@ fn only(outages: &[ServiceOutage]) -> &ServiceOutage {
 
 #[test]
 fn a_run_without_a_fault_has_no_outage() {
-    assert_eq!(outages("at 0ms produce / at 5s produce").0, ServiceOutages::default());
+    assert_eq!(
+        outages("at 0ms produce / at 5s produce").0,
+        ServiceOutages::default()
+    );
 }
 
 #[test]
@@ -56,13 +59,18 @@ fn an_outage_that_no_send_met_says_what_a_send_would_have_got() {
         let (outages, _) = outages(&format!(
             "set min.insync.replicas=2 / at 0ms produce / {faults}"
         ));
-        assert_eq!(only(&outages.writes).hypothetical, Some(expected), "{faults}");
+        assert_eq!(
+            only(&outages.writes).hypothetical,
+            Some(expected),
+            "{faults}"
+        );
     }
 }
 
 #[test]
 fn too_few_replicas_stop_writes_for_good_but_not_reads() {
-    let (outages, _) = outages("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
+    let (outages, _) =
+        outages("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
     let outage = only(&outages.writes);
     assert!(outage.endless && outage.period.end.is_none());
     assert!(matches!(

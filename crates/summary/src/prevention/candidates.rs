@@ -38,7 +38,8 @@ pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
         helpful.push(single_setting_change("auto.offset.reset", "earliest"));
     }
     let newer = Version::ALL.into_iter().filter(|v| *v > settings.version);
-    let releases = Vec::from_iter(newer.map(|version| single_setting_change("kafka.version", version)));
+    let releases =
+        Vec::from_iter(newer.map(|version| single_setting_change("kafka.version", version)));
 
     let mut combinations = vec![Candidate {
         size: 0,
@@ -70,7 +71,10 @@ fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
         changes.push(single_setting_change("acks", "all"));
     }
     if settings.unclean_leader_election {
-        changes.push(single_setting_change("unclean.leader.election.enable", false));
+        changes.push(single_setting_change(
+            "unclean.leader.election.enable",
+            false,
+        ));
     }
     let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
     changes.extend(higher.map(|min| single_setting_change("min.insync.replicas", min)));
@@ -89,7 +93,10 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
             .map(|min| single_setting_change("min.insync.replicas", min)),
     );
     if !settings.unclean_leader_election {
-        changes.push(single_setting_change("unclean.leader.election.enable", true));
+        changes.push(single_setting_change(
+            "unclean.leader.election.enable",
+            true,
+        ));
     }
     // A producer with explicit `enable.idempotence=true` refuses to start unless `acks=all`.
     if settings.acks != Acks::Leader && (!settings.idempotence || settings.idempotence_by_default) {

@@ -109,7 +109,8 @@ impl Harm {
         [before, after]: [&Answer; 2],
         verdicts: [&Verdict; 2],
     ) -> Vec<ChangeCost> {
-        let (refused, unacknowledged) = refused_and_unacknowledged_records(self.records(), verdicts);
+        let (refused, unacknowledged) =
+            refused_and_unacknowledged_records(self.records(), verdicts);
         let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
         let mut costs = Vec::new();
         if !refused.is_empty() {

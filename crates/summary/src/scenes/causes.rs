@@ -64,7 +64,8 @@ pub fn assign_roles(
         }
     }
     for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-        events_leading_to_cause(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
+        events_leading_to_cause(run, answer, &found.cause)
+            .for_each(|event| mark(event, Role::Cause));
     }
 }
 

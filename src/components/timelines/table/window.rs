@@ -77,7 +77,9 @@ impl StepsState {
             let passed = (0..rows.length())
                 .filter_map(area)
                 .take_while(|row| row.bottom() < view.top());
-            self.render_from_row((from + passed.count() + rows_in(view.top() - bottom)).min(count - 1));
+            self.render_from_row(
+                (from + passed.count() + rows_in(view.top() - bottom)).min(count - 1),
+            );
         }
         // A spacer is shorter than the rows that it replaces, so the new rows move up and may leave a gap.
         if self.window.get_untracked() != (from, to) {

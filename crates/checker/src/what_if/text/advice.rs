@@ -64,7 +64,12 @@ pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     Some(say!(text, LadderNoFix, failure))
 }
 
-fn describe_operator_actions(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn describe_operator_actions(
+    text: &Text,
+    change: &Query,
+    before: &Script,
+    after: &Script,
+) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let setting =
         |name: &str| kafka_names::setting(text, name, &after.get(name).unwrap_or_default());
@@ -132,7 +137,12 @@ fn describe_voter_change(text: &Text, cluster: &Script) -> String {
 }
 
 /// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or zone.
-fn describe_unlisted_drawbacks(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn describe_unlisted_drawbacks(
+    text: &Text,
+    change: &Query,
+    before: &Script,
+    after: &Script,
+) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let (factor, old_factor) = (new.replicas.len(), old.replicas.len());
     let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;

@@ -41,7 +41,9 @@ impl Deployment<'_> {
         }
         for group in bitnami_node_groups(node) {
             let enabled = group.get("persistence/enabled");
-            self.warn_ephemeral_storage_at(enabled.filter(|enabled| enabled.scalar() == Some("false")));
+            self.warn_ephemeral_storage_at(
+                enabled.filter(|enabled| enabled.scalar() == Some("false")),
+            );
         }
         let Some(software) = software else { return };
 

@@ -100,7 +100,12 @@ impl Outcomes {
             let cells = (first..first + width).map(cell).collect();
             (heading(row, by_row.then_some(&isrs[first])), cells)
         };
-        let column = |(column, isr)| (heading(column, by_column.then_some(isr)), GRID_COLUMN_RELATIVE_WIDTH);
+        let column = |(column, isr)| {
+            (
+                heading(column, by_column.then_some(isr)),
+                GRID_COLUMN_RELATIVE_WIDTH,
+            )
+        };
         OutcomeTable {
             is_grid: true,
             columns: self.columns.iter().zip(&isrs).map(column).collect(),
@@ -128,8 +133,14 @@ fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeC
 /// Builds a grid cell that lists a run's result for each of `parts`. The first decides the colour.
 fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
-    let line =
-        |part, value: &str| say!(text, AnswerLine, name = figure_part_for(part).label(text), value);
+    let line = |part, value: &str| {
+        say!(
+            text,
+            AnswerLine,
+            name = figure_part_for(part).label(text),
+            value
+        )
+    };
     let mut cell = result_cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())
@@ -163,7 +174,7 @@ fn relative_width(part: Part) -> u32 {
 /// smaller than both, because it explains why an acknowledged record has few copies.
 fn describe_isr(text: &Text, session: &Session) -> String {
     let index = session.result.index();
-    let (first, last) = (&index.after(0).partition, &index.last().partition);
+    let (first, last) = (&index.after_events(0).partition, &index.last().partition);
     let isrs = index.spans(|status| Some(status.partition.isr.clone()));
     let smallest = (isrs.iter().map(|span| &span.value)).min_by_key(|isr| isr.len());
     let dip = smallest.filter(|isr| isr.len() < first.isr.len().min(last.isr.len()));

@@ -201,7 +201,9 @@ fn messages_show_what_they_carry_and_idle_connections_what_they_are_for() {
         at(ms)
             .flights
             .iter()
-            .map(|flight| labels::flight_label(&Text::english(), flight, Parts::ALL).text)
+            .map(|flight| {
+                labels::in_flight_message_label(&Text::english(), flight, Parts::ALL).text
+            })
             .collect()
     };
     let links = at(99).links.into_iter();
@@ -272,7 +274,7 @@ fn a_crash_shows_the_timer_then_the_decision_then_the_new_leader() {
                         Node::Broker(BrokerId(2)),
                         Parts::ALL,
                     );
-                    let timer = snapshot.timer_on(Node::Controller, Parts::ALL);
+                    let timer = snapshot.timer_shown_on(Node::Controller, Parts::ALL);
                     (
                         timer.map(|timer| timer.broker.0),
                         status(&snapshot, Node::Controller).remove(0),

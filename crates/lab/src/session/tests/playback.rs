@@ -208,7 +208,7 @@ fn hurried_playback_still_shows_the_timer_the_decision_and_the_new_leader() {
         match snapshot.election {
             None if snapshot.timers.is_empty() => {}
             None => counting += 100,
-            Some(_) if snapshot.is_leader_pending() => deciding += 100,
+            Some(_) if snapshot.is_leader_takeover_pending() => deciding += 100,
             Some(_) => after += 100,
         }
         assert!(session.shows_messages_in_transit());

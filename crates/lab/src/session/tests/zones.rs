@@ -86,7 +86,7 @@ fn free_play_fails_and_restarts_a_zone() {
     let mut session = open("set broker.rack=1:a,2:b,3:a voters=zone:a,zone:a,zone:c\n");
     let broker = |id| Row::Node(Node::Broker(BrokerId(id)));
     assert_eq!(
-        at_end(&session).grouped_rows(Parts::ALL)[1..7],
+        at_end(&session).rows_grouped_by_zone(Parts::ALL)[1..7],
         [
             Row::Zone(0),
             broker(1),
