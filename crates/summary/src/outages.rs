@@ -8,6 +8,7 @@ mod tests;
 mod writes;
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::verdict::Unavailable;
 
@@ -110,10 +111,10 @@ pub(crate) fn longest(outages: &[ServiceOutage]) -> Option<&ServiceOutage> {
 
 /// Whether a cause that applies at the end of the run will apply until an operator acts.
 fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
-    let status = facts.index.last();
+    let (status, settings) = (facts.index.last(), facts.settings());
     let partition = &status.partition;
     // The periodic preferred leader election may still replace the leader, and so end the outage.
-    let may_rebalance = facts.settings().auto_leader_rebalance
+    let may_rebalance = settings.auto_leader_rebalance
         && !status.controller_down
         && (partition.replicas.first())
             .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
@@ -128,9 +129,17 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     ) && status
         .deposed_leaders()
         .any(|id| !status.is_unresponsive(id));
+    // If heartbeats are too rare for the session timeout, healthy brokers are fenced and return, so leaders keep changing.
+    let sessions_keep_expiring = settings.heartbeat_interval >= settings.session_timeout;
     match cause.cause {
         _ if facts.run.cut_off || cause.limit.is_some() => false,
         Cause::MarkerLost { .. } | Cause::ConsumerStopped { .. } => true,
-        _ => !may_rebalance && !has_deposed_leader,
+        // The run can end while the new leader's metadata is still in transit.
+        Cause::LateMetadata(leader)
+            if !status.controller_down && !status.is_blocked(Node::Controller, leader) =>
+        {
+            false
+        }
+        _ => !may_rebalance && !has_deposed_leader && !sessions_keep_expiring,
     }
 }

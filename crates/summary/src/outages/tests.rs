@@ -144,6 +144,21 @@ fn the_longest_outage_is_the_first_of_equals_or_the_one_without_an_end() {
 }
 
 #[test]
+fn an_outage_is_not_endless_while_a_new_leader_is_on_its_way() {
+    let is_endless = |script| {
+        let outage = outages(script).0.writes.pop().unwrap();
+        assert_eq!(outage.period.end, None, "{script}");
+        outage.endless
+    };
+    assert!(!is_endless("set metadata.latency=5s / at 1s kill 1"));
+    assert!(!is_endless(
+        "set kafka.version=1.0 acks=1 broker.session.timeout.ms=1000 link.latency=40ms metadata.latency=400ms \
+         / after 283ms reassign 3,1"
+    ));
+    assert!(is_endless("at 1s hold controller 2 / at 1s kill 1"));
+}
+
+#[test]
 fn outages_are_in_order_and_no_client_is_served_during_one() {
     let mut checked = 0;
     for seed in 0..150 {
