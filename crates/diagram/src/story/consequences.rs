@@ -35,7 +35,7 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
     let with_isr = !context.shows_offsets();
     let mut all = Vec::from_iter(
         describe_script_wait(context, scene)
-            .or_else(|| outages::describe_outage_cause(context, scene)),
+            .or_else(|| outages::describe_cause_in_scene(context, scene)),
     );
     all.extend(consequence_phrases(
         context.text,

@@ -86,7 +86,7 @@ pub fn outage_labels(
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.
-pub fn describe_outage_cause(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
+pub fn describe_cause_in_scene(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };
