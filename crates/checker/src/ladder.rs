@@ -94,7 +94,7 @@ impl Task {
 
 #[derive(PartialEq)]
 enum TaskPurpose {
-    /// Checks the user's settings.
+    /// Checks whether the failure can lose a record with the user's settings.
     UserSettings,
     /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
     Confirm(SearchReport),
