@@ -12,7 +12,7 @@ pub struct OutcomeTable {
     pub columns: Vec<(OutcomeHeading, u32)>,
     /// Each row's heading and cells.
     pub rows: Vec<(OutcomeHeading, Vec<OutcomeCell>)>,
-    /// A sentence below the table with the results that are the same in all runs. May be empty.
+    /// A sentence below the table with the results that all runs share. Empty if they share none, or if no result differs.
     pub common: String,
 }
 
@@ -20,9 +20,9 @@ pub struct OutcomeTable {
 pub struct OutcomeHeading {
     /// The author's label, or a description of the run or of the column's content.
     pub label: String,
-    /// The settings that the row or column changes, if its label does not state them. May be empty.
+    /// The settings that the row or column changes. Empty unless the table is a grid and `label` is the author's.
     pub settings: String,
-    /// The ISR that all runs in the row or column share, such as "ISR {1, 2}". Empty if their ISRs differ.
+    /// The ISR history of the row's or column's runs, such as "ISR {1, 2} → {1}". Empty if other headings or cells show it.
     pub isr: String,
 }
 

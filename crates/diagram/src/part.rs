@@ -40,10 +40,10 @@ impl PartView {
     pub const IN_CLUSTER_VIEW: &[Self] = &[Self::Nodes, Self::Cluster];
 }
 
-/// Declares [`FigurePart`] from one line for each part: its variant, view, name and label.
+/// Declares [`FigurePart`] and `PARTS` from one line for each part: its variant, [`PartView`], name and label key.
 macro_rules! figure_parts {
     ($($(#[$doc:meta])* $part:ident: $view:ident, $name:literal, $label:path;)*) => {
-        /// A part of a figure that authors can show or hide. Published widgets use the names, so they must not change.
+        /// A part of a figure that authors can show or hide. Its [`Self::name`] must not change: published widgets use it.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum FigurePart {
             $(#[doc = concat!("`", $name, "`.")] $(#[$doc])* $part,)*
@@ -75,7 +75,7 @@ figure_parts! {
     Epochs: Cluster, "epochs", Key::PartEpochs;
     /// The empty cells of a log.
     Slots: Cluster, "slots", Key::PartSlots;
-    /// The records' names, such as m1. Without them, cells show offsets.
+    /// The records' names, such as m1. If they are hidden, a cell with a single record shows its offset instead.
     Names: Cluster, "names", Key::PartNames;
     Legend: Cluster, "legend", Key::PartLegend;
     /// The bars that show how long each follower's HW lagged the leader's.
@@ -140,13 +140,12 @@ pub struct Parts {
 }
 
 impl Parts {
-    /// The set in which no part is hidden.
     pub const ALL: Parts = Parts {
         hidden: 0,
         tree: false,
     };
 
-    /// The parts that a lesson shows at first: the leader's log, and nothing else of the cluster view.
+    /// Hides all of the cluster view except the leader's log, including its empty cells and record names.
     pub fn leader_only() -> Parts {
         Parts::ALL.only(
             PartView::IN_CLUSTER_VIEW,
@@ -154,7 +153,6 @@ impl Parts {
         )
     }
 
-    /// Whether a part is drawn.
     pub fn has(self, part: impl Into<FigurePart>) -> bool {
         self.hidden & (1 << part.into() as u32) == 0
     }
@@ -194,8 +192,8 @@ impl Parts {
         self
     }
 
-    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. With more than three replicas it uses rows
-    /// instead, because the followers would not fit side by side on a phone.
+    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. With more than three replicas it uses rows and
+    /// hides nothing more, because the followers would not fit side by side on a phone.
     pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
         let crowded_out = HIDDEN_IN_TREE.into_iter().filter(|_| tree);
@@ -203,7 +201,7 @@ impl Parts {
     }
 }
 
-/// The parts that are hidden when the cluster view is arranged as a tree.
+/// The parts that [`Parts::with_tree_layout`] hides when it chooses the tree.
 pub const HIDDEN_IN_TREE: [FigurePart; 3] = [
     FigurePart::Consumer,
     FigurePart::Controller,

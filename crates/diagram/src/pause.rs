@@ -12,8 +12,8 @@ use crate::steps::labels::duration;
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
 const MAX_TRIGGER_LOOKBACK: Millis = Millis(100);
 
-/// Describes the timer that ended an idle period. The period began at `from` and ended with `event`. Returns `None` if no
-/// known timer is among the event's recent triggers.
+/// Describes the timer that ended the gap from time `from` to `event`. Searches `event` and its chain of triggers, back
+/// to `MAX_TRIGGER_LOOKBACK` before it, and returns `None` if it finds no timer that it can describe.
 pub fn describe_timer_that_ended_pause(
     text: &Text,
     run: &Run,
@@ -46,8 +46,8 @@ pub fn describe_timer_that_ended_pause(
         })
 }
 
-/// Describes how often a node's fetches reached their maximum wait between `from` and `last`. Returns `None` unless
-/// `last` answers such a fetch and there were at least two.
+/// If `last` serves a fetch whose maximum wait expired, describes how many of that node's fetches expired after `from`,
+/// including this one. Returns `None` for any other event, or if only one expired.
 fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {

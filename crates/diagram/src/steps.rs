@@ -139,7 +139,7 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// The CSS classes of the tone's box, or `None` for plain text.
+    /// The CSS classes of the tone's box, or `None` if the tone has no box.
     pub fn box_class(self) -> Option<&'static str> {
         Some(match self {
             Tone::Plain | Tone::Quiet | Tone::Wait | Tone::Error | Tone::Severe => return None,
@@ -169,7 +169,7 @@ pub enum Line {
     Wait,
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
-    /// An amber line in the Story view, which marks the scenes during a write or read outage.
+    /// An amber line in the Story view, which marks the scenes during a long write or read outage.
     Outage,
 }
 
@@ -212,7 +212,7 @@ impl Fill {
 }
 
 impl Steps {
-    /// Returns the legend of the cell lines and backgrounds that the table uses.
+    /// Returns legend entries for the role lines, wait bars and lag background in use, and a note that time is not to scale.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
         let cells = || (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
         let has = |line| cells().any(|cell| cell.line == Some(line));

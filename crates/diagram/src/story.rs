@@ -72,15 +72,15 @@ pub struct Story {
 pub struct StoryRow {
     /// The row's first cell, with the scene's number and title.
     pub heading: SceneHeading,
-    /// The writes that were acknowledged, failed or still wait in this scene.
+    /// The writes that were acknowledged, failed, were lost, needed no ack or still wait, and any long write outage.
     pub producer: ClientCell,
     /// Each broker's log at the end of the scene, in the order of [`Story::brokers`].
     pub replicas: Vec<ReplicaCell>,
-    /// The records that the consumer read or could not read.
+    /// The records that became readable, were read, duplicated or lost, or are not yet readable, and any long read outage.
     pub consumer: ClientCell,
-    /// The instant just after the scene's first event.
+    /// The instant just after the event that opens the scene.
     pub start: Instant,
-    /// The end of the scene, whose state the row's cells show.
+    /// The instant whose state the cells show: the end of the scene, or of the story's range if that is earlier.
     pub end: Instant,
     /// The number of scenes left out just before this row because the story exceeds its row limit.
     pub omitted: usize,
@@ -89,17 +89,17 @@ pub struct StoryRow {
 /// The first cell of a row, which describes the scene's events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SceneHeading {
-    /// The scene's number, from 1.
+    /// The scene's number, from 1. Scenes of compared runs share a number if they have the same position in the script.
     pub number: usize,
     /// "A" or "B" if the row belongs to only one run of a comparison, and otherwise empty.
     pub run: &'static str,
-    /// The idle time before the scene, such as "10.1 s later". Empty if it was short.
+    /// The scene's `Scene::pause` as text, such as "10.1 s later". Empty for the first scene, or if it is under 2 s.
     pub pause: String,
     /// The event or step that opens the scene.
     pub title: String,
     /// The effects of the opening event, such as an election or a truncation. May be empty.
     pub consequences: String,
-    /// The change of the ISR, such as "ISR {1, 2, 3} → {1, 2}". Empty if the ISR is unchanged or LEO and HW are not shown.
+    /// The ISR change, such as "ISR {1, 2} → {1}", or the first row's ISR. Empty if unchanged or LEO and HW are hidden.
     pub isr: String,
     /// The abbreviations that the heading uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
@@ -114,9 +114,9 @@ pub struct SceneHeading {
 /// The producer's or the consumer's cell in a row of the Story view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientCell {
-    /// A label for each group of records with the same outcome, and for each write or read outage.
+    /// A label for each group of records with the same outcome, and labels for long outages or a missing leader.
     pub labels: Vec<Label>,
-    /// The amber line at the cell's edge, if a write or read outage overlaps the scene.
+    /// The amber line at the cell's edge, if a long outage of this client's writes or reads overlaps the scene.
     pub line: Option<Line>,
     /// Whether the partition has no leader that serves clients at the end of the scene.
     pub is_offline: bool,
@@ -129,12 +129,12 @@ pub struct ReplicaCell {
     pub line: Option<Line>,
     /// The cell's background, if the broker is down, paused, frozen or cut off.
     pub fill: Option<Fill>,
-    /// The broker's log, followed by the records that it dropped in this scene.
+    /// The broker's log, followed by the records that it dropped in this scene and has not fetched again.
     pub blocks: Vec<LogBlock>,
-    /// The broker's role or fault as text, or empty if it is unchanged since the previous row. The last row always
-    /// names the leader, and a story that shows LEO and HW names every role except "in sync".
+    /// The broker's role or fault as text. Empty if it is unchanged since the previous row, or is "in sync" in the first
+    /// row. However, the last row always names the leader, and if LEO and HW are shown, only "in sync" is ever left out.
     pub role: String,
-    /// The broker's LEO and HW as text. Empty if it is down or the story shows no offsets.
+    /// The broker's LEO and HW as text. Empty if it is down, `FigurePart::Offsets` is hidden, or HW lag bars are enabled.
     pub offsets: String,
     /// A bar that shows how long the follower's HW lagged behind the leader's. `None` if no lag began in this scene or lag
     /// bars are hidden.
@@ -149,7 +149,7 @@ pub struct HwLagBar {
     pub text: String,
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,
-    /// Whether the lag contributes to a loss, because the follower truncates to its stale HW.
+    /// Whether a lag that began in this scene contributes to a loss, because the follower then truncates to its stale HW.
     pub matters: bool,
 }
 
@@ -230,7 +230,7 @@ impl Story {
                 {
                     3
                 }
-                // A cause ranks high only before the loss. Later causes add little to the explanation.
+                // A cause after the first loss ranks low, because it adds little to the explanation.
                 Role::Cause if is_before_loss && row.heading.is_cause => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,
@@ -264,7 +264,7 @@ impl ReplicaCell {
         (self.blocks.iter()).any(|block| block.mark == Some(RecordMark::Dropped))
     }
 
-    /// The cell as plain text, in which words replace the colours.
+    /// The cell as plain text. A block's state is spelled out, unless it is committed or offline.
     pub fn describe(&self, text: &Text) -> String {
         let block = |block: &LogBlock| match block.mark {
             None | Some(RecordMark::Committed | RecordMark::Offline) => block.name.clone(),
@@ -291,7 +291,7 @@ impl ReplicaCell {
 }
 
 impl StoryRow {
-    /// The row as lines of plain text: its heading, then each cell that is not empty.
+    /// The row as lines of plain text: its heading, then each broker's cell and each client's cell that has labels.
     pub fn describe(&self, text: &Text, brokers: &[BrokerId]) -> Vec<String> {
         let client = |name: String, cell: &ClientCell| {
             let labels: Vec<String> = cell.labels.iter().map(Label::text).collect();

@@ -1,6 +1,6 @@
 //! Chooses the rows of the sequence diagram and writes their labels.
 //!
-//! Rows are in event order. A message's row is at its arrival, so its effects are directly below it.
+//! Rows are in event order. A delivered message's row is at its arrival, so its effects are directly below it.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, EventId, MessageId, Millis};
@@ -20,10 +20,10 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// The longest delay that the diagram ignores. A slower message shows when it was sent, and a longer pause gets a row if
-/// it contains idle messages.
+/// A message that takes longer than this is labelled with its send time. A longer gap between two rows gets a
+/// [`RowKind::Pause`] row if it contains idle messages. Also the tolerance of `RowCollector::is_expanded`.
 const MAX_UNLABELLED_DELAY: Millis = Millis(20);
-/// A pause longer than this gets a row even if it hides no messages.
+/// A gap between two rows that is longer than this gets a [`RowKind::Pause`] row even if it contains no idle messages.
 const LONG_PAUSE: Millis = Millis(300);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub struct MessageRow {
     pub top: u32,
     /// The row's bottom, which is also the top of the next row.
     pub bottom: u32,
-    /// The first event that the row shows. For a pause, the event that ends it.
+    /// The first event that the row shows. For a [`RowKind::Pause`], the next row's event, or else the last event in range.
     pub event: EventId,
     /// The brokers' roles at this row, which decide how their vertical lines are drawn.
     pub roles: BrokerRoles,
@@ -46,12 +46,12 @@ pub struct MessageRow {
 pub enum RowKind {
     /// A request or a response.
     Message(Arrow),
-    /// Changes to a broker's log, HW or role.
+    /// A note on a broker's line: a change to its log, HW or role, a follower's reported LEO, or a fetch that waits there.
     Note(BrokerId),
-    /// A script step or a decision of the controller.
+    /// An event of [`Lane::Story`], such as a script step, an election, an ISR change or a broker's exit.
     Step,
-    /// A pause between two rows. If it contains idle messages, holds the [`Clock`]'s idle period at that time, if there
-    /// is one. A click on the row expands that period.
+    /// A gap in time between rows. If the gap contains [idle messages](MessageIndex::is_idle), holds the [`Clock`]'s idle
+    /// period at its midpoint, if there is one. A click on the row expands or collapses that period.
     Pause(Option<Segment>),
 }
 
@@ -62,7 +62,7 @@ pub enum ArrowEnd {
     Arrived,
     /// The message was lost. Its arrow ends in a cross.
     Lost,
-    /// The message is in transit when the run ends.
+    /// The message is still in transit or held when the run ends.
     Open,
 }
 
@@ -76,7 +76,7 @@ pub struct Arrow {
     pub(super) tone: Tone,
     pub(super) is_response: bool,
     pub(super) idle: bool,
-    /// Whether the message carries the selected record.
+    /// Whether the message carries [`Layout::record`], or is the response to a produce request that did.
     pub(super) carries: bool,
 }
 
@@ -132,7 +132,7 @@ pub fn build_rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message was idle or involved a hidden node. Such a fetch gets no note when it waits at the broker.
+    // Whether the last message was idle or involved a hidden node. If so, a `FetchParked` event gets no note.
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
@@ -195,7 +195,7 @@ pub fn build_rows(
             ));
         }
     }
-    // Add a final pause if the run ends with idle messages, such as minutes of retries.
+    // Add a final pause row if the range ends with a long stretch of only idle messages, such as minutes of retries.
     if let Some(last) = events
         .last()
         .filter(|last| last.at.since(list.latest) > LONG_PAUSE && !list.idle.is_empty())
@@ -260,16 +260,16 @@ fn arrow_and_label(
     (arrow, label.text)
 }
 
-/// Collects the diagram's rows. It merges a broker's simultaneous notes, and inserts a row for each pause.
+/// Collects the diagram's rows. It merges a broker's adjacent notes with the same time, and inserts the pause rows.
 struct RowCollector<'a> {
     text: &'a Text,
     run: &'a Run,
     folds: Vec<Segment>,
     rows: Vec<MessageRow>,
-    /// The time of the last row.
+    /// The time of the last row, or the start of the layout's range if there is no row yet.
     latest: Millis,
-    /// One entry for each idle message since the last row: `Some` if the message may be drawn, and `None` if it is only
-    /// counted.
+    /// One entry for each idle message since the last row: its row if [`Self::is_expanded`] holds at its time, and otherwise
+    /// `None`, which is only counted.
     idle: Vec<Option<MessageRow>>,
     omits_idle: bool,
 }
@@ -282,8 +282,8 @@ impl RowCollector<'_> {
         (fold.from <= at).then_some(fold)
     }
 
-    /// Whether the user has expanded the idle period at `at`. The check has a tolerance, because an idle period is
-    /// slightly shorter than the pause between two rows.
+    /// Whether one of the [`Clock`]'s expanded idle periods contains `at`, or the time [`MAX_UNLABELLED_DELAY`] before or
+    /// after it. The tolerance is needed because those periods exclude a few ms next to the events that bound them.
     fn is_expanded(&self, at: Millis) -> bool {
         let near = [
             at.since(MAX_UNLABELLED_DELAY),
@@ -294,7 +294,7 @@ impl RowCollector<'_> {
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
-    /// Adds a row for the pause before `next`. If the user has expanded the pause, also adds its idle messages.
+    /// Adds a pause row before `next` if the gap is long enough, and the gap's idle messages if the user has expanded them.
     fn add_pause_before(&mut self, next: &MessageRow) {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));

@@ -16,8 +16,8 @@ use crate::svg::escape;
 const BASELINE: u32 = 12;
 
 impl Diagram {
-    /// Draws the nodes' names above their vertical lines. A name that would overlap another moves up by one line of
-    /// text. Brokers' names are placed first.
+    /// Draws the nodes' names above their vertical lines. A name that would overlap names already placed goes one line of
+    /// text above the highest of them. Brokers' names are placed first.
     pub fn draw_heading(&self) -> Figure {
         let mut names: Vec<(&str, u32, u32, u32)> = Vec::new();
         for brokers in [true, false] {
@@ -53,7 +53,7 @@ impl Diagram {
         }
     }
 
-    /// Returns the SVG of the nodes' lines and of the [rows between](Diagram::rows_between) `top` and `bottom`.
+    /// Returns the SVG of the initial roles, and the lifelines and [rows between](Diagram::rows_between) `top` and `bottom`.
     pub fn markup(&self, top: u32, bottom: u32) -> String {
         let (mut out, rows) = (String::new(), self.rows_between(top, bottom));
         let (roles, words) = &self.start;
@@ -111,7 +111,7 @@ impl Diagram {
         }
     }
 
-    /// Writes a row's SVG, and returns the y of its first line of text.
+    /// Writes a row's SVG, except its time and the nodes' lines. Returns the y of the top of its first line of text.
     fn write_row(&self, out: &mut String, row: &MessageRow) -> u32 {
         let lines = self.label_lines(row);
         let (class, x, y) = match row.kind {
@@ -200,7 +200,7 @@ impl Diagram {
         );
     }
 
-    /// Writes lines of text in a box centred on `x`. The box shifts sideways if it would leave the diagram.
+    /// Writes `lines` from `y` down, in a box centred on `x`. The box shifts to stay between the time column and right edge.
     fn write_label(
         &self,
         out: &mut String,

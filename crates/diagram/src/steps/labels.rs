@@ -50,7 +50,7 @@ pub fn is_space_in_duration(text: &str, index: usize) -> bool {
         && matches!(unit, Some("ms" | "s" | "min" | "h"))
 }
 
-/// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends round to the same.
+/// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends are equal after rounding.
 fn format_latency_range((shortest, longest): Waits) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
@@ -68,7 +68,7 @@ pub fn of_broker(text: &Text, broker: BrokerId, phrase: &str) -> String {
     )
 }
 
-/// Returns the name of a fault or an outage, or `None` for any other kind of interval.
+/// Names a broker fault, a shutdown, a held-back HW, a missing leader or an ISR below the minimum. Otherwise returns `None`.
 pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     Some(match kind {
         SpanKind::NoLeader => say!(text, TimelineNoLeader),
@@ -84,8 +84,8 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     })
 }
 
-/// Explains why consumers cannot read a record at time `at`. If its transaction has ended, the explanation names the
-/// commit or abort marker that still holds back the LSO.
+/// Describes `by`, the reason why consumers cannot read a record. If `by` is a transaction that has ended by time `at`,
+/// names its commit or abort marker as what still holds back the LSO.
 pub fn explain_unreadable_record(
     text: &Text,
     index: &RunIndex,
@@ -285,7 +285,7 @@ impl<'a> Labeller<'a> {
         Some(marker_name(commit))
     }
 
-    /// Labels the error of a failed produce attempt. Returns `None` for any other mark.
+    /// Labels the error of a failed produce attempt, or a delivery timeout. Returns `None` for any other mark.
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {
