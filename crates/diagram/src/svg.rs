@@ -20,7 +20,7 @@ pub fn escape(out: &mut String, text: &str) {
             ..' ' | '\u{7f}'..='\u{9f}' => out.push(' '),
             // XML also forbids these two noncharacters.
             '\u{fffe}' | '\u{ffff}' => out.push(char::REPLACEMENT_CHARACTER),
-            // Direction overrides could make a caption read differently from its text.
+            // Drop bidirectional embeddings, overrides and isolates, which could reorder the displayed text.
             '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {}
             c => out.push(c),
         }

@@ -81,7 +81,7 @@ pub struct Mark {
     /// The simulated time of the event, or of its first occurrence if it repeats.
     pub at: Millis,
     pub kind: MarkKind,
-    /// The records that the event is about, if the script sent them.
+    /// The records that the event is about. `None` if it is about no records, or only about entries that no step sent.
     pub records: Option<RecordRange>,
     /// The simulator event that this timeline entry was derived from.
     pub event: Option<EventId>,
@@ -117,7 +117,7 @@ pub enum MarkKind {
     Duplicated,
     /// The broker became leader.
     Leads(LeaderEpoch),
-    /// The broker gave up the leader role.
+    /// The broker stopped acting as leader but kept running.
     Resigned,
     /// The leader appended these offsets (the end is exclusive).
     Appended(Offset, Offset),
@@ -188,7 +188,7 @@ pub enum SpanKind {
 /// The time from sending a batch until it was acknowledged, and until it became readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
-    /// The records that were sent together in one `send` step.
+    /// The records of one `send` call. If they differ in being lost or duplicated, each part has its own `SendLatency`.
     pub records: RecordRange,
     /// When the application sent the batch.
     pub at: Millis,
@@ -308,8 +308,8 @@ impl Timeline {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
-    /// Whether `hold` lasts at most 10 ms (a few round trips). A hold is a period in which a write waits for one reason.
-    /// Time after the timeline's end does not count.
+    /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few round trips). Time after
+    /// the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)

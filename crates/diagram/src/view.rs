@@ -35,8 +35,8 @@ impl Panel {
         }
     }
 
-    /// The title above the timeline's columns in a table. The lag timeline's is "Logs · Follower HW lag", because its
-    /// columns include the leader.
+    /// The title above the timeline's columns in a table. For `Lag` it is "Logs · Follower HW lag", because those columns
+    /// also show each broker's log.
     pub fn heading(self, text: &Text) -> String {
         match self {
             Panel::Lag => format!("{} · {}", say!(text, StoryLogs), self.title(text)),
@@ -94,7 +94,7 @@ impl Style {
     /// All styles, in menu order.
     pub const ALL: [Style; 3] = [Style::Story, Style::Steps, Style::Charts];
 
-    /// The default style for a run: charts if it has steady producer traffic, and otherwise the story.
+    /// The default style for a run: `Charts` if it has many sends ([`has_steady_traffic`]), and otherwise `Story`.
     pub fn for_run(run: &Run) -> Style {
         if has_steady_traffic(run) {
             Style::Charts

@@ -1,5 +1,5 @@
-//! The claims about Kafka's behaviour on the site's evidence page. Each must hold both in its
-//! cluster recordings and in the simulator's replay of them.
+//! The claims about Kafka's behaviour that the site's evidence page lists. Each must hold both in its recordings of real
+//! clusters and in the simulator's replay of them.
 //!
 //! Versions, records and brokers in the text come from the recordings. A refuted claim fails the build; one without
 //! recordings is omitted.
@@ -106,7 +106,7 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     }))
 }
 
-/// Derives facts, such as lost records and truncations, from a recording and from its replay.
+/// Returns a recording's facts, such as lost records and truncations, after checking them against the simulator's replay.
 ///
 /// # Errors
 /// Fails if the simulator's replay yields different facts.

@@ -7,8 +7,8 @@ use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_summary::scenes::{Opening, Role, Scene};
 
-/// Whether a scene is a fault that helped to cause the run's result. It must open with a timeout or a disruptive step.
-/// Ordinary sends, fetches and recovery steps do not count.
+/// Whether a scene is a fault that helped to cause the run's loss or delay. It must open with a timer event or a step.
+/// Ordinary sends and fetches do not count, nor do steps that start, resume, catch up, thaw or heal something.
 pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,
@@ -31,8 +31,8 @@ pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
 }
 
-/// Returns `(broker, time)` for each time that a follower truncated its log to its own HW. Only scenes that contribute
-/// to the run's result are searched.
+/// Returns `(broker, time)` for each time that a follower dropped records by truncating to its own HW. Skips scenes whose
+/// role is [`Role::Context`].
 pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
     let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
     let events = involved

@@ -15,11 +15,11 @@ use crate::steps::labels::{
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
-/// The Story view shows an ack or read latency only if it is at least this long. Normal replication takes less.
+/// Labels for failed writes and readable records omit a latency shorter than this. Ack labels always show theirs.
 const LONG_WAIT: Millis = Millis(200);
 
 /// Builds the producer's and the consumer's cell. `was_offline` is true if no leader served clients at the end of the
-/// previous scene.
+/// previous row. In that case, only the last row repeats the separate "no leader" label.
 pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
     let (is_offline, status) = (context.is_offline(), context.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
@@ -54,7 +54,7 @@ pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
-/// A group of records with the same outcome in a scene. Holds their numbers and their longest ack or read latency.
+/// Records with the same outcome in a scene, and the longest time that one waited for its result or to become readable.
 #[derive(Default)]
 struct RecordGroup {
     records: Vec<u64>,
@@ -169,7 +169,7 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     labels.into_iter().flatten().chain(unnamed).collect()
 }
 
-/// Names the records that are appended but not readable at the end of the scene, with the reason.
+/// Names the records that are appended, not discarded and not yet readable at the scene's end, and why the first one waits.
 fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
     let (hidden, by) = waiting_records(context, |record, write| {
@@ -181,7 +181,7 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     hidden.first()?;
     let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
     Some(match by {
-        // If the reason is a missing leader, omit it, because the cell already has a "no leader" label.
+        // Omit a missing leader as the reason, because the cell's grey background already shows it.
         None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
         Some(by) => {
             let reason = explain_unreadable_record(text, context.index(), by, context.end.at);

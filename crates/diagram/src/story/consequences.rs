@@ -20,7 +20,7 @@ use crate::steps::labels::{duration, with_non_breaking_durations};
 /// The most effects that are listed under a scene's title.
 const MAX_LISTED_EFFECTS: usize = 3;
 
-/// Describes a scene's effects, such as an election or a truncation, in one line. Empty if it has none.
+/// Describes up to three of a scene's effects, such as an election or a truncation, in one line. Empty if it has none.
 pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
     join_phrases(
@@ -29,8 +29,8 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
     )
 }
 
-/// Describes the effects listed under one row's title. If the row shows the ISR on its own line, this omits the ISR's
-/// members but names the followers that rejoined.
+/// Builds the line under a row's title: why the scene began late, if known, then its effects. If ISR changes have their own
+/// line, this omits the ISR's members and uses [`partition::describe_isr_rejoins`] instead.
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all = Vec::from_iter(
@@ -93,7 +93,7 @@ fn consequence_phrases(
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
-    // Mention a write to a former leader only if the send finally fails, because a retry usually reaches the new leader.
+    // Mention a write to a former leader only if some send fails for good, because a retry usually reaches the new leader.
     let has_failure = events.iter().any(|e| {
         matches!(
             e.kind,
@@ -214,7 +214,8 @@ fn without_full_stop(sentence: String) -> String {
     sentence.trim_end_matches(['.', '。']).to_owned()
 }
 
-/// Returns two phrases: one for the scene's last change of leader, and one for its net change of the ISR.
+/// Returns phrases for the last change of leader and the net change of the ISR in `events`. Each is `None` if there was no
+/// such change. The first is also `None` if it would only repeat the scene's title.
 fn describe_partition_changes(
     text: &Text,
     run: &Run,
@@ -298,8 +299,8 @@ fn describe_truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = S
     to_hw.into_iter().chain(to_leader)
 }
 
-/// Explains a refused append, or returns `None` for any other event. A "not leader" error is explained only if a send
-/// finally failed (`has_failure`).
+/// Explains a refused append, or returns `None` for any other event. A "not leader" error is explained only if
+/// `has_failure` is set, which means that a send in the scene was refused and not retried.
 fn describe_rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;

@@ -29,7 +29,7 @@ pub struct SceneContext<'a> {
     pub limit: Millis,
     /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
-    /// `(broker, time)` for each time that a follower truncated to its own HW. Only those that contribute to a loss count.
+    /// The result of [`super::causes::stale_hw_truncations`]. Empty if the run loses nothing or `hides_future` is set.
     pub stale_hw_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
@@ -57,8 +57,8 @@ impl<'a> SceneContext<'a> {
         &self.run().events[self.events.start as usize..self.events.end as usize]
     }
 
-    /// Whether the row shows each broker's LEO, HW and role, and any ISR change. This needs offsets to be enabled and HW
-    /// lag bars to be hidden.
+    /// Whether the row shows each broker's LEO and HW, and a line for any ISR change. Showing the HW lag bars
+    /// ([`FigurePart::Lateness`]) turns these off.
     pub fn shows_offsets(&self) -> bool {
         self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }

@@ -12,13 +12,13 @@ use super::context::SceneContext;
 use crate::marks::{RecordMark, committed_end, common_prefix_end};
 use crate::steps::labels::marker_name;
 
-/// At least this many consecutive entries in the same state are drawn as one block, such as "m1–3". Two are enough if
-/// their name includes the leader epoch.
+/// An [`EntryGroup`] with at least this many entries is drawn as one block, such as "m1–3". Two are enough if the block's
+/// name includes the leader epoch.
 const MIN_ENTRIES_PER_RANGE: u64 = 3;
 /// The most blocks drawn for one log. In a longer log, the first block is a "…" that replaces the earliest entries.
 const MAX_BLOCKS: usize = 6;
 
-/// Consecutive log entries in the same state, which can be drawn as one block.
+/// Consecutive log entries with the same [`RecordMark`], which can be drawn as one block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct EntryGroup {
     batch: Batch,
@@ -69,8 +69,8 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
     blocks
 }
 
-/// Splits a broker's log wherever the state of its entries changes, and where it starts to differ from another
-/// replica's.
+/// Groups consecutive entries of a broker's log that have the same [`RecordMark`]. A group also ends where the prefix that
+/// all replicas share ends. With `with_epochs`, entries of the initial state are also split by leader epoch.
 fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGroup> {
     let replicas = &cluster.controller.partition.replicas;
     let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
@@ -100,7 +100,8 @@ fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<En
     groups
 }
 
-/// Appends `next`, or merges it into the last group if it continues that group and does not start at `border`.
+/// Appends `next`, or merges it into the last group if it directly follows that group, has the same mark and epoch, and
+/// does not start at `border`.
 fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {

@@ -12,8 +12,8 @@ use super::context::SceneContext;
 use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
 
-/// Iterates over the long write or read outages (`service`) that overlap a row. If the rest of the run is hidden, omits
-/// outages that have not ended.
+/// Iterates over the outages of `service` that last at least a second and overlap a row. If the rest of the run is hidden,
+/// omits those that have not ended by [`SceneContext::limit`].
 pub fn outages_overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
@@ -33,8 +33,8 @@ pub fn outages_overlapping_row<'a>(
         })
 }
 
-/// Labels each outage of `service` that begins or ends in a row, and an ongoing one in the last row or if `repeats` is set.
-/// `offline` says why no leader serves clients. It is moved into the first label of an unfinished outage.
+/// Labels each long outage of `service` that begins or ends in a row. In the last row, or with `repeats`, also labels
+/// ongoing ones. `offline` says why no leader serves clients. The first label of an outage that outlasts the row takes it.
 pub fn outage_labels(
     context: &SceneContext<'_>,
     service: Service,

@@ -85,7 +85,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
     }
 }
 
-/// Returns the bar for `broker`'s HW lag. If several lags began in this scene, it shows the longest.
+/// Returns the bar for the longest period of HW lag that began for `broker` in this scene, or `None` if none began.
 fn longest_hw_lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
     let spans = context.timeline().spans_of(broker);
     let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));

@@ -22,8 +22,8 @@ use crate::view::Panel;
 const MAX_SCENES: usize = 60;
 
 impl Story {
-    /// Builds the story of one run, or of two compared runs. It shows the scenes that overlap `range`, and omits events
-    /// after `until`.
+    /// Builds the story of one run, or of two compared runs. It shows up to 60 scenes per run that overlap `range`, and
+    /// omits events after `until` or the end of `range`.
     pub fn new(
         sources: &[StorySource<'_>],
         range: Option<(Millis, Millis)>,

@@ -125,8 +125,8 @@ fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
-/// Returns a title such as "Brokers 2 and 3 restart" if each step acts on one broker and could be carried out. A step
-/// that stops or starts the controller, or heals all links, gets a fixed title instead.
+/// Returns a title such as "Brokers 2 and 3 restart" if every step was possible and has a [`broker_and_title_key`]. The last
+/// step supplies the verb. A step that kills or starts the controller, or heals all links, gets a fixed title instead.
 fn title_of_broker_steps(
     text: &Text,
     run: &Run,

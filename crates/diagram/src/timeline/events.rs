@@ -1,4 +1,4 @@
-//! Adds script steps, controller decisions and errors to a timeline.
+//! Adds a timeline's [`MarkKind::Event`] marks for script steps, controller decisions, errors and a few other events.
 
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident};
 use highwater_core::kafka::settings::Isolation;

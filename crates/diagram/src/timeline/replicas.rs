@@ -51,8 +51,8 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     }
 }
 
-/// Returns each replica's state before the first event. If the script has a `start` section, also adds marks for their
-/// initial LEO and HW.
+/// Returns each replica's state before the first event. If the script has a `start` section, also adds marks for each
+/// replica's initial LEO and HW.
 fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ReplicaLog> {
     let state = visible_run.run.at(Instant::default());
     let brokers = timeline.brokers.iter();
@@ -77,7 +77,7 @@ fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> V
     replicas
 }
 
-/// Returns the broker that an event is about, if the event changes a log or a role, or is a read by the consumer.
+/// Returns the broker of an incident, a consumer read, or an event that changes a log, HW or role. Otherwise `None`.
 fn broker_of(kind: &EventKind) -> Option<BrokerId> {
     match *kind {
         EventKind::Appended { broker, .. }
