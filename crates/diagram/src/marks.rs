@@ -18,11 +18,11 @@ pub enum RecordMark {
     Stored,
     /// The record is below the replica's own HW.
     Committed,
-    /// The record is committed, but this replica's HW has not passed it yet.
+    /// Another broker has the record below its HW, but this replica's HW has not passed it yet.
     CommittedElsewhere,
-    /// No broker's HW has passed the record yet.
+    /// No broker has the record below its HW.
     Uncommitted,
-    /// The record is committed, but its transaction has not ended.
+    /// The record is below a broker's HW, but its transaction has no commit or abort marker in this log yet.
     Undecided,
     /// The record belongs to an aborted transaction.
     Aborted,
@@ -45,8 +45,8 @@ impl RecordMark {
         }
     }
 
-    /// Returns `Aborted` for records that `log` lists as aborted, and `Undecided` for replicated (committed) records
-    /// whose transaction is open. Otherwise, or if the broker is down, returns `self`.
+    /// Returns `Aborted` if `log` lists the records of `batch` as aborted. Turns `Committed` and `CommittedElsewhere` into
+    /// `Undecided` if the batch's transaction is open. Otherwise, and always for `Offline`, returns `self`.
     pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
         match self {
@@ -100,14 +100,16 @@ pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
     since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
-/// The end of the committed records in a broker's log. A record counts as committed if any broker has it below its HW.
+/// The offset below which the records in `broker`'s log are committed, meaning that some broker has the same records
+/// below its HW. The offset may be beyond `broker`'s LEO.
 pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
     let ends =
         (cluster.brokers.iter()).map(|other| other.hw().min(common_prefix_end(broker, other)));
     ends.max().unwrap_or_default()
 }
 
-/// The first offset at which the two brokers' logs differ, or `other`'s LEO if they do not.
+/// The first offset at which the two logs hold different records. If there is none, returns `other`'s LEO, even if
+/// `broker`'s log is shorter.
 pub(crate) fn common_prefix_end(broker: &Broker, other: &Broker) -> Offset {
     let difference = broker.log.first_difference(&other.log);
     difference.unwrap_or(other.leo())

@@ -16,8 +16,8 @@ pub enum TimerKind {
     Lag,
 }
 
-/// A running countdown of a broker's session timeout or replica lag timeout. Kafka checks these periodically, so one
-/// takes effect shortly after its deadline.
+/// A running countdown of a broker's session timeout or replica lag timeout. Kafka checks both periodically, so the
+/// broker is fenced or removed from the ISR only at the first check after the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
     pub kind: TimerKind,
@@ -34,8 +34,8 @@ impl Timer {
     }
 }
 
-/// Returns the broker's session and lag timers. Each is included only if a fault keeps the broker from resetting it, or at
-/// least half of its timeout has passed.
+/// Returns the session timer of an unfenced broker and the lag timer of a follower in the ISR, if they are running. A
+/// timer is omitted until half of its timeout has passed, unless a fault may keep the broker from resetting it.
 pub(super) fn running_timers(
     simulation: &Simulation,
     replica: &Replica,
@@ -75,7 +75,7 @@ pub(super) fn running_timers(
         let leader = broker.leader()?;
         let follower = leader.followers.get(&replica.id)?;
         let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
-        // With `replica.lag.max.messages`, the follower can be removed at any time, so there is no countdown.
+        // With `replica.lag.max.messages`, the follower can be removed before the deadline, so no countdown is shown.
         let is_running = leader.committed_isr.contains(replica.id)
             && !is_exempt
             && settings.rules.replica_lag_max_messages.is_none();

@@ -27,7 +27,7 @@ pub struct Zones {
     /// Each controller quorum voter, and whether it is available. An available voter is running, responds and can reach
     /// the majority.
     pub voters: Vec<(Voter, bool)>,
-    /// The active controller, if the script names it.
+    /// The voter that is active or being elected. `None` if the script names none, the controller is down, or without KRaft.
     pub active: Option<Voter>,
 }
 
@@ -73,7 +73,7 @@ impl Zones {
         }
     }
 
-    /// The index in [`Zones::all`] of a node's zone. Only brokers have one.
+    /// The index in [`Zones::all`] of a broker's zone. `None` for a broker without a zone, and for any other kind of node.
     pub fn index_of(&self, node: Node) -> Option<usize> {
         let Node::Broker(broker) = node else {
             return None;

@@ -26,13 +26,13 @@ const DESCRIPTION_WIDTH_SHARE: u32 = 6;
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
 
-/// The SVG definition of the hatching that fills the cell of a paused, frozen or cut-off broker.
+/// The SVG definition of the hatching for [`Fill::Stalled`] and [`Fill::StalledLag`] cells.
 pub(super) const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
 
 /// The row and the record that a picture of the Steps view emphasizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Highlight {
-    /// The playhead's time. The last row at or before it has its time in a black box.
+    /// The playhead's time. The last row at or before it has its time drawn in a filled box.
     pub playhead: Option<Millis>,
     /// The number of the record (1 for m1) whose labels get a coloured background.
     pub record: Option<u64>,
@@ -54,7 +54,7 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
             .iter()
             .map(|heading| lane_width_shares(heading).sum::<u32>())
             .max();
-        // A narrow picture has no room for a column of times, so each time goes on a line above its row.
+        // If the picture is too narrow for a column of times, each time goes on a line above its row.
         let has_times =
             TIME_COLUMN_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
         let left = if has_times { TIME_COLUMN_WIDTH } else { 0 };

@@ -27,7 +27,7 @@ const MIN_WIDTH_FOR_TITLE_COLUMN: u32 = 480;
 
 const LEO_AND_HW_TEXT_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
 
-/// A column of the story: the producer, a broker (by index) or the consumer.
+/// A column of the story: the producer, a broker (by its index in `Story::brokers`) or the consumer.
 #[derive(Clone, Copy)]
 enum Column {
     Producer,
@@ -145,7 +145,8 @@ impl Grid {
     }
 }
 
-/// Draws a story with its headings and legend. `panels` selects the timelines to include.
+/// Draws a story with its headings and legend. `panels` selects the columns: the producer's ([`Panel::Acks`]), the
+/// brokers' ([`Panel::Lag`]) and the consumer's ([`Panel::Visibility`]).
 pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| match column {
@@ -154,7 +155,7 @@ pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figu
             Figure::paragraph(TextStyle::STRONG, &Panel::Visibility.title(text), width)
         }
         Column::Replica(index) => {
-            // Only the first broker's column shows the title, which spans all the brokers' columns.
+            // The title spans all the brokers' columns. The first column draws it, and the others only reserve its height.
             let span = width * story.brokers.len() as u32;
             let mut title = Figure::paragraph(TextStyle::STRONG, &story.logs_title, span);
             title.width = width;

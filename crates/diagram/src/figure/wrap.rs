@@ -2,7 +2,7 @@
 
 use crate::steps::labels::is_space_in_duration;
 
-/// A run of at most this many Chinese characters is kept together like a word.
+/// A sequence of at most this many Chinese characters is treated as one word when breaking lines.
 const MAX_CHINESE_WORD_LENGTH: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,8 +40,8 @@ fn glyph_widths(c: char) -> [u32; 2] {
     }
 }
 
-/// Breaks `text` into lines of at most `width` px. The first line starts at `indent`, and is empty if no word fits
-/// there.
+/// Breaks `text` into lines of at most `width` px, splitting any word that is wider than a line. The first line starts
+/// at `indent` px. If `indent` is not zero and the first word does not fit after it, the first line is empty.
 pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str> {
     let mut lines = Vec::new();
     while !text.is_empty() {
@@ -78,15 +78,15 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// Whether a line may break between two adjacent characters, at least one of which must be Chinese. It never breaks
-/// after an opening （ or “, or before closing punctuation such as ， or 。.
+/// Whether Chinese typography allows a line break between two adjacent characters. False if neither is Chinese, after an
+/// opening （ or “, and before closing punctuation such as ， or 。.
 fn can_break_chinese_line(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);
     (chinese(before) || chinese(after)) && !attached
 }
 
-/// Whether byte `index` is inside a run of at most [`MAX_CHINESE_WORD_LENGTH`] Chinese characters.
+/// Whether a break at byte `index` would split a sequence of at most [`MAX_CHINESE_WORD_LENGTH`] Chinese characters.
 fn is_in_chinese_word(text: &str, index: usize) -> bool {
     let is_han = |c: &char| matches!(c, '\u{4e00}'..='\u{9fff}');
     let before = text[..index].chars().rev().take_while(is_han).count();

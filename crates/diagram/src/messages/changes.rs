@@ -35,8 +35,8 @@ pub struct NoteWriter {
 }
 
 impl NoteWriter {
-    /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a higher LEO to the leader.
-    /// `later` holds the events after the arrival.
+    /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a higher LEO than the follower
+    /// last reported to this leader. `later` holds the events after the arrival, not yet passed to `note_for_event`.
     pub fn is_follower_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {
@@ -49,8 +49,8 @@ impl NoteWriter {
         })
     }
 
-    /// Returns the note for `event` and the broker that it is about, or `None` if the event gets no note. `later` holds
-    /// the events after it.
+    /// Returns the broker that `event` is about and its note, or `None` if the event gets no note. Call it for every event,
+    /// in order, because a note can depend on earlier events. `later` holds the events after `event`.
     pub fn note_for_event(
         &mut self,
         text: &Text,
@@ -62,7 +62,7 @@ impl NoteWriter {
             EventKind::Appended {
                 broker, batch, leo, ..
             } => {
-                // The batches of one fetch share a note.
+                // A broker's consecutive appends in the same millisecond, such as the batches of one fetch, share a note.
                 let from = self.append_start.take().unwrap_or(batch.base);
                 let next = later
                     .iter()

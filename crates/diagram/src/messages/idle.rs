@@ -113,15 +113,14 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a request and its response as significant if either is, unless the response was lost. A fetch that waited
-    /// at the broker does not make its response significant.
+    /// Marks a request and its response as significant if either is, unless the response was lost. The response to a fetch
+    /// that waited at the broker does not inherit its request's significance.
     fn share_significance_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
             };
             let own = message.id.0 as usize;
-            // The response to a fetch that waited at the broker is not significant merely because its request was.
             let was_parked = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant =
                 self.is_significant[own] || (self.is_significant[request] && !was_parked);
@@ -132,8 +131,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a request and its response as idle if the response only repeats an error. It is compared with the previous
-    /// response of its category on the same connection. Produce responses must also be about the same send.
+    /// Marks a request and its response as idle if the response has the same [`rejection_error`] as the last delivered
+    /// response with the same sender, receiver and [`message_category`]. Produce responses must also share a `SendId`.
     fn mark_repeated_errors_idle(&mut self, run: &Run) {
         let mut last = Map::default();
         for record in &run.messages {
@@ -154,7 +153,7 @@ impl MessageIndex {
     }
 }
 
-/// Returns a response's error. Ignores heartbeats, and ignores a produce error if the batch may have been appended.
+/// Returns a response's error. Returns `None` for a heartbeat, and for a produce error that does not rule out an append.
 fn rejection_error(body: &Body) -> Option<KafkaError> {
     match body {
         Body::ProduceResponse(response) => response
@@ -170,8 +169,8 @@ fn rejection_error(body: &Body) -> Option<KafkaError> {
     }
 }
 
-/// Whether the event is a fetch served with an error or a diverging epoch. The timelines omit such an event, but it makes
-/// the message that caused it significant.
+/// Whether the event is a fetch served with an error or a diverging epoch. Such an event ranks below
+/// [`Prominence::Activity`], but still makes the message that caused it significant.
 fn is_failed_or_diverging_fetch(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error, diverging, .. } if error.is_some() || diverging)
 }

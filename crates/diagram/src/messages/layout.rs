@@ -14,12 +14,12 @@ use crate::figure::{Font, wrap};
 use crate::part::Parts;
 use crate::view::Source;
 
-/// The font of notes, pauses and times. At 12 px, it stays legible when a phone scales the picture down.
+/// The font of `Note` and `Pause` rows, role labels and times. At 12 px, it is legible when a phone shrinks the picture.
 pub(super) const FONT: Font = Font {
     size: 12,
     bold: false,
 };
-/// The font of messages, script steps and headings.
+/// The font of `Message` and `Step` rows, and of the node names above the diagram.
 pub(super) const BOLD_FONT: Font = Font { bold: true, ..FONT };
 pub(super) const LINE_HEIGHT: u32 = 15;
 /// The space to the left and to the right of a label.
@@ -30,9 +30,9 @@ const MAX_DESCRIBED_MESSAGES: usize = 20;
 /// The options that decide which messages a sequence diagram draws, and how wide it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Layout {
-    /// The available width in px. The diagram is at least 240 px wide.
+    /// The diagram's width in px, which is clamped to the range from 240 to 10,000.
     pub width: u32,
-    /// Whether idle polling, heartbeats and repeated failures are drawn too.
+    /// Whether to draw all polling, heartbeats and repeated failures. If not, only expanded [`Clock`] periods show them.
     pub idle: bool,
     /// The selected record. Messages that carry it are emphasized.
     pub record: Option<u64>,
@@ -59,14 +59,14 @@ pub struct Diagram {
     pub rows: Vec<MessageRow>,
     /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
-    /// Whether the diagram leaves out any idle message in its time range. See [`MessageIndex::is_idle`].
+    /// Whether [idle messages](MessageIndex::is_idle) are left out before a row or in a final [`RowKind::Pause`] row.
     pub omits_idle: bool,
     pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.
     pub(super) lane_spacing: u32,
     /// The width of the column of times.
     pub(super) time_width: u32,
-    /// The brokers' roles before the first row, and the role label drawn for each broker, such as "leader".
+    /// The brokers' roles before the first row, and their labels. A follower has no label if it is down or there is no room.
     pub(super) start: (BrokerRoles, Vec<(BrokerId, String)>),
 }
 
@@ -74,7 +74,7 @@ impl Diagram {
     /// The height of the strip above the first row, which shows the replicas' initial roles.
     pub(super) const ROLE_STRIP_HEIGHT: u32 = 26;
 
-    /// Lays out a run's messages. `clock` holds the idle periods, including those that the user has expanded.
+    /// Lays out a run's messages. `clock` tells which periods the user has expanded to see their idle messages.
     pub fn new(
         text: &Text,
         source: &Source<'_>,
