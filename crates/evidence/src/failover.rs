@@ -1,4 +1,4 @@
-//! Compares write and read outages on Kafka and in the model when one of three nodes fails. Each is broker and controller.
+//! Compares write and read outages on Kafka and in the model when one of three combined broker/controller nodes fails.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -107,7 +107,7 @@ pub enum KnownDifference {
     /// Kafka's clients pause briefly when a controlled shutdown moves the leadership. The model's clients do not.
     Handover,
     /// The outage's length depends on when the leader's periodic check for lagging followers runs. The model's check
-    /// runs at almost the worst moment, so its time is close to `longest`.
+    /// runs at almost the worst moment, so the model's outage is close to `longest`.
     LagCheck {
         /// The outage's length if a check runs just after the follower has exceeded `replica.lag.time.max.ms`.
         shortest: Millis,
@@ -121,7 +121,8 @@ pub enum KnownDifference {
 pub struct OutageDurations {
     /// The outage lengths measured on Kafka, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The outage length in the model. It comes from the same simulation that the What if page runs.
+    /// The model's longest outage, or the longest wait of a record if that is clearly longer. The What if page runs the
+    /// same simulation.
     pub model: Millis,
 }
 
@@ -161,7 +162,7 @@ impl FailoverRecording {
         Ok(query.cluster()?)
     }
 
-    /// Groups the measurements by failure, and runs each failure in the model.
+    /// Groups the measurements by `fault`, `leader` and `active`, and simulates each combination in the model.
     pub fn cases(&self) -> Result<Vec<FailoverCase>> {
         let mut groups = BTreeMap::<_, Vec<Measurement>>::new();
         for take in &self.takes {

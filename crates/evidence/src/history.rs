@@ -80,7 +80,7 @@ impl Replay {
     }
 }
 
-/// Returns the fields of `state` that the evidence page uses. Values that were not recorded at this step are dropped.
+/// Copies the fields of `state` that the evidence page uses. Drops values not yet recorded or currently marked unknown.
 fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation {
     let seen = &known.state;
     let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);

@@ -1,4 +1,4 @@
-//! Writes `crates/evidence/checked.json` from test reports. Usage: `highwater-evidence COMMIT REPORT...`
+//! Writes `crates/evidence/checked.json` from test reports. Run `highwater-evidence COMMIT REPORT...` in the repo root.
 
 use std::hash::Hasher;
 use std::path::Path;

@@ -8,12 +8,12 @@ use highwater_core::sim;
 /// The id prefix of zone-failure recordings. Such a recording fails a zone, sends a record and waits for the result.
 const RECORDING_ID_PREFIX: &str = "zone-";
 
-/// The time from a zone's failure to the next ack in one recording. A time is `None` if the send failed.
+/// The time from a zone's failure to the next ack, in one recording and in the simulation of the same steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZoneFailure {
     /// The recording's id.
     pub id: String,
-    /// The number of replicas in each zone.
+    /// The number of replicas in each zone, ordered by zone name.
     pub replicas: Vec<usize>,
     /// Whether the zone's traffic was dropped (`blackhole`) instead of its processes being killed.
     pub is_silent: bool,
@@ -24,8 +24,8 @@ pub struct ZoneFailure {
 }
 
 impl ZoneFailure {
-    /// Reads the time to the next ack from `trace`, and simulates the same steps. Returns `None` unless `trace` records
-    /// a zone failure.
+    /// Reads the time to the next ack from `trace`, and simulates the same steps. Returns `None` unless the id starts with
+    /// `zone-` and the recording has a `kill` or `blackhole`, a wait for an ack, and a step after that wait.
     pub fn of(trace: &Trace) -> Option<ZoneFailure> {
         if !trace.id.starts_with(RECORDING_ID_PREFIX) {
             return None;

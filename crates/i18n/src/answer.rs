@@ -69,8 +69,9 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Formats one part of an answer for a table of runs. The table has no column for the cause, so the Writes cell also says
-/// why writes were blocked. The notes on lost records and on a permanent outage of reads are omitted.
+/// Like [`format_part`], for a table of runs. The table has no column for the cause, so the Writes cell says why writes
+/// were blocked. If they were healthy, it says "acknowledged" and warns if one failure could lose the records. Data has no
+/// note if records were lost, and Reads has none if its outage is permanent.
 pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -109,8 +110,8 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     words
 }
 
-/// Formats one part of an answer briefly, for a cell of the grid that compares combinations of settings. Returns an empty
-/// string for Writes if no send failed and writes were neither stopped nor delayed.
+/// Formats one part of an answer without its note, for a cell of the grid that compares combinations of settings. Returns
+/// an empty string for Writes if no send failed and writes were neither stopped nor delayed.
 pub fn format_short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = format_part(text, answer, of);
     match of {
@@ -121,7 +122,7 @@ pub fn format_short_line(text: &Text, answer: &Answer, of: Part) -> String {
     }
 }
 
-/// Explains the cause of the answer's worst part. Returns an empty string if there is nothing to explain.
+/// Explains the run's worst problem and any outage that outlasts the run. Empty if there is nothing to explain.
 pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
@@ -262,7 +263,7 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     describe_availability(text, answer, answer.reads, delay)
 }
 
-/// Formats the outages of writes or of reads. `delay` describes a long wait that no outage accounts for.
+/// Formats the outages of writes or of reads. `delay` is the text for [`Availability::wait_longer_than_outage`], if any.
 fn describe_availability(
     text: &Text,
     answer: &Answer,

@@ -214,14 +214,14 @@ pub fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
     format!("{{{}}}", ids.join(", "))
 }
 
-/// Successive ISRs without repeats, such as `ISR {1, 2, 3} → {1, 2}`.
+/// Formats successive ISRs, such as `ISR {1, 2, 3} → {1, 2}`. Omits an ISR that equals the one just before it.
 pub fn format_isr_history<'a>(isrs: impl IntoIterator<Item = &'a BrokerSet>) -> String {
     let mut sets = Vec::from_iter(isrs.into_iter().map(|set| broker_set(set.iter())));
     sets.dedup();
     format!("ISR {}", sets.join(" → "))
 }
 
-/// Lets a browser wrap Kafka's long error names after their underscores.
+/// Inserts a zero-width space after every underscore, so that a browser can wrap Kafka's long error names.
 pub fn with_break_opportunities(words: &str) -> String {
     words.replace('_', "_\u{200b}")
 }

@@ -41,7 +41,7 @@ pub struct Sentence {
     pub links: Vec<SourceLink>,
 }
 
-/// Explains one event of a run.
+/// Describes an event of `run` and why it happened. Shorthand for [`Narrator::because`].
 pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
     Narrator::new(text, run).because(event)
 }

@@ -1,4 +1,4 @@
-//! Formats the full verdict of an [`Answer`] as translated text.
+//! Formats [`Answer::full`], which holds every finding about a run, as translated text.
 
 mod cause;
 mod finding;

@@ -5,7 +5,7 @@ use highwater_core::clients::Client;
 use crate::{Text, say};
 
 const ELR: &str = "eligible.leader.replicas";
-/// Script settings whose names start with one of these only control the simulation. Kafka has no config for them.
+/// Prefixes of script settings that only control the simulation. The exception is `consumer.request.timeout.ms`.
 const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",
     "isr",
@@ -17,7 +17,7 @@ const SIMULATOR_PREFIXES: [&str; 8] = [
     "settle",
 ];
 
-/// Returns Kafka's name for the script setting `name` (not an alias), or a short description if Kafka has none.
+/// Returns Kafka's name for a script setting, or a short description if Kafka has none. `name` must not be an alias.
 pub fn name(text: &Text, name: &str) -> String {
     match name {
         ELR => format!("{ELR}.version"),

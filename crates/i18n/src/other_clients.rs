@@ -66,7 +66,7 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     found
 }
 
-/// Whether `client` would use up retries while this run has no reachable leader. The Java client only waits in that case.
+/// Whether a send in this run waited for a reachable leader, and `client` would have spent limited retries on that wait.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
     spends_retries_on_failed_connections(client, run)
@@ -89,7 +89,7 @@ fn waited_for_silent_leader(write: &Write) -> bool {
     })
 }
 
-/// Whether a send waited while no leader accepted connections. The Java client uses up no retries during that wait.
+/// Whether a send waited because the leader was missing, down, unresponsive or unreachable, or the controller was down.
 fn waited_for_reachable_leader(write: &Write) -> bool {
     write.ack.iter().flat_map(|wait| &wait.holds).any(|hold| {
         matches!(

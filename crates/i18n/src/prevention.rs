@@ -31,7 +31,7 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     Vec::from_iter(remedy.change.pairs().map(each)).join(" + ")
 }
 
-/// Formats a remedy's side effects in brackets, to follow the text of [`describe_remedy_settings`].
+/// Formats a remedy's side effects, or a note that it has none, in brackets. Append it to [`describe_remedy_settings`].
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let costs = remedy
         .costs
@@ -42,7 +42,7 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     say!(text, AnswerWithNote, value = "", note)
 }
 
-/// Returns a note that no change of settings prevents the damage, or that the search for one reached its event limit.
+/// Returns a note that none of the changes tried prevents the damage, or that the search reached an event limit.
 /// `None` if the search finished and found a remedy.
 pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
     match (prevention.remedies.is_empty(), prevention.is_complete) {

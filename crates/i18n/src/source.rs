@@ -198,7 +198,7 @@ pub fn check_translation(english: &LanguageFile, other: &LanguageFile) -> Vec<St
     errors
 }
 
-/// Formats a language file as a catalogue: one message per line, in key order, without the keys.
+/// Formats a language file as a catalogue: one message per line, in the file's order, without the keys.
 pub fn format_catalogue(file: &LanguageFile) -> String {
     let entries = file.entries.iter();
     entries.flat_map(|entry| [&entry.message, "\n"]).collect()
@@ -227,17 +227,17 @@ pub fn generate_key_module(english: &LanguageFile) -> String {
 pub enum Key {{ {variants} }}
 
 impl Key {{
-    /// Every key in the order of the files.
+    /// Every key, in the order of the language files.
     pub const ALL: &'static [Key] = &[{all}];
 }}
 
-/// The slots of each message.
+/// One struct per message, with a field per placeholder. `say!` builds it so that the compiler checks the names.
 pub mod args {{ {structs} }}
 
-/// The names of all slots; a number in [`slot`] is an index into this list.
+/// The names of all placeholders, sorted. The constants in [`slot`] are indices into this list.
 pub const SLOTS: &[&str] = &{names:?};
 
-/// The numbers of the slots.
+/// The index of each placeholder in [`SLOTS`].
 #[allow(non_upper_case_globals, reason = "they are named as in the messages")]
 pub mod slot {{ {numbers} }}
 "#

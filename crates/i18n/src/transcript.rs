@@ -25,7 +25,8 @@ pub enum Detail {
 /// A transcript collapses a retry only if it repeats at least this many times.
 const MIN_FOLDED_REPEATS: usize = 3;
 
-/// Formats a run with one line per event. [`Detail::Plain`] prints a repeated retry once, with a count of the repeats.
+/// Formats the events that `detail` selects, one per line. [`Detail::Plain`] prints a retry that repeats at least
+/// three times only once, with a count of the repeats.
 pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     let narrator = Narrator::new(text, run);
     if detail == Detail::Everything {

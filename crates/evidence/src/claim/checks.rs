@@ -62,8 +62,8 @@ pub const CLAIMS: &[Claim] = &[
     },
 ];
 
-/// Splits the recordings into `(old, new)`, where `old` holds those whose facts satisfy `shows`. Fails if a group is
-/// empty, or unless every Kafka version in `old` is older than every version in `new`.
+/// Splits the recordings into `(old, new)`, where `old` holds those whose facts satisfy `shows`. Fails unless neither
+/// group is empty and every Kafka version in `old` is older than every version in `new`.
 fn split_into_old_and_new_releases<'r, 'a>(
     recordings: &'r [SupportingRecording<'a>],
     shows: impl Fn(&RecordingFacts) -> bool,
@@ -106,8 +106,8 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
     names.join(", ")
 }
 
-/// Confirms that only old releases lose `acks=all` records when a follower truncates to its HW and later becomes
-/// leader.
+/// Confirms that old releases lose `acks=all` records because a follower truncates to its HW and later becomes leader.
+/// Newer releases must lose no record.
 fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let (old, new) = split_into_old_and_new_releases(recordings, |facts| !facts.lost.is_empty())?;
     let mut slots = Vec::new();
@@ -206,7 +206,7 @@ fn final_leader(replay: &Replay) -> Option<BrokerId> {
     last.and_then(|moment| moment.state.leader.flatten())
 }
 
-/// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the last one loses power.
+/// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the third loses power.
 fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let with_elr = Vec::from_iter(recordings.iter().filter(has_elr));
     ensure!(!with_elr.is_empty(), "no recording with ELR");
@@ -256,8 +256,8 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
     ])
 }
 
-/// Confirms that ELR keeps every acknowledged record when the last replica loses power. In these recordings, another
-/// replica was stopped cleanly or isolated first.
+/// Confirms that ELR keeps every acknowledged record when the last ISR member loses power, provided that another replica
+/// left the ISR through a clean stop or isolation instead of a crash.
 fn confirm_elr_prevents_last_replica_loss(
     recordings: &[SupportingRecording<'_>],
 ) -> Result<PlaceholderValues> {
@@ -295,8 +295,8 @@ fn confirm_elr_prevents_last_replica_loss(
     ])
 }
 
-/// Confirms that a send can fail and still leave its record in the log, if the ISR falls below `min.insync.replicas`.
-/// Only old releases report `NOT_ENOUGH_REPLICAS_AFTER_APPEND`; newer ones time out.
+/// Confirms that an `acks=all` send can fail yet leave its record in the log, if the ISR falls below `min.insync.replicas`
+/// while the send waits. Only old releases report `NOT_ENOUGH_REPLICAS_AFTER_APPEND`; newer ones time out.
 fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let mut first = 0;
     for SupportingRecording { replay, facts } in recordings {
@@ -328,7 +328,7 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
     ])
 }
 
-/// Confirms that a config change empties the ELR of a leaderless partition, which then needs an unclean election.
+/// Confirms that changing `min.insync.replicas` empties a leaderless partition's ELR, so it needs an unclean election.
 fn confirm_min_isr_change_empties_elr(
     recordings: &[SupportingRecording<'_>],
 ) -> Result<PlaceholderValues> {
@@ -366,7 +366,7 @@ fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
         .count()
 }
 
-/// Whether killed ELR members always left the ELR when they restarted. False if no killed broker restarted as a member.
+/// Whether every killed broker that restarted while in the ELR left the ELR in that step. False if none restarted in it.
 fn have_killed_brokers_left_elr(replay: &Replay) -> bool {
     let killed = killed_brokers(replay);
     let mut left = Vec::new();

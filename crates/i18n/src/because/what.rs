@@ -29,7 +29,7 @@ impl Narrator<'_> {
             .unwrap_or_default()
     }
 
-    /// Describes an incident. Also handles the special cases in which an event's usual caption would be misleading.
+    /// Describes an [`EventKind::Incident`], or an event of another kind whose usual caption would be misleading.
     fn incident_or_override_caption(&self, event: &Event) -> Option<String> {
         let (text, rule) = (self.text, event.cause.rule);
         Some(match &event.kind {

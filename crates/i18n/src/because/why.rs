@@ -78,8 +78,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a produce response through the event in which the broker completed or rejected the request. If the error was
-    /// not-leader and no retries were left, it blames the producer's cached metadata instead.
+    /// Explains a produce response through the event in which the broker completed or rejected the request. Names stale
+    /// metadata instead if the producer chose a non-leader from its cached metadata and the send has used all its retries.
     fn explain_produce_response(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {

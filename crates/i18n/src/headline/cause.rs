@@ -20,8 +20,8 @@ pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
     }
 }
 
-/// Formats a timeout's name and value. Adds why the actual wait can differ: the timeout counts from the last heartbeat,
-/// or is checked only periodically.
+/// Formats a timeout's name and value. If the timeout counts from the last heartbeat or is checked only periodically, the
+/// text says so, because the actual wait can then differ from the value.
 pub fn describe_limit(text: &Text, limit: &Limit) -> String {
     let (setting, value) = (
         kafka_names::name(text, limit.setting),

@@ -1,4 +1,4 @@
-//! Describes each finding of an answer, such as a loss or an outage, in one sentence.
+//! Describes each [`Finding`] about a run, such as a loss or an outage, in a sentence or two.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::verdict::CutOff;
