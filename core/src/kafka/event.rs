@@ -40,7 +40,8 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this event reports that the voters elected a controller. False if the script started the controller.
+    /// Whether this event reports the election that ends a controller failover after the voters' fetch timeout. False if
+    /// a step restarts the controller, as after a clean stop of the active voter.
     pub fn elects_controller(&self) -> bool {
         self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
     }

@@ -316,7 +316,8 @@ impl Settings {
             .release_defaults()
     }
 
-    /// Returns Kafka's defaults for the chosen release and controller, without any `rule.` overrides.
+    /// Returns Kafka's defaults for the chosen release. The result has no `rule.` overrides, but its session timeout and
+    /// heartbeat interval are those of `self.rules.controller`.
     pub(crate) fn release_defaults(&self) -> Settings {
         let release = self.release();
         let has = |feature| release.has(feature);

@@ -2,7 +2,7 @@
 //!
 //! The simulator has a single controller, which represents the whole quorum. It is stopped while the voters have no
 //! majority, and cut off from the brokers that cannot reach the majority. It fails over when the voter that the script
-//! marks as `:active` leaves the majority.
+//! marks as `:active` leaves the majority (KRaft only).
 
 use super::check::check;
 use super::placement::Placement;
@@ -16,7 +16,7 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// How many times the parser may simulate a script to learn the voters' state. After that, it assumes that every step
+/// How many times an [`Expander`] may simulate a script to learn the voters' state. After that, it assumes that every step
 /// succeeds, and that a failover is never cancelled.
 const MAX_TRIAL_RUNS: u32 = 32;
 
@@ -37,7 +37,7 @@ pub(super) struct Expander {
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The brokers whose last `start` or `stop` may not have taken effect. A trial simulation confirms only the voters.
+    /// The brokers whose last `start` or `stop` may not have taken effect. `confirm_voter_states` removes only voters.
     unconfirmed: BrokerSet,
     /// The voter that was the active controller before a failover. It becomes active again if it rejoins the majority
     /// before the election ends, unless its process has stopped.
@@ -75,8 +75,8 @@ impl Expander {
         std::mem::take(&mut self.actions)
     }
 
-    /// Returns a bit mask with one bit per voter. A bit is set if that voter is down, unresponsive or cut off from the
-    /// majority.
+    /// Returns a bit mask in which bit `i` is set if voter `i` is down, frozen or blackholed, or is outside the majority.
+    /// While there is no majority, cut links set no bit.
     pub fn failed_voters(&self) -> u16 {
         let majority = self.quorum.majority();
         let has_failed = |voter| {
@@ -88,7 +88,8 @@ impl Expander {
             .sum()
     }
 
-    /// Returns the active controller's index among the voters, if the script names one and a controller is running.
+    /// Returns the active controller's index among the voters. `None` with ZooKeeper, if the script marks no voter as
+    /// `:active`, or if the controller is down.
     pub fn active_voter(&self) -> Option<usize> {
         let active = self.quorum.active.filter(|_| !self.controller_down)?;
         self.quorum
@@ -147,7 +148,8 @@ impl Expander {
         }
     }
 
-    /// Performs the actions in `each` on the zone's brokers, and applies `action` to the zone's dedicated controllers.
+    /// Applies `action` to a whole zone. `each` holds the same action for each of the zone's brokers. It is unused for
+    /// `isolate` and `heal`, which change only the links that leave the zone.
     fn expand_zone_action(&mut self, zone: &str, action: &Action, each: &[Action]) {
         let is_inside = |host: &Host| match *host {
             Host::Broker(broker) => self.placement.zone_of(broker) == Some(zone),
@@ -220,7 +222,8 @@ impl Expander {
         }
     }
 
-    /// Applies one action to the quorum's state, and adds the simulator actions that it results in.
+    /// Applies one action to the quorum's state, and adds the simulator actions that it results in. The caller must call
+    /// `sync_controller_with_quorum` afterwards to add the effects on the controller.
     fn expand_action(&mut self, mut action: Action) {
         if let Some(broker) = affected_broker(&action) {
             self.quorum.apply(&action, Host::Broker(broker));
@@ -283,8 +286,8 @@ impl Expander {
         self.actions.push(action);
     }
 
-    /// Undoes the script's cut between a broker and the controller, including the broker's links to dedicated
-    /// controllers.
+    /// Forgets the script's cut between a broker and the controller, and the broker's cuts to dedicated controllers. Adds
+    /// no action: `sync_controller_with_quorum` does that if the broker now reaches the majority.
     fn heal_controller_link(&mut self, broker: BrokerId) {
         self.cut_by_script.remove(broker);
         for voter in self.quorum.voters().to_vec() {
@@ -329,7 +332,7 @@ impl Expander {
         }
     }
 
-    /// Makes the previous controller active again if it rejoins the majority before its successor is elected.
+    /// Reinstates `previous_active` if it is back in the majority and the failover can still be cancelled at `when`.
     fn reinstate_previous_controller(&mut self, when: When, scenario: &Scenario) {
         self.previous_active
             .take_if(|host| self.quorum.down.contains(host));
@@ -369,8 +372,8 @@ impl Expander {
         Some(run.at(Instant::end_of(at)))
     }
 
-    /// With KRaft, simulates the script up to `when` to learn which voters are running. A `start` can fail: a node
-    /// exits if it cannot register within a minute, and cannot start while it is shutting down.
+    /// With KRaft, simulates the script up to `when` to learn which `unconfirmed` voters are running. A `start` can fail: a
+    /// node exits if it cannot register within a minute, and cannot start while it is shutting down.
     fn confirm_voter_states(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
         let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));

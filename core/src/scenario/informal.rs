@@ -8,7 +8,7 @@ use super::placement::ZONE_PREFIX;
 use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
 
-/// `(synonym, keyword)` pairs, which let a script use the verbs on the lab's buttons.
+/// `(synonym, keyword)` pairs, which let a script use the verbs on the web app's buttons.
 const SYNONYMS: [(&str, &str); 7] = [
     ("send", "produce"),
     ("crash", "kill"),

@@ -273,9 +273,9 @@ pub(super) fn is_client_library_setting(name: &str) -> bool {
     matches!(setting_name(name).as_str(), CLIENT | "client.defaults")
 }
 
-/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`. `kafka.version` sets every
-/// version-dependent rule, but keeps a non-default `rule.controller`. A change can alter the defaults of other settings.
-/// A setting that was at its old default then takes the new one.
+/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`. `kafka.version` resets every `rule.`
+/// setting, except a `rule.controller` that differs from the previous release's. A change can alter the defaults of other
+/// settings. A setting that was at its old default then takes the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     if is_client_library_setting(name) {
         return set_client(settings, value);
@@ -402,7 +402,7 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     entries_with_client_library(settings, client)
 }
 
-/// Like [`entries`], but adds a `client` entry. Lists a producer setting only if it differs from that client's default.
+/// Like [`entries`], but if `client` is given, adds its entry and compares the producer's settings with its defaults.
 pub(super) fn entries_with_client_library(
     settings: &Settings,
     client: Option<Client>,

@@ -165,7 +165,7 @@ fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
     parser.finish(text.into())
 }
 
-/// Parses a valid script again, with `setup` in place of its own settings. Does not validate the result.
+/// Parses a valid script again, with `setup` in place of its own settings. Does not run [`check`] on the result.
 pub(super) fn reparse_with_setup(
     source: &Arc<str>,
     setup: Setup,
@@ -214,7 +214,7 @@ struct Parser {
 type Line<T> = Result<T, ScriptError>;
 
 impl Parser {
-    /// Parses the lines of `text` whose kind is `wanted`, and collects their errors.
+    /// Parses the lines whose kind is `wanted`, and collects their errors. Stops at [`MAX_ERRORS`] or at the step limit.
     fn parse_lines(&mut self, text: &str, wanted: impl Fn(LineKind) -> bool) {
         let mut in_header = true;
         for (line, number) in text.lines().zip(1u32..) {

@@ -21,7 +21,7 @@ const ACTIVE_SUFFIX: &str = ":active";
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Voter {
-    /// A broker that is also a controller.
+    /// A broker that is also a controller, or whose host also runs a ZooKeeper server.
     Broker(BrokerId),
     /// A dedicated controller or ZooKeeper server in this zone.
     Zone(String),
@@ -60,8 +60,8 @@ impl Placement {
         }
     }
 
-    /// The members of the controller quorum. If there are none, the controller is in no zone and fails only through a
-    /// step that targets it.
+    /// The members of the controller quorum. Empty if the script does not set `voters`, in which case the controller is in
+    /// no zone.
     pub fn voters(&self) -> &[Voter] {
         &self.voters.all
     }
@@ -169,7 +169,7 @@ impl Placement {
         })
     }
 
-    /// Replaces each zone in a comma-separated list by its brokers.
+    /// Replaces each `zone:NAME` in a comma-separated list by that zone's brokers. Fails if there is no such zone.
     pub(super) fn expand_zones(&self, list: &str) -> Result<String, SettingError> {
         let mut items = Vec::new();
         for item in list.split(',') {

@@ -23,9 +23,9 @@ pub(super) struct Quorum {
     pub down: Set<Host>,
     /// The hosts that are still shutting down, so that `start` has no effect on them.
     pub stopping: Set<Host>,
-    /// The hosts that are down after a clean stop.
+    /// The hosts that were live when a `stop` reached them, and have not started since.
     pub stopped_cleanly: Set<Host>,
-    /// The active controller, if the script names one.
+    /// The active controller. `None` with ZooKeeper, or if the script marks no voter as `:active`.
     pub active: Option<Host>,
     frozen: Set<Host>,
     silent: Set<Host>,
@@ -124,13 +124,13 @@ impl Quorum {
         self.cuts.contains(&(a, b))
     }
 
-    /// Whether a host runs and responds.
+    /// Whether a host is neither down, frozen nor blackholed. Ignores cut links.
     pub fn is_live(&self, host: Host) -> bool {
         let faults = [&self.down, &self.frozen, &self.silent];
         faults.iter().all(|hosts| !hosts.contains(&host))
     }
 
-    /// Returns the voters that can form a quorum: a majority of the voters, all responsive and connected to each other.
+    /// Returns every voter that belongs to some quorum: more than half of the voters, all live and connected to each other.
     /// Empty if there is no quorum.
     pub fn majority(&self) -> Vec<Host> {
         let mut live = self.voters.clone();
@@ -149,8 +149,8 @@ impl Quorum {
                 .any(|place| self.has_connected_group(peers[place], &peers[place + 1..], size - 1))
     }
 
-    /// If the active controller is not in `majority`, makes the next voter in `majority` active and returns the old one.
-    /// Does nothing if `majority` is empty.
+    /// If the active controller is not in `majority`, makes the next voter in `majority` active, wrapping around, and
+    /// returns the old one. Does nothing if `majority` is empty.
     pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
@@ -158,8 +158,8 @@ impl Quorum {
         self.active.replace(*next.or(majority.first())?)
     }
 
-    /// Whether a broker has a link to the active controller. If the script names none, any member of the majority
-    /// counts.
+    /// Whether a broker has a link to the active controller. If `majority` holds no active controller, a link to any of
+    /// its members counts.
     pub fn reaches(&self, broker: BrokerId, majority: &[Host]) -> bool {
         let has_link = |voter: &Host| !self.is_cut(Host::Broker(broker), *voter);
         match self.active.filter(|active| majority.contains(active)) {

@@ -60,7 +60,7 @@ pub struct Statement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StepOrigin<'a> {
-    /// The step's action is written in the script.
+    /// The step comes from a statement that does not act on one whole zone. It may be expanded from `restart` or a list.
     Written,
     /// The step is part of a statement that acts on one whole zone.
     #[non_exhaustive]
@@ -88,18 +88,19 @@ pub(super) fn is_controller_action(action: &Action) -> bool {
 }
 
 impl Statement {
-    /// Whether the voter with index `place` is down, unresponsive or cut off from the majority after this statement.
+    /// Whether the voter with index `place` is down, frozen or blackholed after this statement, or is cut off from a
+    /// majority that the other voters still form.
     pub fn leaves_voter_failed(&self, place: usize) -> bool {
         place < u16::BITS as usize && self.failed_voters >> place & 1 == 1
     }
 
-    /// Returns the index of the voter that is active or being elected after this statement. Returns `None` if the
-    /// script marks no voter as `:active`, or if the controller is down.
+    /// Returns the index of the voter that is active or being elected after this statement. Returns `None` with
+    /// ZooKeeper, if the script marks no voter as `:active`, or if the controller is down.
     pub fn active_voter(&self) -> Option<usize> {
         self.active_voter
     }
 
-    /// The verb and the zone, if the statement acts on exactly one zone.
+    /// Returns the verb and zone name if the first argument is a single zone, as in `kill zone:a` or `await-isr zone:a`.
     pub fn zone_action(&self) -> Option<(&str, &str)> {
         let mut words = self.action.split(' ');
         let (verb, target) = (words.next()?, words.next()?);
@@ -148,7 +149,8 @@ impl Script {
         &self.statements
     }
 
-    /// The index of the statement that a step of the scenario comes from.
+    /// Returns the index of the statement that a scenario step comes from, or `None` if there is no such step. Steps that
+    /// are added for voters that start down count towards the first statement.
     pub fn statement_of(&self, step: usize) -> Option<usize> {
         let index = self
             .statements
@@ -180,7 +182,8 @@ impl Script {
         self.mentions_zones || !self.placement().voters().is_empty()
     }
 
-    /// The value of a setting, including `voters` and `client`.
+    /// Returns a setting's value in script syntax, including `voters` and `client`. `None` for an unknown name or an unset
+    /// `client`.
     pub fn get(&self, name: &str) -> Option<String> {
         if names::is_voters_setting(name) {
             return Some(self.placement().print_voters());

@@ -32,7 +32,8 @@ pub(super) struct BrokerListItem<'a> {
     pub brokers: Vec<BrokerId>,
 }
 
-/// Reads the first argument of a step such as `kill 1,2` or `kill zone:a`. Returns `None` if it is not such a list.
+/// Reads the first argument of a step such as `kill 1,2` or `kill zone:a`. Returns `None` if it is not such a list, or if
+/// the verb's first parameter is not a single broker.
 pub(super) fn read_broker_list<'a>(
     verb: &Verb,
     first: &'a Token<'_>,

@@ -65,8 +65,8 @@ impl Controller {
         );
     }
 
-    /// Removes the brokers that have no ZooKeeper session from the ISR, as a new controller does
-    /// (`ReplicaStateMachine.startup`). Before Kafka 2.3 it removes them only if some replica can be elected.
+    /// Removes the brokers that have no ZooKeeper session from the ISR and replaces such a leader, as a new controller does
+    /// (`ReplicaStateMachine.startup`). The last ISR member may stay. Before 2.3, acts only if a replica can be elected.
     pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
