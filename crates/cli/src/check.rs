@@ -127,7 +127,7 @@ fn search(question: Question, max_states: Option<u64>) -> Result<Checker> {
 }
 
 /// Returns the fewest faults needed to violate the property. The shortest counterexample may use more faults than
-/// necessary, so this searches again with smaller budgets.
+/// necessary, so this searches again with smaller budgets. These searches ignore `--states`.
 fn fewest_faults(question: &Question, counterexample: &Counterexample) -> u8 {
     let is_enough = |faults: &u8| {
         let question = Question {

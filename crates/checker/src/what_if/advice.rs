@@ -19,7 +19,7 @@ use crate::{fix, layout};
 pub enum AdviceGoal {
     /// The failure can lose a record.
     Loss,
-    /// Writes do not resume after the failure, or one zone can hold every copy of an acknowledged record.
+    /// Writes do not resume after the failure or, for [`Incident::Zone`], one zone can acknowledge a record alone.
     Outage,
 }
 
@@ -28,11 +28,10 @@ pub enum AdviceGoal {
 pub struct Advice {
     /// The failure that the advice protects against.
     pub incident: Incident,
-    /// Whether the advice prevents a loss or an outage.
     pub problem: AdviceGoal,
     /// The settings to change, with their new values. The advice was tested with exactly these.
     pub change: Query,
-    /// The rows whose writes or reads get worse if the advice is followed, each with the way in which it gets worse.
+    /// The rows that get worse if the advice is followed, and how. The searches for a lost record are not rerun for this.
     pub costs: Vec<(RowChange, Incident)>,
 }
 
@@ -100,8 +99,8 @@ pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query
     candidates.filter_map(placed).collect()
 }
 
-/// Returns every combination of the changes that may prevent the outage, each with the resulting cluster. Smaller changes
-/// come first, but any that drops replicas comes last.
+/// Returns the valid combinations of the changes that may prevent the outage, each with the resulting cluster. Those that
+/// lower the replication factor come last. Otherwise, those that change fewer settings come first.
 fn outage_fix_candidates(
     query: &Query,
     cluster: &Script,
@@ -170,7 +169,7 @@ fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option
             change = shorter;
         }
     }
-    // Under `defaults=kafka` or a `client`, an upgrade also changes defaults.
+    // Under `defaults=kafka` or a `client`, changing `kafka.version` can also change the defaults of these settings.
     for name in PRESET_DURABILITY_SETTINGS {
         let value = after.get(name)?;
         if name != "replication.factor" && before.get(name)? != value {

@@ -5,8 +5,8 @@ use highwater_core::scenario::{Script, names};
 
 use crate::query::{InvalidParameter, Query};
 
-/// The settings that decide what can be lost. The What if table always lists them, and defaults them to the commonly
-/// recommended values, whatever the release.
+/// The settings that decide what can be lost. The What if table always lists them. Unless the user gives `defaults` or a
+/// `client`, they default to the commonly recommended values instead of the release's.
 pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] = [
     "acks",
     "min.insync.replicas",
@@ -15,10 +15,10 @@ pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] = [
     "eligible.leader.replicas",
 ];
 
-/// The cluster that the table describes, as a script without steps.
+/// Returns the cluster that the What if table describes, as a script without steps.
 ///
-/// `acks`, min ISR, the replication factor, unclean election and ELR default to the lab's values, and all other settings
-/// to those of the release and its Java client. An explicit `defaults` or `client` wins.
+/// If `query` has `defaults`, this is just [`Query::cluster`]. Otherwise `acks`, min ISR, the replication factor, unclean
+/// election and ELR keep their values from that method, and the rest default to those of the Kafka release and the client.
 pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     let given = query.cluster()?;
     if query.has("defaults") {
@@ -31,8 +31,8 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// Returns the release's defaults that the table replaces with its own. It covers the [`PRESET_DURABILITY_SETTINGS`] that the user left
-/// unset, but never the replication factor.
+/// Returns the release's default for each of the [`PRESET_DURABILITY_SETTINGS`] that the user left unset and that has a
+/// different value in `cluster`. Omits the replication factor, `acks` if a `client` is given, and ELR if it is off.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());

@@ -9,7 +9,7 @@ use super::{Incident, LaggingOutcome, Simulated, WhatIfReport, WhatIfRow};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
-/// One way in which a change of settings alters a row of the What if table.
+/// One way in which a change of settings alters a row of the What if table. Durations within 10 % count as equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RowChange {
@@ -41,8 +41,8 @@ impl RowChange {
     }
 }
 
-/// Compares the rows that both tables have, and returns the changes sorted by kind. A search without a result counts as
-/// unchanged.
+/// Compares the rows that both tables have, and returns the changes sorted by [`RowChange`]. A change in whether a row can
+/// lose a record is reported only if both tables have a definite answer.
 pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
     for old in &before.rows {
@@ -61,8 +61,8 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
     effects
 }
 
-/// Whether a row's failure can lose a record. `None` if its search is undecided or it has no search. A zone failure counts
-/// as safe if it has no [`Incident::failure_deciding_loss`] and its lagging run lost nothing.
+/// Whether a row's failure can lose a record. `None` if its search is undecided or it has no search. A zone failure can lose
+/// one if the row has [`LaggingOutcome::Lost`]; otherwise the search for one broker's failure decides.
 fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(LaggingOutcome::Lost(_))) {
         return Some(true);
@@ -99,7 +99,7 @@ fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
     of_writes.into_iter().chain(of_reads).collect()
 }
 
-/// The times that a row's Writes and Reads cells show.
+/// The row's worst [`Simulated::delay`] of writes and of reads, in that order. `None` if the row's script is invalid.
 fn write_and_read_delays(row: &WhatIfRow) -> Option<[Millis; 2]> {
     let run = Simulated::of(&row.script)?;
     Some([Part::Writes, Part::Reads].map(|part| {

@@ -11,17 +11,17 @@ use crate::search::Outcome;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Incident {
-    /// A rolling restart that waits for the ISR.
+    /// A rolling restart of the replicas, which waits for all of them to be in the ISR before it stops the next.
     Restart,
     /// A broker's process dies.
     Crash,
     /// A machine stops responding without closing its connections.
     Silent,
-    /// A follower hangs.
+    /// A follower stops fetching, or its whole process freezes.
     Hang,
     /// Two brokers crash.
     Two,
-    /// A zone is lost.
+    /// Every broker and voter in one zone crashes.
     Zone,
     /// A zone is cut off from the others.
     Split,
@@ -48,7 +48,7 @@ impl Incident {
         Incident::CrashesAndPowerLoss,
     ];
 
-    /// The failures that can happen in a cluster.
+    /// The failures that apply to `cluster`. `Hang` needs a follower, `Zone` needs racks, and `Split` racks and two zones.
     pub fn possible_in(cluster: &Script) -> Vec<Incident> {
         let settings = cluster.settings();
         let has_zones = !settings.broker_racks.is_empty();
@@ -68,8 +68,8 @@ impl Incident {
     /// The [`Failure`] whose search decides whether this incident can lose a record. If several apply, it is the one with the
     /// worst result. `None` if no search covers the incident.
     ///
-    /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss proves nothing about a whole
-    /// zone, so the result is then `None`.
+    /// A zone failure uses the search for one broker's failure, because a loss there is also possible for the whole zone. If
+    /// that search is [`Outcome::Safe`], it proves nothing about a whole zone, so the result is `None`.
     pub fn failure_deciding_loss(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],

@@ -25,7 +25,8 @@ pub enum LaggingOutcome {
 
 impl LaggingOutcome {
     /// Simulates the failure of each zone that can acknowledge a record alone. Returns `None` if `incident` is not a zone
-    /// failure, if unknown racks leave the outcome open, or if cutting a zone off causes neither an outage nor a loss.
+    /// failure, if there is no such zone but some broker lacks a rack, if a script is invalid, or if every
+    /// [`Incident::Split`] run loses nothing and ends with the partition available.
     pub(super) fn new(incident: Incident, cluster: &Script) -> Option<LaggingOutcome> {
         let verb = match incident {
             Incident::Zone => "kill",
@@ -74,8 +75,8 @@ pub(super) fn zones_that_can_ack_alone(cluster: &Script) -> Vec<(&str, Vec<Broke
     zones
 }
 
-/// Returns a script that pauses the followers outside the zone until they leave the ISR, writes a record, and fails the
-/// zone with the action `verb`.
+/// Returns a script that moves the leader into `zone`, pauses the other zones' fetches until those followers leave the ISR,
+/// writes a record, and fails the zone with the action `verb`. `inside` lists the zone's replicas and must not be empty.
 fn lagging_zone_failure_script(
     cluster: &Script,
     verb: &str,

@@ -1,7 +1,8 @@
 //! Writes the scripts that simulate each failure.
 //!
-//! Each fault is injected soon after a heartbeat, which is the slowest case to detect. Three sends are enough to measure
-//! an interruption, and too few for their retries to reach the event limit. Only a rolling restart restarts its brokers.
+//! Except in a rolling restart, a script sends three records and never restarts a broker. Three sends are enough to measure
+//! an interruption, and too few for their retries to reach the event limit. With the default timings, the fault comes soon
+//! after a heartbeat, which is the slowest case to detect.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::rules::ControllerKind;
@@ -14,8 +15,8 @@ use crate::layout::format_ids;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
-/// A final step that runs the script past `metadata.max.age.ms`. Until their metadata expires, clients keep using the old
-/// leader, which does not know that it was replaced.
+/// A final step that runs the script past the default `metadata.max.age.ms`. Until their metadata expires, clients keep
+/// using an isolated leader, which does not know that it was replaced.
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
@@ -34,8 +35,8 @@ pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
         .collect()
 }
 
-/// Under KRaft, makes a voter that the script fails the active controller, because that case takes longest to recover from.
-/// Any other script is returned unchanged.
+/// Under KRaft, finds the first voter that fails in the script and marks it as the active controller, because that case
+/// takes longest to recover from. Under ZooKeeper, or if no voter fails, the script is returned unchanged.
 fn with_failed_voter_as_active_controller(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
@@ -86,7 +87,7 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     }
 }
 
-/// Fails each zone with `verb`, once with the leader inside it and once with the leader elsewhere.
+/// Returns scripts that fail each zone with `verb`: where possible, both with the leader inside it and with it elsewhere.
 ///
 /// A zone's failure may begin with any one of its brokers, so the failures of single brokers are included too.
 fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {

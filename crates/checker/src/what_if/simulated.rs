@@ -15,15 +15,15 @@ const UNREADABLE_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 pub struct Simulated {
     pub script: String,
     pub run: Run,
-    /// The outcome of the run for the application.
+    /// A summary of what the run did to data, writes and reads.
     pub answer: Answer,
     /// Why the partition is unavailable at the end, if it is.
     pub unavailable: Option<Unavailable>,
 }
 
 impl Simulated {
-    /// Simulates one fault, such as `kill 1`, with the same sends as the table's rows. Returns `None` if `step` is
-    /// invalid.
+    /// Simulates one fault, such as `kill 1`, with a send before it, one just after it, and one after the time needed to
+    /// recover. Returns `None` if `step` is invalid.
     pub fn of_fault(cluster: &Script, step: &str) -> Option<Simulated> {
         Simulated::of(&super::scripts::script_with_sends(
             cluster,
@@ -44,7 +44,8 @@ impl Simulated {
         })
     }
 
-    /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. Longer than any run if they never resume.
+    /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. The result is longer than any run if they
+    /// never resume or, for reads, if [`Simulated::leaves_records_unreadable`].
     pub fn delay(&self, part: Part) -> Millis {
         let reads = self.answer.reads;
         let stop = reads.longest_outage.map_or(Millis(0), |stop| stop.length());
@@ -57,7 +58,7 @@ impl Simulated {
         }
     }
 
-    /// Whether writes are acknowledged at the end of the run, but the consumer never receives some record.
+    /// Whether the consumer never receives some record although writes work at the end. False if the run hit a limit.
     pub fn leaves_records_unreadable(&self) -> bool {
         let late = self.answer.reads.wait_longer_than_outage();
         !self.has_ongoing_write_outage()
@@ -70,14 +71,14 @@ impl Simulated {
         self.answer.writes.has_ongoing_outage()
     }
 
-    /// Whether the voters have no majority at the end. In the table's scripts, only that leaves the controller stopped.
+    /// Whether the controller is stopped at the end. In the What if scripts, that means that the voters have no majority.
     pub fn lacks_voter_majority(&self) -> bool {
         !self.run.last().cluster().controller.running
     }
 }
 
-/// Returns the script with the worst run, ranked by loss, then by write delay, then by read delay. If another script delays
-/// writes or reads for longer, the array holds it: first for writes, then for reads.
+/// Returns the script with the worst run, ranked by loss, then by write delay, then by read delay. The array holds the worst
+/// script for writes and for reads, each only if its delay is over 10 % longer. `None` if no script is valid.
 pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
     let measure = |script: &String| {
         let run = Simulated::of(script)?;

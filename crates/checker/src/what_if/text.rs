@@ -32,7 +32,7 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
     }
 }
 
-/// One sentence that defines a failure.
+/// The translated help text that defines a failure.
 pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_TIME)),
@@ -51,8 +51,8 @@ pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> Strin
     }
 }
 
-/// Describes which of the settings in `names` differ between two clusters, and the effects on the table. `None` if none
-/// differs.
+/// Lists the new value of each setting in `names` that differs between the two clusters, then describes `effects`, which
+/// must be sorted by kind. `None` if no setting differs.
 pub fn describe_settings_change<'a>(
     text: &Text,
     names: impl Iterator<Item = &'a str>,

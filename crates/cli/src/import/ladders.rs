@@ -1,4 +1,4 @@
-//! Searches for data loss with each profile of topic settings, on all cores. A [`Ladder`] tries ever worse failures.
+//! Runs a [`Ladder`], the model checker's searches for a lost record, for each [`Profile`] of topic settings in parallel.
 
 use std::cmp::Reverse;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -10,7 +10,7 @@ use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
 
-/// The state limit of each search with four or more replicas, which keeps the report fast. Smaller searches have no limit.
+/// The state limit of each search with four or more replicas, which keeps the import fast. Fewer replicas have no limit.
 const MAX_STATES: u64 = 80_000;
 /// Under `ulimit -v`, one thread runs per this many bytes of address space. glibc reserves up to 128 MB for a thread's
 /// heap, and the rest leaves room for the import report.

@@ -33,7 +33,7 @@ impl AdviceText {
     }
 }
 
-/// Formats a piece of advice for the table of `query`. Returns `None` if the settings are invalid with or without it.
+/// Formats advice for the settings in `query`. Returns `None` if they are invalid either before or after the advised change.
 pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
@@ -54,7 +54,8 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     })
 }
 
-/// States that no candidate change of settings prevents the first loss. `None` unless the finished searches show that.
+/// States that no candidate fix prevents the first loss. `None` if there is no loss, a fix was found, the searches are
+/// still running, or the search for some candidate gave up.
 pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder

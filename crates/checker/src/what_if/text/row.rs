@@ -32,7 +32,7 @@ pub struct CellText {
     pub note: String,
     /// The severity, which decides the cell's colour. `None` while the search that decides the cell is running.
     pub severity: Option<Severity>,
-    /// The untitled script that demonstrates this cell, if it needs a script of its own.
+    /// The untitled script that demonstrates a loss, or a worse delay than [`WhatIfRow::script`] shows.
     pub script: Option<String>,
     /// Whether the duration is withheld. It would depend on how a non-Java client behaves, which is not simulated.
     pub depends_on_client: bool,
@@ -113,8 +113,8 @@ impl RowText {
         })
     }
 
-    /// Returns the Data cell. It shows the current result of this failure's search. It shows the simulated runs instead if
-    /// no search decides the failure, or if they already lose a record in a zone failure.
+    /// Returns the Data cell, which shows the current result of the search for [`Incident::failure_deciding_loss`]. It shows
+    /// the result of the simulated runs instead if that is `None`, or if this is a zone failure and a run lost a record.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
         let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
         let Some(rung) = (self.incident.failure_deciding_loss(ladder)).filter(|_| !shows_zone_loss)
@@ -137,10 +137,10 @@ impl RowText {
         }
     }
 
-    /// Returns the notes under the row, given the searches so far.
+    /// Returns the notes under the row, except for `timeouts`. One note can appear only once a search has finished.
     pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
-        // The note that every record is in two zones is shown only if the search for a single broker's failure proved it
-        // safe.
+        // The note that every acknowledged record is in two zones is shown only once the search has proved that one broker's
+        // failure loses nothing. For a zone failure, `failure_deciding_loss` is `None` exactly then.
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && self.incident.failure_deciding_loss(ladder).is_none();
         let spread = has_copies_in_two_zones.then(|| NoteText {
@@ -151,7 +151,7 @@ impl RowText {
     }
 }
 
-/// Builds the Data cell from the simulated runs alone. It names no records, because the table never shows them.
+/// Builds the Data cell from the simulated runs alone. It does not say which records are affected: the table lists none.
 fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
@@ -176,7 +176,8 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellTex
     }
 }
 
-/// Returns the Writes or Reads cell, and a description of the timeout that decides its duration.
+/// Returns the Writes or Reads cell, and a description of the timeout that decides its duration. There is no description if
+/// no timeout applies, the delay never ends, or the timeout is one of the [`CLIENT_TIMEOUTS`] and the client is not Java.
 fn availability_cell(
     text: &Text,
     client: Option<Client>,

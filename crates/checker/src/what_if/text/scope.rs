@@ -59,7 +59,7 @@ pub fn describe_defaults(text: &Text, query: &Query, cluster: &Script) -> String
     text.sentences([others].into_iter().chain(overridden))
 }
 
-/// Returns a warning for each setting that Kafka would reject or ignore, and one if only some brokers have a rack.
+/// Warns about an unknown release, settings that the release would reject or lacks, and racks on only some of the brokers.
 pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     // Leader rebalancing is on by default even in releases that ignore it. No row depends on it, so it gets no warning.
     let mut scenario = cluster.scenario().clone();
