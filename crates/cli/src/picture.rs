@@ -113,8 +113,8 @@ fn parse_theme(name: &str) -> Result<Theme> {
     Theme::of(name).ok_or_else(|| Error::expected("auto, light or dark"))
 }
 
-/// Separates the widget options from a link, and returns the remaining link and the options. The options are overwritten
-/// with `&` instead of removed, so that character positions in error messages stay correct.
+/// Returns the link without its widget options, and those options. Fails if one is invalid. In the returned link they are
+/// overwritten with `&` instead of removed, so that character positions in error messages stay correct.
 fn split_widget_options(link: &str) -> Result<(String, Widget)> {
     let options = widget::read(link);
     check_widget_options(&options, link)?;

@@ -81,7 +81,7 @@ impl Charts {
         parts.collect::<Vec<_>>().join("; ")
     }
 
-    /// The position of `at` on the time axis, from 0 (start) to 1 (end).
+    /// The position of `at` on the time axis, from 0 (start) to 1 (end). A time outside the axis is clamped.
     pub fn fraction(&self, at: Millis) -> f64 {
         let (from, to) = self.range;
         at.min(to).since(from).0 as f64 / to.since(from).0 as f64

@@ -1,5 +1,5 @@
-//! The time axis of the playback slider. It is linear around events, and long idle periods between events
-//! are collapsed ("folded") to a fixed height.
+//! The time axis of the playback slider. It is linear around events, and long idle periods between events are collapsed
+//! ("folded") to a fixed height. The Messages view uses the same idle periods.
 //!
 //! All linear parts share one scale. An idle period is collapsed if it lasts more than 20 ms and, at that scale, would
 //! be more than twice its collapsed height.
@@ -107,7 +107,7 @@ impl Clock {
         self.segments.get(index).map_or(self.bottom(), |s| s.y(t))
     }
 
-    /// The time at `y`, rounded to the nearest ms. A `y` outside the axis is clamped to the nearer end.
+    /// The time at `y`, rounded to a whole ms. A `y` outside the axis is clamped to the nearer end.
     pub fn time_at(&self, y: Tenths) -> Millis {
         let index = self.segments.partition_point(|s| s.bottom < y);
         self.segments.get(index).map_or(self.end(), |s| s.at(y))

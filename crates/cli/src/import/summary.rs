@@ -74,8 +74,8 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     );
 }
 
-/// Prints the answer (safe, at risk or unknown), its reasons, their causes and the next steps. Unless `is_full`, the
-/// lists are shortened.
+/// Prints the answer (safe, at risk or unknown), its reasons, their causes and the next steps. Unless `is_full`, only the
+/// first few reasons and steps are printed. Returns the summary that it built, so that the caller can reuse it.
 pub fn print_answer(
     writer: &mut ReportWriter,
     results: &ImportResults,
@@ -169,8 +169,8 @@ pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     })
 }
 
-/// Prints the effect of losing each zone, for up to `limit` zones. Skips zones whose loss causes no outage. If `--stop`
-/// names exactly one zone, skips that one too.
+/// Prints the effect of losing each zone that may cause an outage, for up to `limit` zones, then which zones are safe to
+/// lose or that zones were not fully checked. If `--stop` names exactly one zone, that zone's effect is skipped.
 pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
@@ -187,7 +187,7 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
     writer.print_line(0, more + &words::describe_zone_tolerance(text, report));
 }
 
-/// Returns the question that introduces the results of the searches for lost records.
+/// Returns the question that introduces the record loss results. If the answer is safe, it asks about worse failures.
 pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),
@@ -195,8 +195,8 @@ pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     }
 }
 
-/// Prints the mildest failure that loses a record, if any. Prints nothing if [`Reason::LosesRecord`] is already a
-/// reason for the answer.
+/// Prints the mildest failure that loses a record under any topic's settings, and its fix if one was found. Prints nothing
+/// if no loss was found, or if [`Reason::LosesRecord`] is already a reason for the answer.
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
     let durability = results.profiles_most_fragile_first();

@@ -12,7 +12,7 @@ pub struct ReportWriter<'a> {
     pub text: &'a Text,
     /// The base URL of links to the lab. `None` without `--links`.
     site: Option<String>,
-    /// The first write error, if any. Writes can fail midway, because each line is printed at once to save memory.
+    /// The first write error, if any. Lines are printed one by one to save memory, so a write can fail mid-report.
     written: Result,
 }
 
@@ -56,7 +56,7 @@ impl<'a> ReportWriter<'a> {
         }
     }
 
-    /// Prints a partition's name, its state and the line of the input that describes it.
+    /// Prints a partition's name, its state and, if known, its location in the input.
     pub fn print_partition(&mut self, finding: &PartitionHealth) {
         let (report, text) = (self.report, self.text);
         let place = finding
@@ -70,7 +70,7 @@ impl<'a> ReportWriter<'a> {
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// With `--links`, prints a link to a scenario with the broker crash that harms this partition most.
+    /// With `--links`, prints a link to a scenario that crashes the partition's `weakest` broker, or no broker if `None`.
     pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.print_link(|| report.script(finding, Outage::Crash, broker.as_slice()));

@@ -26,12 +26,12 @@ const TITLE_FONT: Font = Font {
 const PLOT_HEIGHT_AND_MAX_Y_INTERVALS: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS_HEIGHT: i32 = 90;
-/// In compact mode, a chart with at most this many sends shows labelled bars instead of a plot.
+/// Replaces [`MAX_SENDS_DRAWN_AS_BARS`] in compact mode.
 const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
-/// The radius of the dot that replaces a bar too short to see.
+/// The radius of the dot that marks the start of a send's or a lag's bar if the bar is narrower than the dot.
 const DOT_RADIUS: i32 = 4;
 /// The vertical offset between the followers' lines, so that equal values do not cover each other.
 const LINE_SHIFT: i32 = 2;
@@ -133,7 +133,7 @@ fn time_tick(ms: u64) -> String {
     }
 }
 
-/// Formats a count for the y axis, in exponent form from a million on, such as "12e5".
+/// Formats a count for the y axis. From a million on, it keeps two digits and an exponent: 1,250,000 becomes "12e5".
 fn count_tick(count: u64) -> String {
     match count.checked_ilog10() {
         Some(digits @ 6..) => format!("{}e{}", count / 10_u64.pow(digits - 1), digits - 1),

@@ -1,4 +1,4 @@
-//! The faults, outages, shutdowns and ISR changes that are labelled above the charts.
+//! The incidents that are labelled above the charts: faults, outages, shutdowns, ISR changes and duplicated records.
 
 use std::cmp::Ordering;
 
@@ -14,7 +14,7 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class for warnings: an incident that disrupts writes or reads, or a send that has no latency to show.
+/// The CSS class of a follower that holds back the HW, an outage that is not brief, or a send without a measured latency.
 pub const WARNING_CLASS: &str = "chart-warning";
 
 /// A label and the time intervals that its bar covers, in order. A bar shows an incident (such as a crash), a send or a
@@ -130,8 +130,8 @@ pub fn incident_bars(
         .collect()
 }
 
-/// Labels a point event that helps to explain the charts: a follower that leaves or rejoins the ISR, or a duplicated
-/// record. Returns `None` for other events.
+/// Labels a duplicated record, or an ISR shrink or expansion that the leader requested with AlterPartition. Returns `None`
+/// for other events, including ISR changes that the controller makes on its own.
 fn point_event_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));

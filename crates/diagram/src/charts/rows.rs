@@ -37,8 +37,8 @@ pub fn send_rows(
     sends.iter().map(row).collect()
 }
 
-/// Returns a row for each broker whose HW lagged the leader's between `from` and `to`, with a bar for each period of
-/// lag.
+/// Returns a row for each follower whose HW lagged the leader's between `from` and `to`. Its bar covers the periods of
+/// lag, and its label gives the peak lag and their total duration.
 pub fn lag_rows(
     timeline: &Timeline,
     (from, to): (Millis, Millis),

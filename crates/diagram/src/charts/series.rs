@@ -13,7 +13,7 @@ use crate::view::Panel;
 const BROKER_COLOUR_COUNT: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
-/// A chart with at most this many sends shows labelled bars instead of a plot. Compact mode has a lower limit.
+/// A chart shows labelled bars instead of a plot if no compared run has more sends than this in the time range.
 pub const MAX_SENDS_DRAWN_AS_BARS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

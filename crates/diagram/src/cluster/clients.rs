@@ -165,7 +165,7 @@ pub struct Consumer {
     pub read: Vec<Records>,
     /// The records that the `source` broker holds but does not yet let the consumer read.
     pub hidden: Vec<Records>,
-    /// Two ranges of the `source` broker's log: the offsets that the consumer may read, then those not yet readable.
+    /// The offsets of `source`'s log that the consumer may read, then those not yet readable. Both are empty if it is down.
     pub offsets: [Range<Offset>; 2],
 }
 

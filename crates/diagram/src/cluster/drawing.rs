@@ -100,7 +100,7 @@ struct Canvas<'a> {
 }
 
 impl Canvas<'_> {
-    /// Draws a row for each node, with the connections beside them. Returns the bottom edge.
+    /// Draws a row for each node, grouped by zone, and the connections if messages are shown. Returns the bottom edge.
     fn draw_rows(&mut self, mut y: i32) -> i32 {
         let (snapshot, mut ports) = (self.snapshot, Vec::new());
         let zone_of = |row: &Row| match *row {
@@ -185,7 +185,7 @@ impl Canvas<'_> {
         self.out.push_str(&content);
     }
 
-    /// Draws a log with lines at its LSO, HW and LEO, and their values beside it. Returns its bottom edge.
+    /// Draws a log with the lines from [`labels::offset_marks`], and their values beside it. Returns its bottom edge.
     fn draw_log(&mut self, replica: &Replica, top: i32) -> i32 {
         let (left, marks) = (
             self.left + PADDING,

@@ -64,7 +64,6 @@ impl Tone {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Label {
     pub text: String,
-    /// The label's meaning, which selects its colour.
     pub tone: Tone,
     /// The id of the glossary entry that explains the label.
     pub term: Option<&'static str>,
@@ -97,7 +96,7 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
-/// The label of a connection: its request type, prefixed with ✕ if it is broken, or a note that fetching is paused.
+/// The label of a connection: write, read or fetch, prefixed with ✕ if it is broken. A paused one is labelled as paused.
 pub fn link_label(text: &Text, link: &Link) -> String {
     let request = match link.from {
         Node::Producer => say!(text, ClusterWrite),

@@ -13,7 +13,7 @@ use highwater_core::kafka::record::{Batch, Payload};
 
 use crate::marks::{RecordMark, committed_end, is_in_open_transaction};
 
-/// Logs with up to this many offsets get one column for each offset.
+/// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
 /// Each leader epoch starts a new log column, up to this many columns in total. The oldest epochs then share a column.
 const MAX_EPOCH_COLUMNS: u64 = 10;
@@ -93,7 +93,7 @@ impl Cell {
     }
 }
 
-/// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column.
+/// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column at the end.
 ///
 /// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start, and
 /// the start of each recent epoch, on a column boundary.

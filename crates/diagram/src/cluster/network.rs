@@ -114,7 +114,8 @@ impl Flight {
         )
     }
 
-    /// The message's position at `now`, from 0 at the sender to 1 at the receiver. It exceeds 1 after the arrival.
+    /// The message's position, from 0 at the sender to 1 at the receiver, at `now` plus any `motion`. It exceeds 1 after
+    /// the arrival. A held or lost message has a fixed position.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
         // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {

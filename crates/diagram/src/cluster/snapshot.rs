@@ -113,7 +113,7 @@ pub struct ClusterSnapshot {
     pub controller_up: bool,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
-    /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which newer Kafka releases cap at the
+    /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which Kafka 3.7 and later cap at the
     /// replication factor.
     pub needed_isr: u32,
     pub acks: Acks,
@@ -126,7 +126,7 @@ pub struct ClusterSnapshot {
     pub spare_brokers: Vec<BrokerId>,
     /// Whether followers fetch only when the script tells them to.
     pub manual_fetch: bool,
-    /// The session and replica lag timeouts that are counting down, soonest first.
+    /// The session and replica lag timeouts that are half over or that a fault keeps from being reset, soonest first.
     pub timers: Vec<Timer>,
     /// The kind of election at the last leader change. `None` while the run's first leader is in place.
     pub election: Option<Election>,
@@ -293,8 +293,9 @@ impl ClusterSnapshot {
             })
     }
 
-    /// The timer to draw on a node: the one that expires first. A session timer goes on the controller if that is drawn,
-    /// and otherwise on its broker. Lag timers are omitted in a tree or if the ISR is hidden.
+    /// The timer to draw on a node. The controller, if drawn, shows the soonest session timer. A broker shows its soonest
+    /// timer, or none if that is a session timer and the controller is drawn. Lag timers are omitted in the tree layout or
+    /// if the ISR is hidden.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.tree;
         let all = self.timers.iter().copied();
@@ -334,7 +335,7 @@ impl ClusterSnapshot {
         rows
     }
 
-    /// Like [`ClusterSnapshot::rows`], with the brokers grouped under their zones. Those without a zone come first.
+    /// Like [`ClusterSnapshot::rows`], with the brokers grouped under zone headings. Brokers without a zone precede them.
     pub fn rows_grouped_by_zone(&self, parts: Parts) -> Vec<Row> {
         let headings = (0..self.zones.all.len()).map(Row::Zone);
         let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));

@@ -15,7 +15,7 @@ pub struct CellLabel {
     /// The record's name (or its offset if names are hidden), or `C` or `A` for a commit or abort marker.
     /// A cell of several offsets shows `⋯`, followed by its epoch if epochs are shown.
     pub name: String,
-    /// The cell's offset or range of offsets, shortened to fit.
+    /// The cell's offset or range of offsets, shortened to fit. Empty if `name` shows the offset instead.
     pub offset: String,
     /// The leader epoch of a single-offset cell, such as "e2". `None` if epochs are hidden or [not
     /// relevant](ClusterSnapshot::are_epochs_relevant).
@@ -76,7 +76,7 @@ pub fn cell_labels(
     replica.cells.iter().map(label_or_offset).collect()
 }
 
-/// The state that a cell is drawn in. If the HW is hidden, committed and uncommitted records look the same.
+/// The state that a cell is drawn in, or `None` if it is empty. With the HW hidden, committed and uncommitted look alike.
 fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
     match cell.mark? {
@@ -141,7 +141,7 @@ pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     shown.map(mark).collect()
 }
 
-/// Returns the legend entries for the record states and notations that the visible cells use.
+/// Returns the legend entries for the record states and symbols (such as `⋯` or `e2`) that the visible cells use.
 pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
     let rows = snapshot.rows(parts).into_iter();
     let cells = rows

@@ -10,8 +10,8 @@ use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
 use crate::part::{FigurePart, Parts};
 
-/// The label of a message in the cluster view: its [`short_label`], with a note if it is held back or lost.
-/// A failed, held or lost message is grey, or amber if it is to or from a client.
+/// The label of a message in the cluster view: its [`short_label`], the number of messages queued behind it, and a note if
+/// it is held back or lost. A failed, held or lost message is grey, or amber if it is to or from a client.
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {

@@ -217,7 +217,7 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
     labels
 }
 
-/// Labels the leader that the controller elected. The label is emphasized until that broker takes up the role.
+/// Names the controller's elected leader, or warns that there is none. Emphasized while that broker's takeover is pending.
 fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
@@ -306,7 +306,7 @@ fn broker_status_labels(
     labels
 }
 
-/// Labels that show the ISR size required by `acks=all`, if that is set, and the followers that a write is waiting for.
+/// Labels for the ISR size that a write needs (only with `acks=all`) and for the followers that a write is waiting for.
 fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
     let needs = (snapshot.acks == Acks::All)
         .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
