@@ -30,7 +30,8 @@ pub(super) struct StepLine {
     pub marks: Vec<(&'static str, Mark)>,
 }
 
-/// An action on one item of a step's broker list, which may be a whole zone. A step without a list has one `Single`.
+/// What a step acts on. `Single` holds the action for one listed broker, or the only action of a step that has no broker
+/// list. `Zone` holds the actions for one `zone:NAME` item of the list.
 pub(super) enum Target {
     Single(Action),
     Zone {

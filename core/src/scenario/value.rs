@@ -377,7 +377,8 @@ impl Action {
     /// [`QUORUM_FETCH_TIMEOUT`](crate::sim::QUORUM_FETCH_TIMEOUT). The script continues meanwhile.
     pub const CONTROLLER_FAILOVER: Action = Action::Cut(Node::Controller, Node::Controller);
 
-    /// The active controller reaches the other voters again. It stays active unless they have already elected another.
+    /// The active controller reaches the other voters again, which cancels their pending election. Has no effect if the
+    /// election has finished, or if a second failover began during it.
     pub const CONTROLLER_RETURN: Action = Action::HealLink(Node::Controller, Node::Controller);
 }
 

@@ -217,8 +217,8 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
 pub(super) enum HwLimit {
     /// The HW cannot advance, because the ISR is smaller than this effective `min.insync.replicas`.
     MinIsr(u32),
-    /// The HW can rise to `candidate`, the lowest LEO among the replicas that count towards it. `holders` are the lagging
-    /// followers at that LEO. `candidate` is `None` if one of them has not yet fetched from this leader.
+    /// The HW can rise to `candidate`, the lowest LEO among the replicas that count towards it, or `None` if the leader
+    /// does not know one of those LEOs yet. `holders` are the followers that set this limit and are behind the leader.
     Followers {
         candidate: Option<Offset>,
         holders: BrokerSet,

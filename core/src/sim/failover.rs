@@ -21,7 +21,7 @@ const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Failover {
     pub ends: Millis,
-    /// Whether the previous controller can cancel the election by returning. False once a second failover has begun.
+    /// Whether `Action::CONTROLLER_RETURN` can cancel the election. False once another failover begins during it.
     pub is_reversible: bool,
     /// The `ControllerStopped` event that began the election.
     trigger: EventId,

@@ -316,8 +316,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Returns the aborted records in a broker's log, starting at offset `from`. A record is aborted if its producer's
-    /// next marker in that log is an abort marker, even one from a later transaction.
+    /// Returns the numbers of the aborted records in a broker's batches that end after `from`. A record is aborted if its
+    /// producer's next marker in that log is an abort marker, even one from a later transaction.
     fn aborted_records_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
         let log = self
             .logs

@@ -109,7 +109,8 @@ impl Simulation {
         }
     }
 
-    /// The index of the transaction in which a batch was produced.
+    /// The index of the transaction in which a batch was produced. For a marker or a batch from the initial logs, it is
+    /// the first transaction that has the batch's producer id.
     pub(super) fn transaction_of(&self, batch: &Batch) -> Option<usize> {
         let (id, identities) = (batch.producer?.id, &self.cluster.producer.identities);
         let is_own = |transaction: &Transaction| identities[transaction.identity].id == id;
@@ -222,8 +223,8 @@ impl Simulation {
         }
     }
 
-    /// Lets the transaction at `index` reuse the producer id of the transaction that it follows. The id is reused only if
-    /// that earlier transaction is complete.
+    /// Clears `follows` of the transaction at `index`. If the transaction that it followed is complete, passes that one's
+    /// producer id on, subject to the exception in `Producer::inherit_producer_id`.
     fn reuse_previous_producer_id(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {

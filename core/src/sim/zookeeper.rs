@@ -13,7 +13,7 @@ use crate::kafka::sink::Timer;
 use crate::scenario::value::{Action, ConfigChange, StepOutcome};
 
 impl Simulation {
-    /// Whether ZooKeeper works, but no broker can act as the controller.
+    /// Whether ZooKeeper is running, but no broker can act as the controller. Always false under KRaft.
     pub(super) fn is_controller_vacant(&self) -> bool {
         let controller = &self.cluster.controller;
         let can_control = |broker: &Broker| {
@@ -48,7 +48,7 @@ impl Simulation {
         self.cluster.controller.running = true;
     }
 
-    /// Performs an admin step while no broker is the controller. Returns `None` if the step needs no special handling.
+    /// Performs an admin step while no broker is the controller. Returns `None` if the caller should perform it as usual.
     pub(super) fn perform_without_controller(
         &mut self,
         action: &Action,
@@ -75,8 +75,8 @@ impl Simulation {
         Some(StepOutcome::Done)
     }
 
-    /// Handles the ZooKeeper sessions that ended while there was no controller, by removing their brokers from the ISR.
-    /// Does nothing until a broker can act as the controller again.
+    /// Once a broker can act as the controller again, removes from the ISR the brokers whose ZooKeeper sessions ended
+    /// while there was none. Before Kafka 2.3, it removes them only if some replica can be elected.
     pub(super) fn handle_ended_sessions(&mut self, recorder: &mut Recorder) {
         if self.has_unhandled_session_ends
             && self.cluster.controller.running

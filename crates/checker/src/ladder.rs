@@ -25,9 +25,10 @@ pub const BOUNDS: Bounds = Bounds {
 pub struct LadderReport {
     /// The search for each failure, in the order of [`Failure::ALL`].
     pub rungs: [SearchReport; Failure::ALL.len()],
-    /// The smallest change of settings that prevents the loss in [`LadderReport::first_loss`].
+    /// The first candidate change of settings that was proved to prevent the loss in [`LadderReport::first_loss`].
+    /// Candidates are tried smallest first, except that those that upgrade Kafka come last.
     pub fix: Option<Query>,
-    /// Whether the search for a candidate fix gave up at its limit. That candidate is not suggested, but it may help.
+    /// Whether the check of some candidate fix gave up at the limit on states. It is not suggested, but may help.
     pub fix_unfinished: bool,
     /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of an acknowledged one.
     pub unacknowledged: bool,
@@ -73,7 +74,7 @@ struct Task {
 }
 
 impl Task {
-    /// The maximum counterexample length for this search. Set only when confirming a loss that a single fault causes.
+    /// The maximum counterexample length. Set only for [`TaskPurpose::Confirm`] with a failure that consists of one fault.
     ///
     /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A longer
     /// search would rarely matter: the result is [`Outcome::DependsOn`] whether it gives up or proves them safe.
@@ -127,7 +128,8 @@ impl Ladder {
     /// Handles settings that are partly unknown. The settings given to [`Ladder::new`] count as the least durable plausible
     /// ones, and applying `changes` to them gives the most durable.
     ///
-    /// A failure's result is then a loss only if both lose a record, and [`Outcome::DependsOn`] if only the least durable do.
+    /// A loss with the least durable settings is then reported only if one is also found with the most durable. Otherwise
+    /// the result is [`Outcome::DependsOn`].
     pub fn with_most_durable_changes(self, changes: Query) -> Ladder {
         Ladder {
             most_durable_changes: changes,
@@ -155,8 +157,7 @@ impl Ladder {
                     search()
                 })
                 .clone();
-            // A counterexample from the cache has another ladder's broker ids, so this ladder repeats the search with
-            // its own.
+            // A shared counterexample may use another ladder's broker ids, so this ladder repeats the search with its own.
             if !searched_here && task.purpose == TaskPurpose::UserSettings && result.is_violated() {
                 result = search();
             }

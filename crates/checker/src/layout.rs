@@ -12,8 +12,8 @@ use crate::query::Query;
 pub const RACKS: &str = "broker.rack";
 const ZONE_NAMES: [&str; 3] = ["a", "b", "c"];
 
-/// Returns a `broker.rack` value that spreads the replicas, then the other brokers, evenly over `zones` zones (at most
-/// three). The earlier zones get the larger shares.
+/// Returns a `broker.rack` value that spreads the replicas evenly over `zones` zones, and separately the other brokers.
+/// The earlier zones get the larger shares. `zones` must be 1, 2 or 3.
 fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
@@ -61,8 +61,8 @@ pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
 }
 
-/// The `broker.rack` values that the settings form offers. Each has a label that counts the replicas per zone, such as "2 +
-/// 1". If every broker has a rack, the current value replaces the choice that has the same label.
+/// The `broker.rack` values that the settings form offers, each paired with a label that counts the replicas per zone,
+/// such as "2 + 1". If every broker has a rack, the current value replaces the choice that has the same label.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
         let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
@@ -111,7 +111,7 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
     format_ids(&brokers)
 }
 
-/// A value for `voters` with three dedicated controllers, spread over `sites` zones. The brokers' zones are used first.
+/// A `voters` value with three dedicated controllers, spread over `sites` zones (1 to 3). The brokers' zones are used first.
 pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     let zones = at_least_three_zones(cluster);
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
@@ -120,7 +120,8 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
 /// Returns the change of settings that gives the partition `factor` replicas. If `spread`, they are spread evenly over
 /// [`at_least_three_zones`].
 ///
-/// It prefers a reassignment to an existing broker, then moving a broker to another zone, then a new broker.
+/// It keeps current replicas where it can. For each other replica it prefers an existing broker in that broker's zone, then
+/// an existing broker moved to another zone, then a new broker.
 pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Query {
     let settings = cluster.settings();
     let (zones, per_zone) = match spread {
@@ -174,8 +175,8 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
     change
 }
 
-/// Sets the replication factor, resets `brokers`, and spreads the replicas over as many zones as before (at most
-/// three). If any voter was a broker, replaces all voters by [`voters_on_brokers`]; otherwise the voters stay.
+/// Sets the replication factor, resets `brokers` to its default, and spreads the replicas over as many zones as held one
+/// before (at most three). If any voter was a broker, replaces all voters by [`voters_on_brokers`].
 pub fn set_replication_factor(query: &mut Query, factor: &str) {
     let (before, _) = query.resolve();
     let zones = replicas_by_zone(&before).len();

@@ -76,7 +76,7 @@ impl Query {
         }
     }
 
-    /// Returns a copy in which the parameters of `change` are added or replaced.
+    /// Returns a copy with each parameter of `change` set. Setting `replicas` removes `replication.factor`, and vice versa.
     pub fn with(&self, change: &Query) -> Query {
         self.pairs().chain(change.pairs()).collect()
     }
@@ -159,7 +159,8 @@ impl Query {
     }
 
     /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`, such as broker 3 in
-    /// `rf=2 voters=1,2,3`. Returns `None` if it is still invalid, or if the ids have a gap, which is probably a mistake.
+    /// `rf=2 voters=1,2,3`. An explicit `brokers` is never extended. Returns `None` if the cluster is still invalid, or if
+    /// the ids have a gap, which is probably a mistake.
     fn cluster_with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));

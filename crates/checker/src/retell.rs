@@ -1,7 +1,7 @@
 //! Simplifies a counterexample into a script of ordinary sends and faults.
 //!
-//! The exact replay scripts every fetch, ISR change and metadata update. The simplified script keeps only the sends and
-//! the faults, lets the cluster run by itself, and is used only if it still loses an acknowledged record.
+//! The exact replay scripts every fetch, ISR change and metadata update. The simplified script lets the cluster run by
+//! itself, and pauses the followers that must fall behind. It is used only if it still loses an acknowledged record.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::settings::{FetchMode, Settings};
@@ -98,7 +98,7 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
     retold.scenario
 }
 
-/// The replicas that do not fetch between the step at `index` and the next fault.
+/// The replicas, including the leader, that have no `fetch` step from `index` until the next kill, power loss or fence.
 fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     let mut idle = replay.settings.replicas.clone();
     for step in &replay.steps[index..] {
@@ -117,7 +117,7 @@ struct SimplifiedScript {
     scenario: Scenario,
     paused: BrokerSet,
     down: BrokerSet,
-    /// Whether a record was sent after the followers were paused. Until one is, they are caught up and stay in the ISR.
+    /// Whether any record has been sent. Until then, even paused followers are caught up and stay in the ISR.
     is_behind: bool,
 }
 
@@ -134,7 +134,7 @@ impl SimplifiedScript {
         let mut when = When::Settled;
         for &broker in brokers {
             if !self.down.contains(broker) && self.paused.insert(broker) {
-                // The script's first pause waits until each follower's first fetch has reached the leader.
+                // A pause that begins the script is delayed, so that each follower's first fetch reaches the leader.
                 let start = self
                     .scenario
                     .steps
@@ -146,7 +146,7 @@ impl SimplifiedScript {
         }
     }
 
-    /// Sends a record that the followers in `behind` do not fetch.
+    /// Pauses the fetching of the followers in `behind`, then sends one record. They stay paused afterwards.
     fn send_record(&mut self, behind: &[BrokerId]) {
         self.pause_fetching(behind);
         self.add_when_settled(Action::Produce(Produce {
@@ -167,7 +167,7 @@ impl SimplifiedScript {
                 self.add_when_settled(Action::ResumeFetch(broker));
             }
         }
-        // Paused followers leave together, so a later shrink may already have happened.
+        // Paused followers leave the ISR together, even if the replay removes them one by one, so wait for all to leave.
         self.add_step(
             When::After(Millis(0)),
             Action::AwaitIsr(isr.minus(&self.paused)),

@@ -6,7 +6,7 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
-/// The number of states that one call to `Search::next` expands, unless the search has a depth limit.
+/// The most states that one call to `Search::next` expands. A search with a depth limit expands fewer.
 const STATES_PER_SLICE: u64 = 10_000;
 
 /// The result of a finished search.
@@ -32,7 +32,7 @@ pub enum Outcome {
     DependsOn(Vec<String>),
 }
 
-/// How the followers must have fallen behind for the injected faults to lose a record.
+/// How the followers fell behind in a counterexample.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LossCondition {
     /// Running followers fell behind and left the ISR.
@@ -77,7 +77,8 @@ pub struct SearchReport {
     pub bytes: u64,
     /// The search's result. `None` until its last report.
     pub outcome: Option<Outcome>,
-    /// How the followers fell behind in the shortest counterexample. `None` if they did not, or if no script was built.
+    /// How the followers fell behind in the shortest counterexample. `None` if there is none, if no [`LossCondition`]
+    /// applies to it, or if the search was made with `Search::without_script`.
     pub condition: Option<LossCondition>,
 }
 

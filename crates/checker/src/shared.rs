@@ -9,7 +9,7 @@ use highwater_core::kafka::settings::Settings;
 use crate::failure::Failure;
 use crate::search::SearchReport;
 
-/// Identifies a search by its failure, its limit on events and its settings.
+/// Identifies a search by its failure, its maximum counterexample length and its settings.
 type SearchKey = (Failure, Option<u32>, Settings);
 /// The result of one search. It is empty while a thread is still searching.
 type Slot = Arc<OnceLock<SearchReport>>;
@@ -19,8 +19,8 @@ type Slot = Arc<OnceLock<SearchReport>>;
 pub struct SharedSearches(Mutex<BTreeMap<SearchKey, Slot>>);
 
 impl SharedSearches {
-    /// Returns the slot for a search. Searches share a slot if they differ only in broker ids or in values that have the
-    /// same effect.
+    /// Returns the slot for a search. The key ignores `brokers` and the ids in `replicas`, and uses the effective values
+    /// of `min.insync.replicas` and ELR.
     pub(crate) fn slot(
         &self,
         failure: Failure,

@@ -32,8 +32,8 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     }
 }
 
-/// Describes when `failure` loses a record, such as "if both followers have already left the ISR". `None` if no loss was
-/// found, or if it needs no such condition.
+/// Describes how the followers fell behind in the loss found for `failure`, such as "if both followers have already left
+/// the ISR". `None` if no loss was found, or if the loss has no [`LossCondition`].
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
     let rung = report.search_report(failure);
     Some(match rung.condition.filter(|_| rung.is_violated())? {
@@ -79,7 +79,7 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
 }
 
 /// Describes the suggested change of settings, or states that none helps. `None` until the searches have finished with a
-/// loss, and also if the search for a fix was inconclusive.
+/// loss, and also if no fix was found but the check of some candidate gave up.
 pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {

@@ -31,15 +31,15 @@ use crate::search::Outcome;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfRow {
     pub incident: Incident,
-    /// The script of the failure's worst run, without a title.
+    /// The untitled script of the failure's worst run, ranked by loss, then by write delay, then by read delay.
     pub script: String,
-    /// The script of the run that is worst for writes, if that is not `script`.
+    /// The script of the run that delays writes longest, if it is worse for writes than the run of `script`.
     pub worst_writes: Option<String>,
-    /// The script of the run that is worst for reads, if that is not `script`.
+    /// The script of the run that delays reads longest, if it is worse for reads than the run of `script`.
     pub worst_reads: Option<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
     pub silent: Option<String>,
-    /// For a zone failure, what happens if the followers in the other zones have already left the ISR.
+    /// For [`Incident::Zone`] and [`Incident::Split`], what happens if the other zones' followers have already left the ISR.
     pub lagging: Option<LaggingOutcome>,
 }
 
@@ -62,8 +62,7 @@ impl WhatIfRow {
         })
     }
 
-    /// The script that is worst for writes or for reads, as `part` selects. `None` if that is `script` itself, or if `part`
-    /// is neither [`Part::Writes`] nor [`Part::Reads`].
+    /// Returns `worst_writes` for [`Part::Writes`], `worst_reads` for [`Part::Reads`], and `None` for any other part.
     pub fn worst_script_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
@@ -86,7 +85,7 @@ pub struct WhatIfReport {
     pub done: bool,
 }
 
-/// Yields a [`WhatIfReport`] after each row, and then after each slice of the searches.
+/// Yields a [`WhatIfReport`] after each row, then after each slice of the searches, and finally with the advice.
 pub struct WhatIf {
     query: Query,
     cluster: Script,

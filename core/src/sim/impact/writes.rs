@@ -217,8 +217,8 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     writes
 }
 
-/// Returns when the record's transaction was aborted, if it was. If the transaction's marker was lost, the same
-/// producer's next marker decides whether the record is aborted.
+/// Returns the time of the abort decision that applies to the record, if any. If the marker of the record's own
+/// transaction was lost, the same producer's next marker decides whether the record is aborted.
 fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let simulation = &run.last().simulation;
     let producer = &simulation.cluster.producer;

@@ -11,7 +11,7 @@ use crate::sim::{Run, Simulation};
 const MAX_ORDERS: usize = 24;
 
 /// Finds the brokers whose sessions expire at the same time in `run`, and returns other orders in which to fence them.
-/// The default order, lowest id first, is left out.
+/// The default order, lowest id first, is left out but counts towards [`MAX_ORDERS`].
 pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
         EventKind::BrokerFenced {
@@ -45,8 +45,8 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
         .collect()
 }
 
-/// Makes sessions expire in `order`. If two overdue brokers sent their last heartbeats at the same time, this backdates
-/// one heartbeat by 1 ms: that of the broker that comes first in `order`.
+/// Makes tied sessions expire in `order`. If two brokers' last heartbeats have the same time and are more than one
+/// heartbeat interval old, backdates by 1 ms the heartbeat of the broker that comes first in `order`.
 pub(super) fn backdate_heartbeats(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now
