@@ -17,10 +17,10 @@ use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::QuorumReading;
 use crate::software::Software;
 
-/// The most warnings of one kind that are kept. More would tell the user nothing new.
+/// The most warnings of one [`Problem`] variant that [`Reading::warn`] keeps.
 const MAX_WARNINGS: usize = 1_000;
-/// A string counts towards [`InputLimit::Values`] by its length: one extra value per this many bytes. Long strings cost more
-/// because each reference to one reads it again.
+/// A string counts as one extra value towards [`InputLimit::Values`] per this many bytes, because each YAML alias or
+/// Terraform reference to it is read again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -87,13 +87,13 @@ impl DeploymentId {
     }
 }
 
-/// A cluster or a configuration of Amazon MSK.
+/// An Amazon MSK cluster or MSK configuration resource.
 pub struct MskResource {
     pub at: Location,
     /// The section of the input that has the resource's settings or defaults.
     pub section: Section,
-    /// For a configuration, its name. For a cluster, the name of the configuration that it uses, or `None` if it uses
-    /// none. Empty if the name is unknown.
+    /// For a configuration, its name. For a cluster, the name of the configuration that it uses, or `None` if it uses none.
+    /// The name is an empty string if it is unknown.
     pub configuration: Option<String>,
 }
 
@@ -132,7 +132,7 @@ impl Profiles {
 pub struct Reading {
     pub formats: BTreeSet<Format>,
     pub partitions: Vec<(Location, Partition)>,
-    /// The position in `partitions` of each topic and partition number. It is cleared after reading.
+    /// The latest index in `partitions` for each topic and partition number. Cleared once all sources are read.
     pub index: BTreeMap<(String, u32), usize>,
     /// The topics that have a header, a definition or settings.
     pub topics: BTreeMap<Rc<str>, TopicReading>,
@@ -148,21 +148,22 @@ pub struct Reading {
     pub broker_sections: BTreeSet<Section>,
     /// The sections that hold several blocks, or several files without a separator.
     pub concatenated_sections: BTreeSet<Section>,
-    /// The once-per-file keys, such as `broker.id`, seen so far in each section. A repeat shows that several files were
-    /// joined.
+    /// The keys that identify a broker's or client's config, such as `broker.id`, seen so far in each section. A repeat
+    /// suggests that several files were concatenated.
     pub signatures: BTreeSet<(Section, &'static str)>,
     /// The containers that run a broker and have all of its settings in their environment.
     pub containers: BTreeMap<Section, Location>,
     /// The sections that configure a controller which is not a broker.
     pub controllers: BTreeMap<Section, Location>,
-    /// The settings that a `KRaftController` resource omits. Their values are unknown, because the operator's defaults
-    /// are not known.
+    /// The `CONTROLLER_TOPIC_DEFAULT_KEYS` that a `KRaftController` resource omits. The import does not know the operator's
+    /// defaults for them.
     pub controller_omissions: BTreeMap<&'static str, Location>,
-    /// Keys that resemble a broker setting. A broker would ignore them, but another program may read them.
+    /// Keys that resemble a broker setting, each with the setting that was probably meant. Their warnings wait until all
+    /// sources are read, because the warning depends on whether the section is a broker's config.
     pub lookalike_keys: Vec<(Section, Location, &'static str)>,
     /// The name of each known piece of software in the input, with its [`Software::source`].
     pub software: BTreeMap<&'static str, &'static str>,
-    /// The first line that belongs to an unknown chart, wrapper, image or application.
+    /// The first line that suggests an unknown chart, wrapper, image or application, or that has an [`UncertainConfig`].
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: BTreeSet<usize>,
@@ -170,24 +171,25 @@ pub struct Reading {
     pub msk_configurations: Vec<MskResource>,
     /// The named volumes of the current Compose file that start empty, and so cannot hold a config file.
     pub empty_volumes: BTreeSet<String>,
-    /// The first line on which a container takes its settings from a file, such as a mounted `server.properties`.
+    /// The first line that suggests a broker container takes its settings from a file, such as a mounted
+    /// `server.properties`.
     pub mounted_config: Option<Location>,
     /// The first StatefulSet without a known broker image. It may be the program that reads a `server.properties` in the
     /// input.
     pub unknown_stateful_set: Option<Location>,
-    /// The first workload without a known broker image. It may be what reads a `server.properties` in a ConfigMap.
+    /// The first Kubernetes workload without a known broker image. It may read a `server.properties` in a ConfigMap.
     pub unknown_workload: Option<Location>,
     /// Whether a ConfigMap or a Secret holds a `server.properties`.
     pub has_config_map_properties: bool,
     pub has_known_image: bool,
-    /// Whether a broker's own config file is in the input.
+    /// Whether the input has a broker's config in Kafka's own format, recognized by a key such as `node.id` or `log.dirs`.
     pub has_broker_file: bool,
     /// Whether a setting that can change the answer comes from a file rather than from a tool.
     pub has_file_settings: bool,
     /// The lowest `inter.broker.protocol.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
     pub racks: NodeValues,
-    /// The line of the first rack that was read from a file of unknown software.
+    /// The line of the first `broker.rack` that no known software is sure to read.
     pub unverified_rack: Option<Location>,
     pub brokers: BTreeSet<u32>,
     /// The node pools that each deployment declares, by their names.
@@ -208,9 +210,9 @@ pub struct Reading {
     pub reports_elr: bool,
     /// The first limit that was exceeded. Nothing more is stored after that.
     pub exceeded: Option<InputLimit>,
-    /// The number of YAML and JSON values parsed so far, for [`InputLimit::Values`].
+    /// The number of YAML, JSON and HCL values so far, for [`InputLimit::Values`]. Aliases and long strings count extra.
     pub values: usize,
-    /// The number of replicas of all partitions so far.
+    /// The total replicas passed to [`Reading::add_partition`], including repeated partitions, for [`InputLimit::Replicas`].
     replica_count: usize,
     last_section: Section,
     /// The settings that [`Reading::add_implied_setting`] has recorded, each with the index of its source.
@@ -258,7 +260,7 @@ impl Reading {
         self.add_unknown_software(at);
     }
 
-    /// The number of brokers in the smallest deployment. Skips any for which [`DeploymentId::may_be_partial`] is true.
+    /// The fewest brokers in any deployment that declares a broker pool, unless it [`DeploymentId::may_be_partial`].
     pub fn fewest_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
             let pools = pools.values().filter(|pool| pool.roles.is_broker);
@@ -275,8 +277,8 @@ impl Reading {
         }
     }
 
-    /// Records that a topic exists. If `name` is `None`, the topic gets a unique placeholder name, so that its settings
-    /// are not mixed with another topic's.
+    /// Records that a topic exists, and returns the scope for its settings. If `name` is `None`, the topic gets a numbered
+    /// placeholder name, so that its settings are not mixed with another topic's.
     pub fn add_topic(&mut self, name: Option<&str>, configs: ConfigVisibility) -> Scope {
         let name: Rc<str> = name.map_or_else(
             || format!("unnamed{}", self.topics.len() + 1).into(),
@@ -298,7 +300,7 @@ impl Reading {
         scope
     }
 
-    /// Adds a pool of nodes to a deployment. Of two pools with the same name, the smaller counts.
+    /// Adds a pool of nodes to a deployment. Of two pools with the same name, the one with fewer nodes is kept.
     pub fn add_pool(&mut self, deployment: DeploymentId, name: &str, pool: Pool) {
         self.quorum.has_combined_nodes |=
             pool.roles.is_broker && pool.roles.is_controller && pool.count > 0;
@@ -336,8 +338,8 @@ impl Reading {
         }
     }
 
-    /// Adds a partition. Differing states from tools are all kept, since any may be the current one. A state from a log
-    /// line replaces one from an earlier log line, but never one from a tool.
+    /// Adds a partition and its brokers. Differing states from tools are all kept, with a warning, since any may be current.
+    /// A state from a log line is replaced by any state added later, and never replaces one from a tool.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replica_count += partition.replicas.len();
@@ -418,8 +420,8 @@ impl Reading {
         }
     }
 
-    /// Records an implied setting, such as the release, once per source. Unlike `add_setting`, this does not mark a
-    /// format as recognized.
+    /// Records a setting that the input implies, such as the release. Skips an invalid value, and one that the source
+    /// already implies in this scope. Unlike `add_setting`, this does not mark a format as recognized.
     pub fn add_implied_setting(
         &mut self,
         at: Location,
@@ -437,7 +439,7 @@ impl Reading {
         }
     }
 
-    /// Records Kafka's default for a node that omits a setting. Another node's stated value does not override it.
+    /// Records Kafka's default for a node that omits a setting. It has `Scope::Static`, so it ranks with other nodes' files.
     pub fn add_default(&mut self, at: Location, name: &'static str, value: &str) {
         self.add_entry(at, Layer::default(), name, value);
     }

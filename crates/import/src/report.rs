@@ -14,7 +14,7 @@ use crate::scenario::{self, Outage};
 use crate::setting::SettingRow;
 use crate::zone::ZoneLoss;
 
-/// The evidence that an answer rests on.
+/// The kind of input that the assessment is based on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Basis {
@@ -23,7 +23,7 @@ pub enum Basis {
     /// Config files, without the state of a running cluster.
     #[default]
     Files,
-    /// The state of a running cluster, and settings from files.
+    /// The state of a running cluster, and files with a setting that can change the assessment.
     Both,
 }
 
@@ -32,7 +32,7 @@ pub enum Basis {
 pub struct BrokerReport {
     /// The broker's `node.id` or `broker.id`.
     pub id: u32,
-    /// The effects of a controlled shutdown.
+    /// The effects of stopping the broker. They equal `crash` if controlled shutdown is disabled.
     pub stop: Vec<OutageImpact>,
     /// The effects of a crash.
     pub crash: Vec<OutageImpact>,
@@ -72,13 +72,13 @@ pub struct ImportReport {
     pub basis: Basis,
     /// The known software in the input. Each entry is its name and the code or documentation that describes its behaviour.
     pub software: Vec<(String, String)>,
-    /// The first line that belongs to an unknown chart, wrapper, image or application.
+    /// The first line that suggests an unknown chart, wrapper, image or application, or config that may not take effect.
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: Vec<usize>,
-    /// The names of the settings that the answer uses but that only files of unknown software state.
+    /// The names of the settings that the assessment uses, but that no known software is sure to apply.
     pub unverified_settings: Vec<String>,
-    /// The effect of losing each zone, worst first. Zones do not affect the assessment.
+    /// The effect of losing each zone, worst first. These results do not affect `assessment`.
     pub zones: Vec<ZoneLoss>,
     /// Whether the cluster withstands the crash of any one node.
     pub assessment: Assessment,
@@ -103,7 +103,7 @@ impl ImportReport {
             .map(|index| self.findings[*index].partition.name())
     }
 
-    /// The partitions with this status that the input describes, without the invented examples.
+    /// The partitions with this status that the input describes. Excludes the examples generated for undescribed topics.
     pub fn described_partitions_with_status(
         &self,
         status: Status,
@@ -126,7 +126,7 @@ impl ImportReport {
         brokers: &[u32],
     ) -> Option<String> {
         let settings = self.profiles.get(finding.profile)?.query.settings().ok()?;
-        // A checkpoint file does not name its partition, so it is used only if the input has exactly one.
+        // A checkpoint file does not name its partition, so it is used only if the report has exactly one partition.
         let epochs = self
             .epochs
             .as_ref()

@@ -93,7 +93,7 @@ impl Image {
             }
         };
         match release.as_deref() {
-            // A tag with only a major version points to the newest release of that version.
+            // A tag such as `3` points to the newest 3.x release.
             Some("1") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "1.1"),
             Some("2") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "2.8"),
             Some("3") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "3.9"),
@@ -105,8 +105,8 @@ impl Image {
     }
 }
 
-/// Whether Debezium's image uses the configured voters. From 3.4 it ignores them and formats every node with
-/// `--standalone`.
+/// Whether the tag shows a Debezium release before 3.4, whose image uses the configured voters. From 3.4 the image ignores
+/// them and formats every node with `--standalone`.
 fn debezium_uses_configured_voters(debezium_tag: &str) -> bool {
     let mut numbers = leading_version(debezium_tag).split('.');
     let mut next = || numbers.next()?.parse::<u32>().ok();

@@ -4,7 +4,7 @@ use crate::keys::{
     self, ACKS, CONTROLLED_SHUTDOWN, IDEMPOTENCE, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VOTERS,
 };
 
-/// Substrings to search for in [`keys::dotted`] text, and the setting that each suggests.
+/// Substrings to search for in [`keys::dotted`] text with a dot added at each end, and the setting that each suggests.
 const SETTING_PHRASES: [(&str, &str); 24] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
@@ -87,7 +87,7 @@ const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "kafkastore.topic",
 ];
 
-/// If a dotted key ends in `PREFIX.replication.factor`, returns that entry of [`COMPONENT_TOPIC_KEY_PREFIXES`].
+/// The entry of [`COMPONENT_TOPIC_KEY_PREFIXES`] that directly precedes a dotted key's final `.replication.factor`, if any.
 pub fn component_topic(key: &str) -> Option<&'static str> {
     let prefix = key.strip_suffix(".replication.factor")?;
     COMPONENT_TOPIC_KEY_PREFIXES

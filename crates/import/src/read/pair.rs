@@ -34,7 +34,6 @@ const INTENDED_SETTING_BY_PREFIX: [(&str, &str); 7] = [
     ("controlled.", keys::CONTROLLED_SHUTDOWN),
 ];
 
-/// A key and its value, with their place in the input.
 struct Pair<'a> {
     /// The key's full path, including its parent keys, as words joined by dots.
     path: &'a str,
@@ -64,8 +63,8 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// Returns whether the surrounding software reads or ignores this key, and records that software in `reading`.
-    /// `setting` is the setting that the key resembles.
+    /// Returns whether the software in `context` reads or ignores this key, and adds that software to `reading` unless the
+    /// result is `Unknown`. `setting` is the setting that the key names or resembles.
     fn resolve_and_record_usage(
         &self,
         setting: &str,
@@ -159,8 +158,8 @@ pub fn read(
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
     if is_misspelt || client::is_ignored_by_spring(path) || usage == KeyUsage::Ignored {
-        // Brokers share a few setting names with clients, such as `retry.backoff.ms`. So if the software ignores a client
-        // key, only `acks` gets a warning.
+        // Brokers share a few setting names with clients, such as `retry.backoff.ms`, so an ignored client key may be meant
+        // for a broker. Of the client keys with `KeyUsage::Ignored`, only `acks` gets a warning.
         if usage != KeyUsage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             reading.formats.insert(context.format);
             reading.warn(at, Problem::IgnoredKey(name.to_owned()));
@@ -182,7 +181,7 @@ pub fn read(
     Some(name)
 }
 
-/// Warns about a key that only resembles a setting.
+/// Warns about a key that only resembles the setting `name`, or defers the warning through [`Reading::lookalike_keys`].
 fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
     let (context, at) = (pair.context, pair.at);
     let prefix = INTENDED_SETTING_BY_PREFIX
@@ -226,7 +225,8 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
     keys::find(path).or_else(by_own_key)
 }
 
-/// Checks whether a key shows that the config is a broker's or a client's. Also reads a node's id, rack and roles.
+/// Records whether the dotted `key` marks the config as a broker's or a client's. Also reads a node's id, rack and roles,
+/// and marks the section as concatenated files if an identifying key repeats.
 fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let Pair {
         value, context, at, ..
@@ -264,8 +264,8 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
             KeyUsage::Unknown if signature == "zookeeper.connect" => {}
             // An empty or computed value suggests a startup script rather than a config.
             KeyUsage::Unknown if value.is_empty() || value.contains('$') => {}
-            // Other programs have a `NODE_ID` or a `brokerId`, so the key counts only with a Kafka prefix or Kafka's
-            // exact spelling.
+            // Other programs have a `NODE_ID` or a `brokerId`, so the key implies an unknown broker only if it has a `kafka`
+            // or `cfg` prefix, or Kafka's exact spelling.
             KeyUsage::Unknown if bare != key || pair.key == signature => {
                 reading.add_unknown_software(at);
             }

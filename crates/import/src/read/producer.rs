@@ -10,7 +10,7 @@ use crate::reading::Reading;
 
 /// The producer constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
-/// Substrings of code that creates a producer or its config, in client libraries that may not default to `acks=all`.
+/// Substrings of code that creates a producer or its config with kafka-python, aiokafka, kafka-go or Sarama.
 const CONSTRUCTOR_MARKERS: [&str; 4] = [
     PYTHON_CONSTRUCTOR,
     "kafka.Writer{",
@@ -30,7 +30,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let mut has_acks = false;
         for line in code {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
-            // Counting two producers on a line is enough to show that the first lacks `acks`.
+            // Two entries for a line are enough: any `acks` is credited to the last, so the first shows the omission.
             producers.extend(std::iter::repeat_n(
                 (line, text.contains(KAFKA_GO_WRITER_CONFIG_MARKER)),
                 count_producers(text).min(2),

@@ -23,8 +23,8 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             text.pop();
             text += next.text.trim();
         }
-        // A closing bracket or a TOML or INI heading may separate two configs. If a key is repeated after that, it must
-        // not replace the earlier value.
+        // A closing bracket or a TOML or INI heading may separate two configs. A repeated key anywhere in such a section
+        // must not replace the earlier value.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             reading.concatenated_sections.insert(line.section);
         }
@@ -45,7 +45,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         if let Some((key, value)) = pair.filter(|_| !builds_topic) {
             context.layer.key = Some(key.into());
             let name = pair::read(&keys::dotted(key), key, value, line.at, &context, reading);
-            // A trailing comment is an error only in a properties file. Shells and most languages allow one.
+            // A properties file makes a trailing comment part of the value. Shells and most languages do not.
             let is_property = !key.contains('_')
                 && !value.contains(['"', '\''])
                 && (key.contains('.') || line.indent() == 0);
@@ -69,8 +69,8 @@ struct NestingTracker {
 }
 
 impl NestingTracker {
-    /// Advances past a line, and returns whether it configures a program other than Kafka: it is below a heading, or it
-    /// has a broker's setting inside braces.
+    /// Advances past a line, and returns whether it seems to configure a program other than Kafka: it is at or below a
+    /// heading, or it mentions a broker setting inside braces and has no `--` option.
     fn advance(&mut self, line: &str, section: Section) -> bool {
         if self.section != section {
             *self = NestingTracker {
@@ -99,7 +99,7 @@ impl NestingTracker {
 fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
-    // If partitions were already read, a "Replication factor" row needs no warning: the replica lists show the factor.
+    // Once any partition is read, a "Replication factor" row needs no warning: the replica lists show the factor.
     let repeats_factor = !unread.is_empty()
         && !reading.partitions.is_empty()
         && keys::dotted(text).starts_with(keys::REPLICATION_FACTOR);

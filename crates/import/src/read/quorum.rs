@@ -34,8 +34,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a KRaft follower is behind, which means that its `delay` in milliseconds exceeds the default fetch timeout.
-/// If the delay is unknown, the follower is behind unless its `lag` is 0 records.
+/// Whether a KRaft follower is behind: `delay`, the milliseconds since it was last caught up, exceeds the default fetch
+/// timeout. If the delay is unknown, the follower is behind unless its `lag` is 0 records.
 fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > QUORUM_FETCH_TIMEOUT_MS)
 }
@@ -128,7 +128,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     }
 }
 
-/// When a node was last caught up, in milliseconds since 1970. With `--human-readable`, it is a negative offset from now.
+/// When a node was last caught up, in milliseconds since 1970. For `--human-readable` output, `5 ms ago` gives -5.
 fn last_caught_up_ms(row: &Line) -> Option<i64> {
     let mut cells = row.text.split_whitespace().rev().skip(1);
     match cells.next()? {
@@ -149,8 +149,8 @@ fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
     );
 }
 
-/// Records the number of addresses in `controller.quorum.bootstrap.servers`, keeping the largest in the input. Returns
-/// whether the dotted `key` is that setting.
+/// If the dotted `key` is `controller.quorum.bootstrap.servers`, returns true. A non-empty value also records KRaft mode and
+/// the number of distinct addresses, of which the largest in the input is kept.
 pub fn read_bootstrap_controllers(
     key: &str,
     value: &str,
@@ -176,7 +176,8 @@ pub fn read_bootstrap_controllers(
     true
 }
 
-/// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include all of them.
+/// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include all of them. Otherwise
+/// records whether the quorum may have fewer than [`MIN_VOTERS`] voters.
 pub fn infer_dynamic_voters(reading: &mut Reading) {
     let Some((at, addresses)) = reading.quorum.bootstrap else {
         return;
@@ -186,7 +187,7 @@ pub fn infer_dynamic_voters(reading: &mut Reading) {
         .iter()
         .filter_map(|(id, roles)| roles.as_ref()?.contains("controller").then_some(*id));
     let controllers = Vec::from_iter(controllers);
-    // An input with fewer nodes than a quorum needs may be just one host's part of the cluster.
+    // An input with fewer than `MIN_VOTERS` nodes may be just one host's part of the cluster.
     let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
     if seems_whole && controllers.len() >= addresses {
         reading.add_implied_setting(at, Scope::Inferred, VOTERS, &ids(&controllers));

@@ -39,8 +39,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Clients log this line too. It gives the brokers' release only if a broker logged it, or if the user typed it
-            // without a logger's prefix.
+            // Clients log this line too. It gives the brokers' release if it seems to be from a broker's log, or has no
+            // logger's prefix, as when the user typed it. Otherwise it gives a Java client's default `acks`.
             if text.trim_start().starts_with("Kafka version")
                 || (has_broker_log && text.contains("AppInfoParser)"))
             {
@@ -55,7 +55,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 );
             }
         } else if let Some(version) = after("kafka_").and_then(strip_scala_version) {
-            // The tools may be from another release than the brokers, so only a path that a broker uses counts.
+            // The tools may be from another release than the brokers, so the version in a path counts only on a line about a
+            // broker's config file, start script or log directory.
             if text.contains("server.properties")
                 || text.contains("kafka-server-start")
                 || text.contains("log.dir")
@@ -115,7 +116,7 @@ fn read_elr(level: &str, at: Location, reading: &mut Reading) {
     }
 }
 
-/// Removes the Scala version from the start of an archive's version, such as `2.13-3.9.1`. `None` if there is none.
+/// Removes the Scala version from an archive's version, so `2.13-3.9.1` gives `3.9.1`. `None` without that prefix.
 pub fn strip_scala_version(name: &str) -> Option<&str> {
     ["2.10-", "2.11-", "2.12-", "2.13-"]
         .iter()

@@ -37,8 +37,8 @@ fn drop_ignored_keys(reading: &mut Reading) {
             };
             reading.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
-        // A dedicated controller creates no internal topics, so its image's defaults for them are dropped. So are its
-        // defaults for other settings that the simulator does not model.
+        // A dedicated controller's `SoftwareDefault` values for `is_outside_model` settings are dropped. For example, it
+        // creates no internal topics, so its image's replication factors for them have no effect.
         let is_unused = layer.scope == Scope::SoftwareDefault
             && keys::is_outside_model(entry.name)
             && reading.controllers.contains_key(&layer.section);
@@ -56,7 +56,8 @@ fn drop_ignored_keys(reading: &mut Reading) {
     }
 }
 
-/// Records where unknown software may read the settings, and warns about a mounted config that is not in the input.
+/// Updates [`Reading::unknown_software`] from the first unverified setting that can change the answer, and from a workload
+/// that may run a broker file on an unknown image. Warns about a mounted config if the input has no broker file.
 fn record_unknown_software(reading: &mut Reading) {
     let unverified = reading.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)
@@ -77,7 +78,9 @@ fn record_unknown_software(reading: &mut Reading) {
     }
 }
 
-/// If one node sets `name` but a container or a controller omits it, records that the latter uses Kafka's default.
+/// If a config file sets `name`, adds Kafka's default of 1 for a dedicated controller that omits it, with a warning, or else
+/// for a container that omits it while another sets it. If a `KRaftController` resource omits it, warns and marks the
+/// setting as unread instead.
 fn add_default_where_omitted(name: &'static str, reading: &mut Reading) {
     let entries = reading.entries.iter();
     let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-/// The placeholder for a value that is known only at deployment, such as a template expression or a Kubernetes `valueFrom`.
+/// The placeholder for a value that the import cannot evaluate, such as a template expression or a Kubernetes `valueFrom`.
 pub const EXPRESSION: &str = "${}";
 
 #[derive(Clone)]
@@ -59,7 +59,7 @@ impl Node {
         }
     }
 
-    /// Whether `setting` appears as a map key or at the start of a string's line, at most five levels below this node.
+    /// Whether `setting` is a map key or starts a trimmed line of a scalar, in this node or at most five levels below it.
     pub fn has_setting(&self, setting: &str) -> bool {
         self.has_setting_within(setting, 5)
     }

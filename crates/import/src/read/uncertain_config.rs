@@ -23,7 +23,8 @@ const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
     ("overrideConfiguration", Version::V4_0),
 ];
 
-/// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the map's dotted path.
+/// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the map's dotted path. Always
+/// `None` if the context's software is unknown, [`KAFKA`], [`PLATFORM`] or [`TOOLS`].
 pub fn find<'a>(
     map: &'a Node,
     path: &str,
@@ -74,8 +75,8 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
     })
 }
 
-/// Finds a repeated YAML key and returns its second value, if that is a collection or may hold config. Parsers either keep
-/// the last value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
+/// Finds a repeated YAML key and returns its second value, counting only collections and keys that pass
+/// [`key_may_hold_config`]. Parsers keep the last value or reject the file. Terraform repeats blocks on purpose.
 fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     let entries = map.entries().iter();
@@ -127,7 +128,7 @@ fn find_ineffective_bitnami_value<'a>(
     }
     let stated = |path: &str| values.get(path).filter(|node| value_type(node).is_some());
     let in_group = |key| stated(&format!("controller/{key}")).or(stated(&format!("broker/{key}")));
-    // The `config` of the `controller` or `broker` group replaces the top-level one instead of adding to it.
+    // `controller.config` or `broker.config` replaces the chart's top-level `config` instead of adding to it.
     if let Some(own) = stated("config").and(in_group("config")) {
         return Some((own, UncertainConfig::CompetingKeys));
     }

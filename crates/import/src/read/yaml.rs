@@ -50,12 +50,11 @@ fn parse_document(
     visit: impl Fn(&Node, &[Line], &mut Reading),
 ) {
     let is_json = opens_json(lines);
-    // A first line that ends in `,`, `;`, `{` or `(` is a field of an object in source code, which the `properties`
-    // reader handles.
+    // A first line that ends in `,`, `;`, `{` or `(` suggests source code, which is left to the `properties` reader.
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
-    // The parser buffers a line while it could still be a mapping key. A leading `---` rules that out for JSON.
+    // The parser buffers a whole `{…}` or `[…]` while it could still be a mapping key. A leading `---` rules that out.
     let start = if is_json { "--- " } else { "" };
     let text = lines
         .iter()
@@ -89,8 +88,8 @@ fn parse_document(
     if has_marker && (is_json || lines.len() > 1) {
         reading.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
     }
-    // All of a broken JSON document is marked as used, because other readers would misread its keys without their
-    // parents.
+    // A broken JSON document that looks like Kafka config is marked as used in full, because other readers would misread its
+    // keys without their parents.
     let used = if is_json && has_marker {
         lines.len()
     } else {
