@@ -80,13 +80,13 @@ impl Profile {
         }
     }
 
-    /// Whether this setting has several plausible values, because the input does not show it.
+    /// Whether the input leaves the setting `name` undetermined, so that it is listed in `unknown`.
     pub fn is_unknown(&self, name: &str) -> bool {
         self.unknown.iter().any(|(other, _)| other == name)
     }
 
     /// The input for [`highwater_checker::Ladder`]: the least durable plausible settings, and the changes that give the most
-    /// durable ones.
+    /// durable ones. The release and unclean election are not varied: even if unknown, they keep their values in `query`.
     ///
     /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
     pub fn ladder(&self) -> Option<(Query, Query)> {
@@ -96,7 +96,7 @@ impl Profile {
         }
         let all_replicas = self.replicas.to_string();
         let mut changes = vec![(ACKS, "all"), (MIN_ISR, all_replicas.as_str()), (ELR, "on")];
-        // Before 3.9, only ZooKeeper honours unclean election, so it is the least durable choice.
+        // ZooKeeper is the less durable controller here, because KRaft before 3.9 does not honour unclean election.
         if self.is_unknown(CONTROLLER) && weakest.value(UNCLEAN) == "true" {
             weakest.set(CONTROLLER, "zookeeper");
             changes.push((CONTROLLER, "kraft"));
@@ -108,8 +108,8 @@ impl Profile {
             .then(|| (weakest, changes.collect()))
     }
 
-    /// The settings for a link to the "What if" page: those of [`Profile::ladder`], with `acks` and ELR stated because
-    /// that page has other defaults for them.
+    /// The settings for a link to the "What if" page: the least durable ones from [`Profile::ladder`]. `acks` and ELR are
+    /// always set explicitly, because that page has other defaults for them.
     pub fn what_if_query(&self) -> Option<Query> {
         let (mut query, _) = self.ladder()?;
         for name in [ACKS, ELR] {

@@ -20,15 +20,15 @@ pub const MIN_VOTERS: usize = 3;
 pub enum Majority {
     /// No more than half of the voters run.
     Lost,
-    /// The majority depends on a voter that is behind, and so may be down.
+    /// The running voters are a majority only if one that may be down is counted. See `Quorum::behind` and `suspects`.
     InDoubt,
     /// The majority cannot be counted, because the input does not say which nodes are voters.
     Uncounted,
-    /// More than half of the voters run, or the input has no information about the quorum.
+    /// More than half of the voters run. Also assumed if the input has neither voters nor combined broker-controller nodes.
     Kept,
 }
 
-/// The facts about the quorum that the readers collect. The list of voters is stored as a setting instead.
+/// The facts about the quorum that the readers collect. The voters' ids are not here, but in the [`VOTERS`] setting.
 #[derive(Default)]
 pub struct QuorumReading {
     /// Whether the output of `kafka-metadata-quorum.sh` in the input lists the voters.
@@ -60,7 +60,7 @@ pub struct Quorum {
     pub behind: Vec<u32>,
     /// At least one of these voters is behind, and the input does not show which.
     pub suspects: Vec<u32>,
-    /// Whether the input shows the voters' lag.
+    /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters, and so would show any lag.
     pub shows_lag: bool,
     /// The brokers that are down or behind. Set only if some brokers are also voters but the input does not say which.
     absent_brokers: Option<Vec<u32>>,
@@ -120,7 +120,7 @@ impl Quorum {
             voters.filter(|id| !nodes.contains(id) && !self.down.contains(id))
         };
         let current = || remaining().filter(|id| !self.behind.contains(id));
-        // The quorum had a leader when it reported the lag, so only a minority of the voters can have been down.
+        // The quorum had a leader when it reported the lag, so the suspects that are down are at most a minority of voters.
         let suspects = current().filter(|id| self.suspects.contains(id)).count();
         let suspects = suspects.min(self.voters.len() - needed);
         let loses_voter = self.voters.iter().any(|id| nodes.contains(id));
@@ -133,8 +133,8 @@ impl Quorum {
         }
     }
 
-    /// [`Quorum::majority_without`] for an input that does not list the voters. Any broker may then be a voter, so the
-    /// majority is certain only if at most one node is missing from a quorum of at least three.
+    /// [`Quorum::majority_without`] for an input that does not list the voters. If a node is both broker and controller,
+    /// any broker may be a voter, so losing a node is safe only if no other is absent and there are at least three voters.
     fn majority_with_unlisted_voters(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;
@@ -163,7 +163,7 @@ impl Quorum {
 }
 
 /// Returns two sets: the brokers that are known to be down, and those that are out of sync. A broker is out of sync if it
-/// hosts replicas but is in no ISR. The ISR of a leaderless partition does not count.
+/// hosts replicas but is in no ISR (stricter if a partition is repeated). A leaderless partition's ISR counts as empty.
 fn absent_brokers(
     reading: &Reading,
     findings: &[PartitionHealth],

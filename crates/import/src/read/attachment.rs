@@ -7,8 +7,8 @@ use crate::entry::Scope;
 use crate::problem::UncertainConfig;
 use crate::reading::Reading;
 
-/// Handles MSK configurations that no cluster uses, and clusters whose configuration is missing: their settings become
-/// unverified and their MSK defaults are dropped. If the input has no cluster, every configuration counts as used.
+/// Warns about MSK configurations that no cluster uses, and clusters whose configuration is not in the input. Marks their
+/// settings as unverified and drops their MSK defaults. If the input has no cluster, every configuration counts as used.
 pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
@@ -31,8 +31,8 @@ pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
         reading.add_uncertain_config(resource.at, kind);
         unmatched_sections.insert(resource.section);
     }
-    // A cluster without a configuration is uncertain if another cluster has one: settings are merged across clusters,
-    // so that configuration would hide this cluster's defaults.
+    // Also warn about a cluster without a configuration if another cluster's configuration is in the input. Settings are
+    // merged across clusters, so that configuration would hide the first cluster's defaults.
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {
@@ -44,7 +44,7 @@ pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
             return true;
         }
         layer.is_unverified = true;
-        // A stated value is kept with the lowest precedence, so that another cluster's defaults override it.
+        // Keep only `Scope::Static` values, and give them the lowest precedence so that another cluster's defaults win.
         replace(&mut layer.scope, Scope::Inferred) == Scope::Static
     });
 }

@@ -185,8 +185,8 @@ pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
     )
 }
 
-/// Whether Spring Boot ignores this key. Of the imported producer settings, only `acks` and `retries` work directly
-/// below `spring.kafka.producer`. The others must be below `properties`.
+/// Whether `path` is a misplaced producer setting that Spring Boot ignores: `spring.kafka.acks`, or a key directly below
+/// `spring.kafka.producer` other than `acks` and `retries`. The other imported settings must be below `properties`.
 pub fn is_ignored_by_spring(path: &str) -> bool {
     match path.strip_prefix("spring.kafka.producer.") {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
@@ -272,7 +272,7 @@ pub fn read_framework(
     }
 }
 
-/// Records a key that activates or declares Spring or Quarkus profiles. Returns whether the key activates profiles.
+/// Records a key that activates or declares profiles. Returns whether it is `spring.profiles.active` or `quarkus.profile`.
 fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) -> bool {
     /// A longer list of profiles is not evaluated.
     const MAX_BYTES: usize = 200;
@@ -280,7 +280,7 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
     let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
     match path {
         "spring.profiles.active" | "quarkus.profile" => {
-            // The active profiles are unknown if the value is too long or computed, or if they are activated twice.
+            // The active profiles are unknown if the value is too long or has a placeholder, or if an earlier key set them.
             profiles.is_undecided |= !is_plain || !profiles.activated.is_empty();
             if !profiles.is_undecided {
                 profiles

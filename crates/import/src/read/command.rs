@@ -86,7 +86,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
 }
 
 /// Updates the context so that the `key=value` pairs of a `docker run` are read as a broker's environment. Also adds
-/// the image's defaults, unless the command refers to a config or environment file.
+/// the image's defaults, unless the command contains `--env-file` or `server.properties`.
 fn enter_docker_run(
     command: &str,
     software: Option<&'static Software>,

@@ -16,7 +16,7 @@ const DELIMITERS: [(&str, &str); 4] = [
 ];
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    // The closing delimiter of the current block comment, or `None` outside one.
+    // The closing delimiter of the current block comment or multi-line string, or `None` outside one.
     let mut end: Option<&str> = None;
     for line in lines {
         if end.is_none() && line.is_comment() {

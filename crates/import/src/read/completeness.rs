@@ -115,7 +115,7 @@ fn is_error(line: &Line) -> bool {
     let is_exception = text.starts_with(|c: char| c.is_ascii_lowercase())
         && text.ends_with("Exception")
         && !text.contains([' ', '=']);
-    // Source code and configs mention errors too, so indented lines, comments, JSON and strings are not tool output.
+    // Source code and configs mention errors too, so skip comments, JSON, strings and lines indented by two or more.
     let is_output = line.indent() <= 1 && !line.is_comment() && !text.starts_with(['{', '"']);
     text.starts_with("Error while executing")
         || (is_output

@@ -19,7 +19,7 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
-/// Finds a tmpfs mount that may hold the broker's logs in a Compose service. A path with a variable is assumed to match.
+/// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with `$` matches any other.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
     let directories = match kafka_env_value(service, "LOG_DIRS") {
         Some(list) => Vec::from_iter(list.split(',').map(str::trim)),

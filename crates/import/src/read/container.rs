@@ -47,7 +47,7 @@ pub fn image_name(node: &Node) -> Option<&str> {
         .filter(|name| !name.is_empty())
 }
 
-/// Returns the image, its tag, and the YAML node that holds the tag, if a container or Helm chart runs a known broker image.
+/// Returns the known broker image of a container or Helm chart, its tag and the tag's node. `None` if [`runs_only_tool`].
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     let name = image_name_node(node)?;
     let (image, inline_tag) = Image::parse(name.scalar()?)?;
@@ -89,7 +89,7 @@ pub fn calls_kafka_server_start(node: &Node) -> bool {
     command_strings(node).any(|command| command.contains("kafka-server-start"))
 }
 
-/// Whether a container has environment variables, but starts with a custom command that may not read them.
+/// Whether a container has environment variables and a custom command that names none of the [`START_SCRIPTS`].
 pub fn may_ignore_environment(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     node.has_any(&["environment", "env"])

@@ -19,12 +19,12 @@ pub struct Context {
     pub software: Option<&'static Software>,
     /// Where the config of `software` starts in the document, as a byte offset into the dotted paths of its keys.
     pub root: usize,
-    /// The dotted path of the current text within the config of `software`. It is set for a string inside a document, and
-    /// is `env` for the variables of a `docker run`.
+    /// The dotted path of the current text within the config of `software`. It is set for a string inside a document, unless
+    /// that string is read as a config file of its own. It is `env` for the variables of a `docker run`.
     pub prefix: Option<Rc<str>>,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
-    /// The applications and frameworks, such as Quarkus, whose marker strings appear in the source file.
+    /// The applications and frameworks, such as Quarkus, whose marker strings appear in the source file or that have none.
     pub applications: Rc<[&'static Software]>,
 }
 
@@ -62,8 +62,8 @@ impl Context {
         self.relative_path(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// A key's parent path as an application such as Spring sees it. This is `parent` in a plain file, and empty for a
-    /// container's environment variable. Returns `None` anywhere else, because the application cannot see the key.
+    /// A key's parent path as an application such as Spring sees it. This is `parent` if `software` is [`KAFKA`], and empty
+    /// for an environment variable if it is [`PLATFORM`]. Otherwise the application cannot see the key, and this is `None`.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is_software(&PLATFORM) {

@@ -84,7 +84,7 @@ impl Deployment<'_> {
         software
     }
 
-    /// Adds the software's defaults to the current section. Stated values take precedence over them.
+    /// Adds the software's defaults to the current section, including Kafka's own if they apply. Explicit values win.
     fn add_defaults(&mut self, node: &Node, software: &Software) {
         let section = self.context.layer.section;
         if software.has_kafka_defaults {

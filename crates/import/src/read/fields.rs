@@ -108,7 +108,7 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '|' | '[' | ']' | '"' | '\'' | '`' | '*')
 }
 
-/// The text without surrounding quotes or brackets, if it is 1 to 249 bytes of letters, digits, `.`, `_` and `-`.
+/// Trims whitespace, quotes, brackets and separators. `None` unless the rest is 1 to 249 bytes of letters, digits or `._-`.
 pub fn topic_name(text: &str) -> Option<&str> {
     let name = text.trim_matches(|c| is_separator(c) || c == '<' || c == '>');
     let is_legal = name

@@ -113,7 +113,7 @@ impl Converter<'_> {
                 attribute.key.as_str().into(),
                 self.expression(&attribute.value),
             )),
-            // The values of variables and locals are read where they are used.
+            // The values of variables and locals are read where they are used. Outputs configure nothing.
             Structure::Block(block)
                 if ["variable", "locals", "output"].contains(&block.ident.as_str()) =>
             {

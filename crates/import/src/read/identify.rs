@@ -173,8 +173,8 @@ pub fn is_kafka_helm_values(node: &Node) -> bool {
 }
 
 fn identify_helm_chart(node: &Node) -> Option<&'static Software> {
-    // `replicas` indicates an unknown chart that uses the same keys as Bitnami's or Confluent's, but counts its brokers
-    // differently.
+    // A top-level `replicas` key indicates an unknown chart. Its other keys may match Bitnami's or Confluent's, but those
+    // charts count brokers with `replicaCount` or `brokers`.
     if node.has_any(&["replicas"]) {
         None
     } else if node.has_any(&["configurationOverrides", "imageTag", "brokers"]) {

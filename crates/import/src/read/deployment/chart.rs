@@ -10,7 +10,7 @@ use crate::read::tree::Node;
 use crate::reading::NodeRoles;
 use crate::software::{BITNAMI_CHART_23, BITNAMI_CHART_24, BITNAMI_CHART_32, CP_HELM};
 
-/// The Helm values that refer to a config file outside the chart.
+/// The Helm values that name an existing ConfigMap or Secret with the brokers' config file.
 const EXTERNAL_CONFIG_KEYS: [&str; 2] = ["existingConfigmap", "existingSecretConfig"];
 const EXTERNAL_ENV_KEYS: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
 
@@ -121,7 +121,7 @@ impl Deployment<'_> {
             ),
         }
 
-        // If only one group of nodes sets a value, the other group uses Kafka's default.
+        // If only one group sets one of these keys, and no shared value does, the other group uses Kafka's default of 1.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
         for name in CONTROLLER_TOPIC_DEFAULT_KEYS {

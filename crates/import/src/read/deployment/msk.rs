@@ -29,8 +29,8 @@ impl Deployment<'_> {
         if count.is_none() && version.is_none() {
             let configuration = resource(Some(self.resource_name));
             self.reading.msk_configurations.push(configuration);
-            // This is a configuration resource. MSK's defaults depend on the cluster, so assume the riskier ones. They get
-            // the lowest precedence, so that a cluster in the input overrides them.
+            // This is a configuration resource. MSK's defaults depend on the cluster, so assume no tiered storage, which
+            // enables unclean election. This gets the lowest precedence, so that a cluster in the input overrides it.
             for (name, value) in msk_defaults(0, false) {
                 self.add_default(node, Scope::Inferred, name, value);
             }
@@ -73,7 +73,7 @@ impl Deployment<'_> {
 }
 
 /// The name of the configuration resource that an MSK cluster uses, or `None` if it uses none. The name is empty if the
-/// reference cannot be resolved, as with a variable, a data source or a pinned revision.
+/// reference cannot be resolved, as with a Terraform variable, data source or pinned revision.
 fn configuration_name(cluster: &Node) -> Option<&str> {
     if let Some(info) = cluster.get("ConfigurationInfo") {
         let attribute = info.items("Arn/Fn::GetAtt").iter().chain(info.items("Arn"));
