@@ -168,7 +168,8 @@ impl Rules {
         goal.is_some_and(|goal| query::holds(result, at, goal) == Ok(true))
     }
 
-    /// Checks each goal against a run. A goal about a record that was never sent is not met, and a cut-off run meets none.
+    /// Returns whether each goal is met at the script's last step. A goal about a record that was never sent is not met.
+    /// A run that was cut off by a simulator limit meets no goal.
     pub fn grade(&self, result: &RunResult) -> Vec<bool> {
         let met = |goal: &String| {
             !result.run.cut_off && query::holds(result, present(result), goal) == Ok(true)

@@ -10,10 +10,10 @@ use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
-/// The maximum wall-clock time in ms for playing a lesson step's outcome, or one move of a challenge.
+/// The maximum wall-clock ms for playing a challenge's move, or a lesson step's outcome unless [`LessonClip::hops`] is set.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 
-/// A way to look at a run.
+/// A view in which a lesson step can show its run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum View {
@@ -64,11 +64,12 @@ pub struct LessonClip {
     pub views: Vec<View>,
     /// The figure parts to show in the cluster view. They also apply to the timelines view if that is the main view.
     pub parts: Parts,
-    /// The parts that would give the answer away.
+    /// The parts that would reveal the answer. The cluster view hides them until the reader has answered.
     pub spoilers: Vec<FigurePart>,
-    /// Whether playback describes each event.
+    /// Whether the step shows playback captions and lists the run's settings. A step that compares two runs does neither.
     pub narrate: bool,
-    /// Whether playback stops at each hop, such as a request, instead of each scene. Also lifts [`MAX_OUTCOME_PLAYBACK_MS`].
+    /// Whether playback stops at each captioned event, such as a request or an append, instead of at each scene. If set,
+    /// playback is not sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
@@ -94,7 +95,7 @@ impl LessonClip {
         }
     }
 
-    /// The authored run, stopped at the question or at its outcome.
+    /// Builds the step's session, with run B if any. The playhead is at `outcome` if `answered`, and otherwise at `pause`.
     pub fn session(&self, answered: bool) -> Session {
         let mut session = self.sandbox();
         if let Some(Ok(other)) = self.scripts.get(1).map(|script| Script::parse(script)) {
@@ -117,8 +118,8 @@ impl LessonClip {
         session
     }
 
-    /// Whether `view` would reveal the answer, and so must be withheld until the reader has answered. The inspector always
-    /// would. The cluster view never would, because it hides the `spoilers`.
+    /// Whether `view` must be withheld until the reader has answered. The inspector always must, and the timelines and
+    /// messages views must if there are `spoilers`. The cluster view hides the `spoilers` itself.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,
@@ -127,7 +128,7 @@ impl LessonClip {
         }
     }
 
-    /// The whole first run, for the reader to change.
+    /// Builds a session of the first script for the reader to change. It starts at `pause` and can play the whole run.
     pub fn sandbox(&self) -> Session {
         // `Session::default` simulates the default scenario. The site build needs hundreds of sessions, so clone one.
         static NEW: LazyLock<Session> = LazyLock::new(Session::default);

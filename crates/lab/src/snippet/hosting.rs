@@ -69,8 +69,8 @@ impl Hosting {
         }
     }
 
-    /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this copy of Highwater. If
-    /// `site` is a loopback address, it is the address that the author typed, or `None` if they typed none.
+    /// Returns the URL at which readers can open the lab: `site`, the URL of this copy of Highwater, unless that is a
+    /// loopback address. In that case, validates and returns the address that the author typed, or `None` if it is blank.
     pub fn public_site(&self, site: &str) -> Result<Option<String>, AddressError> {
         match self.address.trim() {
             _ if !is_loopback(site) => Ok(Some(site.to_owned())),
@@ -99,7 +99,7 @@ pub fn is_loopback(url: &str) -> bool {
         || (is_numeric && host.starts_with("127."))
 }
 
-/// The host of an HTTP or HTTPS URL. `None` if the host or the port is invalid.
+/// The host of an HTTP or HTTPS URL. `None` for any other scheme, or if the host or the port is invalid.
 pub(super) fn host(url: &str) -> Option<&str> {
     let (scheme, rest) = url.split_once("://")?;
     let is_http = ["http", "https"].contains(&scheme.to_ascii_lowercase().as_str());
@@ -122,8 +122,8 @@ pub(super) fn host(url: &str) -> Option<&str> {
     (is_http && is_valid).then_some(host)
 }
 
-/// Validates a folder's URL and adds a trailing slash. A link to `index.html`, `embed.html` or `embed.js` is reduced to
-/// its folder. `may_be_path` also allows a URL without a host.
+/// Validates a folder's URL, strips any query, fragment and final `index.html`, `embed.html` or `embed.js`, and adds a
+/// trailing slash. Rejects loopback hosts. `may_be_path` also allows a path that starts with `/`, `./` or `../`.
 fn parse_folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let url = typed.split(['?', '#']).next().unwrap_or_default();
     let files = ["/index.html", "/embed.html", "/embed.js"];

@@ -48,7 +48,7 @@ impl FigureKind {
         FigureKind::Table,
     ];
 
-    /// The kind that matches the session's current view.
+    /// The kind that matches the session's current view. The Steps view has no kind of its own and maps to `Story`.
     pub fn of(session: &Session) -> FigureKind {
         match query::style(session) {
             _ if session.messages => FigureKind::Messages,
@@ -80,7 +80,7 @@ impl FigureKind {
     }
 }
 
-/// Finds the toggles that change the run's outcome on their own. Each is paired with the most serious result it affects.
+/// Finds the toggles that change the run's outcome on their own, each with the most serious [`Part`] that it changes.
 /// If the run has more than [`MAX_EVENTS_TO_RERUN`] events, every toggle is paired with [`Part::Data`].
 pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
@@ -120,7 +120,7 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 
-/// The value of the `rows` attribute that lists every value of a toggle.
+/// Returns a `rows` attribute with one table row for each value of `toggle`, such as `acks=0 | acks=1 | acks=all`.
 pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
     let values = toggle.values(&session.scenario().settings).into_iter();
     let rows: Vec<_> = values.map(|v| format!("{}={v}", toggle.name())).collect();
@@ -151,15 +151,15 @@ pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)>
     compared.into_iter().chain(of_toggles).collect()
 }
 
-/// Chooses the initial instant of a cluster figure: the playhead if the user has moved it, and otherwise the script's
-/// `check` step if it has one.
+/// Chooses the initial instant of a cluster figure. This is the playhead, unless the playhead is still at its default
+/// position and the script marks an instant with its only `check` step.
 pub(super) fn initial_instant(session: &Session) -> Instant {
     let marked = session.result().marked_instant();
     let marked = marked.filter(|_| !session.is_playhead_placed());
     marked.unwrap_or(session.playhead())
 }
 
-/// Converts an instant to a link's playhead position, using `end` for the end of the run.
+/// Converts an instant to a link's playhead position. The end of run A becomes [`Playhead::End`].
 pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
     if instant == session.result().end() {
         Playhead::End

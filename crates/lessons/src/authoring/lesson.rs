@@ -120,7 +120,7 @@ pub fn load_script(root: &Path, slug: &str, file: &str) -> Result<Script, Diagno
     source.check().map(|()| parsed.unwrap_or_default())
 }
 
-/// Simulates each entry of the `[runs]` table. Errors in an entry are reported to `source`.
+/// Simulates each entry of the `[runs]` table. Reports errors to `source`, and omits an entry that has no valid script.
 pub fn load_runs(
     root: &Path,
     slug: &str,

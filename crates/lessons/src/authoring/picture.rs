@@ -14,8 +14,8 @@ use super::lesson::Lesson;
 
 const WIDTH: u32 = 880;
 
-/// Draws the step at `index` as SVG. The picture ends at the step's question, or at its outcome if it has no question.
-/// The SVG embeds a link to the lab at the URL `lab`, which may be empty.
+/// Draws the timelines of the first run of step `index` as SVG, up to the step's question, or up to its outcome if it has
+/// no question. The SVG embeds a link to the lab at the URL `lab`, which may be empty.
 ///
 /// # Panics
 /// If the lesson has no such step.

@@ -1,4 +1,4 @@
-//! The main button of a lesson step. Pressing it plays one action of the script, such as a send or a crash.
+//! The main button of a lesson step. It is labelled with a script action, such as a send or a crash, and starts playback.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerId;
@@ -11,7 +11,7 @@ use highwater_lab::session::RunResult;
 use crate::query::{Mismatch, anchor};
 
 pub struct ButtonPress {
-    /// The instant just before the script step.
+    /// The instant just before the button's script step. For a zone failure, it is just before the first broker is killed.
     pub before: Instant,
     button: ButtonAction,
 }
@@ -28,7 +28,7 @@ enum ButtonAction {
 }
 
 impl ButtonPress {
-    /// Finds the latest script step at or before the event `name`. Fails if no button exists for that kind of step.
+    /// Builds the button for the latest script step at or before the event `name`. Fails if its action has no button.
     pub fn resolve(result: &RunResult, name: &str) -> Result<ButtonPress, Mismatch> {
         let wrong = || {
             Mismatch::new(

@@ -20,7 +20,7 @@ use crate::content::{
     self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
 };
 
-/// Settings that configure the simulator and do not exist in Kafka. A step's caption omits them.
+/// Settings that configure the simulator and are not Kafka configs. [`settings_caption`] omits them.
 const SIMULATOR_SETTINGS: [&str; 14] = [
     "brokers",
     "client",

@@ -20,7 +20,7 @@ use super::spec::{Ask, Expression};
 use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
 use crate::query::{Mismatch, Value, anchor, fetch, value};
 
-/// The subject of a question.
+/// The kind of value that a question asks the reader to predict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuestionKind {
     /// The offset that this query returns.

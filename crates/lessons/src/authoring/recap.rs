@@ -13,7 +13,7 @@ pub fn link_to(scope: RecapScope, text: &Text) -> Link {
     }
 }
 
-/// Builds the recap of the entries in `scope`. Returns `None` if there are none.
+/// Builds the recap page, with the takeaway of each lesson in `scope`. Returns `None` if no entry is in `scope`.
 pub fn build(course: &Course, scope: RecapScope, entries: &[Entry], text: &Text) -> Option<Recap> {
     let (covered, rest): (Vec<_>, Vec<_>) = entries
         .iter()

@@ -172,7 +172,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
     views
 }
 
-/// Parses names of figure parts, such as `followers leo hw`. Reports an error to `source` if a part is not in `views`.
+/// Parses part names, such as `followers leo hw`. If one is not in `views`, reports it to `source` and returns no parts.
 fn parse_figure_parts(
     names: Option<&Expression>,
     views: &[PartView],

@@ -18,7 +18,7 @@ use crate::query::{Condition, Value, anchor, response_label};
 /// The reason that a goal is not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shortfall {
-    /// A sentence that says what happened instead of the goal. It may have `code` in backticks.
+    /// Says what happened instead of the goal, and which move to undo if one is to blame. May have `code` in backticks.
     pub reason: String,
     /// Whether the learner has to undo a move or change a setting, rather than continue.
     pub failed: bool,

@@ -14,7 +14,7 @@ use highwater_lab::session::RunResult;
 use super::message::{Message, members, word};
 use crate::query::{Value, value};
 
-/// Explains why the produce response for a record is not `pick`, the response that the reader chose.
+/// Explains why the produce response for a record is not `pick`, the reader's choice. `None` if no message fits the case.
 pub fn answer(
     result: &RunResult,
     record: &RecordVerdict,
@@ -116,7 +116,7 @@ fn isr(result: &RunResult, at: Instant, maximal: bool) -> Option<(BrokerSet, u32
     Some((isr, broker.effective_min_isr(&context)))
 }
 
-/// Explains why the write did not time out.
+/// Explains why an `acks=all` write did not time out: it completed within the timeout, or never had to wait.
 fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Option<Message> {
     let past = result.run.events.get(..answered.0 as usize)?;
     let parked = past.iter().rev().find_map(|event| match event.kind {
@@ -147,7 +147,7 @@ fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Opt
     ))
 }
 
-/// Explains why the response to a `consume` step is not `pick`, the response that the reader chose.
+/// Explains why the response to a `consume` step is not `pick`, the reader's choice. `None` if no message fits the case.
 pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Option<Message> {
     let EventKind::QueryAnswered { step, answer } = &answered.kind else {
         return None;

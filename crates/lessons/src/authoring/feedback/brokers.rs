@@ -68,7 +68,7 @@ pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Opti
     })
 }
 
-/// Explains why a broker is, or is not, in the ISR or the ELR.
+/// Explains why broker `of` is, or is not, in the ELR if `what` is `elr`, and otherwise in the ISR.
 pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Option<Message> {
     let state = result.run.at(at);
     let partition = &state.cluster().controller.partition;
@@ -161,7 +161,8 @@ fn eligible(
     ))
 }
 
-/// Explains why an epoch or a metric is not `guess`. `key` is the correct value.
+/// Explains why `guess` is too high for the query `what`, whose correct value is `key`. Returns `None` for a guess that is
+/// too low, and for any query other than `leader_epoch`, `partition_epoch` and the `IsrShrinksPerSec` metric.
 pub fn number(
     result: &RunResult,
     at: Instant,

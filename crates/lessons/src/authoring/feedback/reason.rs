@@ -75,7 +75,7 @@ fn record_at(result: &RunResult, offset: Offset, at: Instant) -> Option<&RecordV
     })
 }
 
-/// Explains why an offset, such as an HW or LEO, is not `guess`. `key` is the correct offset.
+/// Explains why the offset query `what`, such as `hw of 1`, does not return `guess`. `key` is the correct offset.
 pub fn offset(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
     let (name, broker) = match what.split_once(" of ") {
         Some((name, of)) => (name, of.trim().parse().ok().map(BrokerId)),
@@ -339,7 +339,7 @@ pub fn answer(
     reasons
 }
 
-/// Explains why the response to a fetch is not `pick`, the response that the reader chose.
+/// Explains why the response to a `consume` step is not `pick`, the response that the reader chose.
 pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Vec<Reason> {
     let own = answers::reply(result, answered, pick);
     let own = own.map(Reason::Message).into_iter();
@@ -354,7 +354,7 @@ pub fn led_since(result: &RunResult, record: &RecordVerdict) -> Option<Reason> {
     (led.id > appended).then_some(Reason::Event(led.id))
 }
 
-/// Explains why the reader's choice `picked` is not the leader, and how the actual leader `key` was elected.
+/// Explains why the reader's choice `picked` is not the leader, and how `key` became leader. `None` means "no leader".
 pub fn leader(
     result: &RunResult,
     at: Instant,
@@ -365,7 +365,7 @@ pub fn leader(
     if let Some(picked) = picked {
         let state = result.run.at(at);
         let down = state.cluster().broker(picked).is_some_and(|b| !b.is_up());
-        // Cite the event that stopped the broker, or else the one that made it ineligible.
+        // If the broker is down, cite the event that stopped it. If not, cite the one that left it in neither ISR nor ELR.
         reasons.extend(if down {
             first_of([last(
                 result,
@@ -430,7 +430,7 @@ pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64)
     own.into_iter().chain(events).collect()
 }
 
-/// Explains why a broker is, or is not, in the ISR or ELR.
+/// Explains why broker `of` is, or is not, in the set that `what` names: `isr` or `elr`.
 pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Vec<Reason> {
     let own = brokers::member(result, at, what, of).map(Reason::Message);
     // A rule explains the leader and the ELR; a follower in the ISR also needs its history.

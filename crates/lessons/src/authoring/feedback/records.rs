@@ -25,7 +25,7 @@ pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     ))
 }
 
-/// Explains why "none of them" is wrong: `fact`, such as `visible`, is true of this record.
+/// Explains why "none of them" is wrong by citing `record`. The caller must pass a record of which `fact` is true.
 pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     let key = match fact {
         "visible" => Key::FeedbackOneVisible,
