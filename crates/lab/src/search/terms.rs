@@ -19,7 +19,8 @@ pub struct Term {
 #[derive(Debug)]
 pub struct ParsedQuery {
     pub terms: Vec<Term>,
-    /// False if a word of the query was misspelled or unknown.
+    /// False if a word of the query is neither known nor the start of a known word. Unknown Chinese characters, Korean
+    /// particles and single Korean syllables do not make it false.
     pub is_exact: bool,
 }
 
@@ -125,7 +126,8 @@ impl Vocabulary {
         longest_prefix_word_count(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
-    /// Returns how many of the first `words` occur together in some document. This keeps "min.insync.replicas" one term.
+    /// Returns how many leading `words` occur as a phrase in the documents, stopping at the first Korean or Chinese word.
+    /// This keeps "min.insync.replicas" one term.
     fn known_phrase_word_count(&self, words: &[(WritingSystem, String)]) -> usize {
         let is_latin = |(system, _): &&(WritingSystem, String)| {
             matches!(system, WritingSystem::Letters | WritingSystem::Digits)
@@ -145,7 +147,8 @@ impl Vocabulary {
         self.known_words().find(|word| word.starts_with(start))
     }
 
-    /// Returns the known word that is closest to a misspelled one.
+    /// Returns the known word that is [`nearest`] to `typed`. Only words with the same first letter, at least four bytes and
+    /// a length within one byte of `typed` are considered.
     fn correct_spelling(&self, typed: &str) -> Option<&str> {
         let initial = typed.chars().next()?;
         let similar = |word: &&str| {

@@ -59,7 +59,7 @@ pub fn normalize(text: &str) -> String {
     join(&split(text))
 }
 
-/// Converts the full-width letters and digits of Chinese and Korean input methods to ASCII.
+/// Converts the full-width letters, digits and punctuation of Chinese and Korean input methods to ASCII.
 fn to_half_width(c: char) -> char {
     match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
@@ -77,7 +77,7 @@ fn stem(word: &mut String) {
             word.truncate(length);
         }
     }
-    // Remove a doubled final letter, so that "stopped" becomes "stop" and not "stopp".
+    // Reduce a repeated final letter to one, so that "stopped" becomes "stop" and not "stopp".
     while let [_, _, .., a, b] = word.as_bytes()
         && a == b
         && a.is_ascii_alphabetic()

@@ -123,7 +123,7 @@ impl Session {
         std::iter::once(&*self.result).chain(other)
     }
 
-    /// Limits an instant to the part of the run that the playhead may visit.
+    /// Limits an instant to the playhead's allowed range, from [`Session::begin`] to [`Session::last`].
     pub(super) fn clamp(&self, instant: Instant) -> Instant {
         instant.min(self.last()).max(self.begin())
     }
@@ -186,7 +186,7 @@ impl Session {
         }
     }
 
-    /// Opens the script `text`, ends any comparison and resets the view.
+    /// Opens the script `text`, ends any comparison and resets the view. If `text` is invalid, the previous run A is kept.
     pub(super) fn open(&mut self, text: Arc<str>) {
         self.compared = None;
         self.unfolded = Set::default();

@@ -15,7 +15,8 @@ const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "record.bytes",
 ];
 
-/// Builds the URL query that opens the What if page with a script's settings.
+/// Builds the URL query that opens the What if page with a script's settings, except `fetch` and others that only affect
+/// how one script is simulated. Returns an empty string if the script sets nothing else.
 pub fn query(script: &Script) -> String {
     let mut query = "?".to_owned();
     let text = script.to_string();

@@ -85,7 +85,7 @@ pub enum Command {
     First,
     /// Moves the playhead to the end.
     Last,
-    /// Starts or pauses playback. At the end of the run, it restarts from the beginning.
+    /// Starts, pauses or resumes playback. It starts from the beginning if it has finished or the playhead was never moved.
     PlayPause,
     /// Advances playback by this many milliseconds of real time.
     Tick(f64),
@@ -100,15 +100,15 @@ pub enum Command {
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes playback move by [hop](super::hops) (`true`) or by scene. Sent, for example, when the user expands or collapses
-    /// a scene of the Story view.
+    /// Makes playback move by [hop](super::hops) (`true`) in every view. With `false`, the Story and Charts views move by
+    /// scene. The Story view sends it when the user expands or collapses a scene.
     ShowHops(bool),
 
     // View
     ShowMessages(bool),
     /// Shows (`true`) or collapses idle polling in the Messages view.
     ShowIdle(bool),
-    /// Highlights the record with this number (1 for m1), or clears the selection.
+    /// Highlights the record with this number (1 for m1). `None`, or a number that run A lacks, clears the selection.
     Select(Option<u64>),
     /// Expands or collapses the idle period that starts at this time.
     ToggleFold(Millis),

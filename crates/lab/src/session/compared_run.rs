@@ -24,7 +24,7 @@ pub struct ComparedRun {
 }
 
 impl ComparedRun {
-    /// Applies B's overrides to A's script.
+    /// Returns a copy of A's script with B's overrides applied. An invalid override is ignored.
     pub(super) fn script_with_overrides(a: &Script, overrides: &Overrides) -> Script {
         let mut script = a.clone();
         for (name, value) in overrides {

@@ -18,15 +18,16 @@ use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
 
-/// The name and value of each of the four main settings, in script syntax.
+/// Returns the name and value of each [`Toggle`] setting, in script syntax.
 pub fn toggles_as_overrides(toggles: Toggles) -> Overrides {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
     Vec::from(Toggle::ALL.map(|toggle| (toggle.name().to_owned(), toggle.value(&settings))))
 }
 
-/// Finds the event in `result` that best explains a difference between two runs. `of` is the subject that differs, such
-/// as the response to a send, and `moment` is where the difference appears in `result`.
+/// Finds the event in `result` that explains the difference `of`, which appears in that run at `moment`. If a send's
+/// response differs, this is the last event up to `moment` (or the run's end) that completed, parked or refused the send, or
+/// lost one of its messages. Otherwise, or if there is no such event, it is the event of `moment`.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -62,7 +63,7 @@ fn setting_values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>)
 }
 
 impl Session {
-    /// Runs `script` as run B, even if its steps differ from run A's. The next edit of A replaces B's steps with A's.
+    /// Runs `script` as run B, even if its steps differ from run A's. When either run is next rerun, B takes A's steps.
     pub fn run_script_as_b(&mut self, script: Script) {
         let (a, b) = (&self.result, self.cache.get_or_run(&script));
         let differs = |name: &&str| a.script.get(name) != script.get(name);
@@ -92,9 +93,8 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Returns the [`unchanged_answer_remark`] for run B: it names a record whose outcome differs from the run `before`,
-    /// or else explains why the setting had no effect. Returns `None` unless the runs have the same
-    /// [answer](RunResult::answer) and exactly one setting differs, which must be a [`Toggle`].
+    /// Returns the [`unchanged_answer_remark`] that compares run B with the run `before`. Returns `None` unless exactly one
+    /// of B's overrides differs from the settings of `before`, and that setting is a [`Toggle`].
     fn remark_on_run_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {

@@ -13,7 +13,8 @@ use super::state::Session;
 /// The maximum number of events per run that [`explain_events_at`] describes.
 const MAX_EXPLAINED_EVENTS: usize = 6;
 
-/// Returns sentences that explain the events of the millisecond `at`, for each of `timelines`.
+/// Returns a sentence for each event that a timeline marks in the millisecond `at`, up to a limit per run. `timelines` must
+/// hold run A's timeline, then run B's if there is one.
 pub fn explain_events_at(
     text: &Text,
     session: &Session,
@@ -57,7 +58,7 @@ pub fn explain_events_at(
 /// The maximum number of records that `describe_for_screen_reader` describes individually. It only counts the rest.
 const MAX_DESCRIBED_RECORDS: usize = 12;
 
-/// Describes the run for screen readers: `intro`, then each record's outcome and the final partition state.
+/// Describes run A for screen readers: `intro`, the outcomes of the first records, and the final partition state.
 pub fn describe_for_screen_reader(text: &Text, session: &Session, intro: String) -> String {
     let result = session.result();
     let mut out = vec![intro];

@@ -64,12 +64,13 @@ impl Session {
         self.load_changed_settings(script, text.into(), None);
     }
 
-    /// Runs a script whose settings have changed, and updates [`Session::remark`] to explain the effect.
+    /// Runs a script whose settings have changed, and sets or clears [`Session::remark`], which explains the effect.
+    /// `toggle` is the changed setting, if it is a [`Toggle`].
     fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let (before, playhead) = (self.result.clone(), self.playhead);
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
-        // Skip the "prevented" remark during a comparison, where the reader compares A with B instead of with the
+        // Skip `Remark::Prevented` during a comparison, where the user compares A with B instead of with the
         // previous run.
         let prevented =
             prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());

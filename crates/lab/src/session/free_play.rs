@@ -49,8 +49,9 @@ impl Session {
         self.play_new_step(text, |script| script.statements()[index].steps.start);
     }
 
-    /// Runs the script `text` and plays it from the added step. `new_step` finds that step's index in the parsed script.
-    /// If `text` is invalid, records the error and keeps the current script.
+    /// Runs the script `text` and plays it from the added step, whose index `new_step` finds in the parsed script. A
+    /// built-in scenario or recording loses its title. If `text` is invalid, records the first error and keeps the current
+    /// script.
     fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
         if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);
@@ -82,7 +83,8 @@ impl Session {
         if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
-        // During playback, add the step after the current scene, so that it cannot undo an ack that the user has seen.
+        // While scenes are playing, add the step after the current one, so that it cannot undo an ack that the user has
+        // seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
         let now = if self.player.playing && (self.moves_by_scene() || self.shows_story()) {
             scene_end.max(self.playhead)

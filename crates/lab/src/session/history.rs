@@ -36,7 +36,8 @@ pub struct History {
 }
 
 impl History {
-    /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
+    /// Pushes the state before an edit onto the undo stack, dropping the oldest entries if it is full. Clears the redo
+    /// stack.
     pub fn push_undo_point(&mut self, before: UndoPoint) {
         self.future.clear();
         self.is_typing = false;
@@ -66,7 +67,7 @@ impl History {
         Some(after)
     }
 
-    /// A counter that advances with each recorded edit, undo and redo.
+    /// A counter that advances with each new undo point, undo and redo. Consecutive keystrokes advance it only once.
     pub fn revision(&self) -> u64 {
         self.revision
     }

@@ -1,8 +1,9 @@
 //! Condenses a run into hops: the instants at which playback stops to show a caption.
 //!
 //! Every major event, such as a fault or an election, is a hop. Any other millisecond with a visible change is one hop,
-//! captioned by its most important event. Idle time has no hops, so playback skips it. In a run with many sends, a
-//! routine send is one short hop instead of one for each message.
+//! captioned by its most important event, unless that event repeats the previous hop's. A message's departure can also be a
+//! hop. Idle time has none, so playback skips it. In a run with many sends, a routine send is one short hop instead of one
+//! for each message.
 
 use std::ops::Range;
 
@@ -104,8 +105,8 @@ fn is_send(event: &Event) -> bool {
     matches!(event.kind, EventKind::ProduceCalled { .. })
 }
 
-/// Returns the period from the second send to the last, in which playback shows each send only briefly. It is empty for
-/// a run with few sends.
+/// Returns the period from the second send until just before the last, in which only sends and major events become hops. It
+/// is empty unless the run [has steady traffic](has_steady_traffic).
 fn steady_traffic(run: &Run) -> Range<Millis> {
     let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
     match sends[..] {

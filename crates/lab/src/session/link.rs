@@ -41,7 +41,8 @@ impl Session {
         self.opened()?.wanted.as_deref()
     }
 
-    /// Returns the URL query that reopens the current view. With no `language`, the link opens in the reader's language.
+    /// Returns the URL query that reopens the current script and view. With no `language`, it opens in the reader's
+    /// language.
     pub fn link(&self, language: Option<&str>) -> String {
         let mut view = self.script_as_link_view();
         let (selected, playhead) = self.default_focus();
@@ -88,8 +89,8 @@ impl Session {
         session
     }
 
-    /// Returns a link [`View`] with only `content` and `settings` set. It identifies the exact script in the shortest
-    /// way: by a recording id, a built-in scenario's id, or the script text.
+    /// Returns a link [`View`] with only `content` and `settings` set. It uses the first of these that reproduces the exact
+    /// script: a recording id, a built-in scenario's id with settings, or the script text.
     fn script_as_link_view(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
@@ -204,7 +205,7 @@ impl Session {
         }
     }
 
-    /// Runs the script without its invalid lines. The editor's text keeps them.
+    /// Runs the script without its invalid lines, or an empty script if it is still invalid. The editor's text is unchanged.
     pub(super) fn run_valid_lines(&mut self) {
         let valid = lines::without_invalid(self.text.to_string());
         self.run_script(Script::parse(&valid).unwrap_or_default());

@@ -45,15 +45,16 @@ impl Matrix {
         }
     }
 
-    /// The run's answer under these settings. `None` if it is not computed yet, or if the script does not allow them.
+    /// The script's answer under `toggles`. `None` if it is not computed yet, or if the script does not allow those
+    /// settings.
     pub fn answer(&self, toggles: Toggles) -> Option<&Answer> {
         self.done
             .get(self.all.iter().position(|other| *other == toggles)?)?
             .as_ref()
     }
 
-    /// Discards the computed cells if they do not apply to `script`. They still apply if only the four main settings have
-    /// changed and the matrix has the same combinations.
+    /// Discards the computed cells, unless `script` differs from the previous one only in its [`Toggles`] and has the same
+    /// combinations of them.
     pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
         if now.all != self.all
@@ -72,18 +73,17 @@ impl Matrix {
     }
 }
 
-/// A run's answer, shortened for a cell of the outcome matrix.
+/// A run's [`Answer`] (what happened to data, copies, writes and reads), shortened for a cell of the outcome matrix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MatrixCell {
     /// The cell's main text: whether data was lost.
     pub data: String,
-    /// A line for each warning about copies, writes or reads.
+    /// A line for each of copies, writes and reads whose severity is [`Severity::Warning`] or worse.
     pub warnings: Vec<String>,
     /// The colour of `data`, which is the same as in the answer's Data tile.
     pub tone: CellTone,
 }
 
-/// Shortens an answer to fit a cell of the matrix.
 pub fn cell_for_answer(text: &Text, answer: &Answer) -> MatrixCell {
     let others = [Part::Copies, Part::Writes, Part::Reads].into_iter();
     let warnings: Vec<String> = others

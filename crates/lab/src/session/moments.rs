@@ -46,7 +46,6 @@ impl Moments {
         self.list.iter().copied()
     }
 
-    /// Counts the significant events, for paging through their list.
     pub fn len(&self) -> usize {
         self.list.len()
     }

@@ -1,4 +1,4 @@
-//! Simulates the runs of a table of outcomes. A widget's `rows` and `columns` attributes define them.
+//! Simulates the runs that a widget's `rows` and `columns` attributes define, for a table that compares their outcomes.
 
 mod table;
 #[cfg(test)]
@@ -34,7 +34,7 @@ struct RowOrColumn {
     /// The name of the row or column in error messages, such as `rows[2]`.
     place: String,
     entry: TableEntry,
-    /// Whether the entry has its own scenario or script, instead of changing the widget's.
+    /// Whether the entry names its own scenario or script, instead of only changing the settings of the widget's run.
     has_own_scenario: bool,
     settings: Vec<Setting>,
     /// The run with only this row's or column's scenario and settings applied.
@@ -42,8 +42,8 @@ struct RowOrColumn {
 }
 
 impl Outcomes {
-    /// Simulates the runs of a widget's table. Invalid rows and columns are skipped and added to `options.mistakes`.
-    /// Returns `None` if no row is valid.
+    /// Simulates the runs of a widget's table. Rows and columns that are invalid or over the limit are skipped and reported
+    /// in `options.mistakes`. Returns `None` if no row is valid.
     pub fn new(base: &Session, options: &mut WidgetOptions) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
         let columns = run_rows_or_columns(
@@ -142,8 +142,8 @@ fn prefix_error_with_place(place: &str, error: LinkError) -> LinkError {
     }
 }
 
-/// Runs a grid cell with the settings of its row and its column. Fails if both name a scenario or assign the same
-/// setting, because one heading would then be wrong.
+/// Runs a grid cell with the settings of its row and its column. Fails if the settings are invalid together. Also fails if
+/// both name a scenario or assign the same setting, because one heading would then be wrong.
 fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, LinkError> {
     let (first, second) = match column.has_own_scenario {
         true => (column, row),
@@ -208,7 +208,7 @@ impl RowOrColumn {
         parts.collect::<Vec<_>>().join(" · ")
     }
 
-    /// Describes each setting that the row or column changes, such as `acks=1`.
+    /// Describes each setting that the row or column assigns, such as `acks=1`.
     fn describe_changes(&self, text: &Text) -> Vec<String> {
         let describe = |Setting { name, value }: &Setting| match Toggle::from_name(name) {
             Some(toggle) => toggle.describe(text, &self.session.scenario.settings),

@@ -1,4 +1,5 @@
-//! Slows playback down at the failures, elections and timeouts that decide a run's outcome.
+//! Slows playback down at every broker stop, leader change, ISR shrink and truncation, and while a broker session or replica
+//! lag timeout runs out.
 
 use std::ops::Range;
 
@@ -7,13 +8,13 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
 
-/// The real time in ms for which playback pauses at a [turning point](is_turning_point).
+/// The minimum real time in ms for which a [turning point](is_turning_point) stays on screen, at normal speed.
 const TURNING_POINT_PAUSE_MS: f64 = 900.0;
-/// The minimum real time in ms that playback takes to show the wait for a broker session or replica lag timeout.
+/// The minimum real time in ms that the wait for a broker session or replica lag timeout takes to play, at normal speed.
 const MIN_TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
-/// The parts of a run that playback shows slowly, even when it speeds up the rest. They are the
-/// [turning points](is_turning_point) and the waits for timeouts.
+/// The parts of a run that playback shows slowly, even when `Session::speed_up_to_fit` speeds up the rest. They are the
+/// [turning points](is_turning_point) and the waits for broker session and replica lag timeouts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pace {
     turning_points: Vec<Millis>,
@@ -21,7 +22,7 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// Finds a run's broker stops, leader changes, ISR shrinks and truncations, and the timeouts that expire in it.
+    /// Finds a run's [turning points](is_turning_point), and the broker session and replica lag timeouts that expire in it.
     pub fn new(run: &Run) -> Pace {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
         Pace {
@@ -34,7 +35,8 @@ impl Pace {
         }
     }
 
-    /// The minimum real time in ms that playback must take between the simulated times `from` and `to`.
+    /// The minimum real time in ms, at normal speed, between consecutive frames at the simulated times `from` and `to`. A
+    /// turning point counts only if it is at `from`.
     pub fn min_playback_ms(&self, from: Millis, to: Millis) -> f64 {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {
@@ -50,7 +52,7 @@ impl Pace {
     }
 }
 
-/// Whether an event stops a broker, changes the leader, shrinks the ISR or truncates a log.
+/// Whether an event stops a broker, truncates records from a log or, after 0 ms, changes the leader or shrinks the ISR.
 pub(super) fn is_turning_point(event: &Event) -> bool {
     match &event.kind {
         EventKind::BrokerStopped { .. } => true,

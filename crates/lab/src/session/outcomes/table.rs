@@ -1,4 +1,5 @@
-//! Writes the text of a table of outcomes. A result that all runs share is stated once, below the table.
+//! Writes the text of a table of outcomes. A result that all runs share appears once below the table, unless that would
+//! leave the table empty.
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_diagram::part::{FigurePart, Parts};
@@ -13,7 +14,8 @@ use crate::session::Session;
 const GRID_COLUMN_RELATIVE_WIDTH: u32 = 44;
 
 impl Outcomes {
-    /// Builds the table's text, with the result columns that `drawn` selects. If it selects none, all four are shown.
+    /// Builds the table's text, with the results (data, copies, writes, reads) that `drawn` selects, or all if it selects
+    /// none.
     pub fn table(&self, text: &Text, drawn: Parts) -> OutcomeTable {
         let words =
             |run: &Session, part| answer::format_table_cell(text, run.result.answer(), part);
@@ -67,8 +69,8 @@ impl Outcomes {
         }
     }
 
-    /// Builds a grid with a cell for each run. If the runs of every column have the same ISR, it is shown in the column
-    /// headings instead of the cells. Failing that, the same is tried for rows.
+    /// Builds a grid with a cell for each run. The ISR is shown in the column headings if it is the same within each column,
+    /// or else in the row headings if it is the same within each row, or else in the cells.
     fn grid_table(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
         // Lead every cell with a result in which the runs differ. Prefer data, then writes, reads and copies.
         let first = self.runs[0].result.answer();
@@ -130,7 +132,8 @@ fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeC
     }
 }
 
-/// Builds a grid cell that lists a run's result for each of `parts`. The first decides the colour.
+/// Builds a grid cell that lists a run's result for each of `parts`, which must not be empty. The first decides the colour.
+/// Copies is omitted if it is not first and `answer.copies` is `None`.
 fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line = |part, value: &str| {
@@ -150,7 +153,6 @@ fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Outcom
     cell
 }
 
-/// The table column that shows the result for data, copies, writes or reads.
 fn figure_part_for(part: Part) -> FigurePart {
     match part {
         Part::Data => FigurePart::Data,
@@ -160,7 +162,6 @@ fn figure_part_for(part: Part) -> FigurePart {
     }
 }
 
-/// The relative width of the data, copies, writes or reads column.
 fn relative_width(part: Part) -> u32 {
     match part {
         Part::Data => 28,
