@@ -104,8 +104,8 @@ pub fn analyze(
     Ok(ImportReport { profiles, ..report })
 }
 
-/// Invents a healthy partition for each topic that has settings but no described partitions, and for such an internal topic
-/// if it is at risk. An input without topics gets one for a new topic, unless it describes only the quorum.
+/// Invents a healthy partition for each topic in `reading.topics` and each internal topic at risk, unless the input has
+/// its partitions. An input without topics also gets one for an unnamed new topic, unless it describes only the quorum.
 fn example_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described
@@ -231,7 +231,7 @@ fn broker_reports(
         crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
     };
     let mut brokers = Vec::from_iter(hosted.into_iter().map(report));
-    // The worst crash comes first. Harmless effects rank equally, so those brokers stay in the order of their ids.
+    // The broker with the worst crash comes first. `LeaderMoves` and `Unchanged` rank equally, and ties stay in id order.
     brokers.sort_by_key(|broker| {
         broker
             .crash

@@ -35,11 +35,11 @@ pub enum QuorumTrigger {
 pub enum Reason {
     /// The shutdown makes this many partitions go offline, fall below min ISR or lose records.
     StopHarms(usize),
-    /// The event after which the controller quorum loses or may lose its majority, and the state of that majority.
+    /// The controller quorum's majority is lost or in doubt, either now or after the given event.
     Quorum(QuorumTrigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
-    /// This many topics would not survive the loss of one broker, judging by their settings alone.
+    /// This many topics, whose partitions are not in the input, have settings that would not survive the loss of one broker.
     WeakTopics(usize),
     /// One crash or network partition can lose a record.
     LosesRecord,
@@ -49,7 +49,7 @@ pub enum Reason {
     UnknownSoftware(Location),
     /// This line configures known software in a way that may not take effect.
     UncertainConfig(Location, UncertainConfig),
-    /// These nodes have no known rack, and stopping the zone would not be safe if they were in it.
+    /// These nodes have no known rack, and the shutdown would not be safe if they were all in the zones to be stopped.
     UnknownRacks(Vec<u32>),
     /// Part of the input is missing or unreadable.
     Damaged,
@@ -57,11 +57,11 @@ pub enum Reason {
     Filtered(Location),
     /// Some partitions are known only from log lines.
     OnlyLogs,
-    /// The input describes a running cluster, but none of its topics.
+    /// The answer needs the state of the partitions, but the input describes none.
     NoPartitions,
     /// Every topic is ignored.
     AllIgnored,
-    /// The answer depends on this setting, whose value is missing from the input or unreadable.
+    /// The answer may depend on this setting, whose value is missing from the input or unreadable.
     UnknownSetting(String),
     /// A partition that could not be simulated, and how many of its replicas stay in sync.
     NotSimulated(String, usize),
@@ -82,7 +82,7 @@ impl Reason {
     }
 }
 
-/// The reasons that decide an answer.
+/// The reasons why the answer is not "safe", from which [`Assessment::answer`] derives the answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
     /// The reasons, with risks before unknowns. Empty if the answer is "safe".
@@ -97,7 +97,7 @@ impl Assessment {
             .map_or(ImportAnswer::Safe, Reason::answer)
     }
 
-    /// Inserts a reason after those with the same answer, unless it is already present.
+    /// Inserts a reason after those with the same or a worse answer, unless it is already present.
     pub fn add(&mut self, reason: Reason) {
         if !self.reasons.contains(&reason) {
             let index = self

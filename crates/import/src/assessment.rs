@@ -21,8 +21,8 @@ impl Assessment {
         }
     }
 
-    /// Adds a reason for each problem that the cluster has now. Callers add these first, so that they precede the effects of
-    /// a failure.
+    /// Adds reasons for a quorum without a leader or a certain majority, and for partitions that are offline or below min
+    /// ISR. Callers add these first, so that they precede the effects of a failure.
     fn add_current_problems(&mut self, report: &ImportReport) {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
@@ -123,7 +123,7 @@ pub struct PlannedShutdown {
     pub assessment: Assessment,
 }
 
-/// Answers "can these zones and brokers be stopped now?".
+/// Answers "can these zones and brokers be stopped now?". A zone is the set of nodes with that `broker.rack`.
 pub fn assess_zone_shutdown(
     report: &ImportReport,
     zones: &[String],
@@ -221,7 +221,8 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
     }
 }
 
-/// Answers "does the cluster withstand the crash of any one node?".
+/// Answers "does the cluster withstand the crash of any one node?". `loses_record` is whether a leader's crash can lose a
+/// record of any topic, and `deciding` names the unknown settings that changed a simulation's result.
 pub(crate) fn assess_one_failure(
     report: &ImportReport,
     loses_record: bool,
@@ -250,7 +251,7 @@ pub(crate) fn assess_one_failure(
     for problem in problems(report).filter(|problem| problem.is_hazard()) {
         assessment.add(Reason::Hazard(problem.clone()));
     }
-    // A running cluster reports its own state, so a file of unknown software matters only if a setting comes from it.
+    // Unknown software matters only if a topic is judged by its settings alone, or the answer uses an unverified setting.
     let depends_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
     if let Some(at) = report.unknown_software.filter(|_| depends_on_files) {
@@ -259,7 +260,7 @@ pub(crate) fn assess_one_failure(
     assessment.add_input_problems(report);
     assessment.add_unknown_settings(deciding);
     let unread = report.unread_settings.iter().map(String::as_str);
-    // Controlled shutdown and the voters matter only for stopping a node, which needs a running cluster.
+    // An unreadable value for controlled shutdown or for the voters counts only if the input describes partitions.
     let matters =
         |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
     assessment.add_unknown_settings(unread.filter(matters));

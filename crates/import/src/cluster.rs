@@ -33,7 +33,8 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Collects the facts about the cluster, and warns about dangers such as a quorum that cannot lose a voter.
+    /// Collects the facts about the cluster, and warns about dangers such as a quorum that cannot lose a voter. Empties
+    /// `reading.deployments` and `reading.racks`.
     pub(crate) fn inspect(
         reading: &mut Reading,
         config: &Config,
@@ -96,8 +97,8 @@ impl Cluster {
     }
 }
 
-/// Warns if a deployment has too few brokers for its topics, or too few voters to lose one. `largest` is the highest
-/// replication factor and its topic.
+/// Warns if a deployment has too few brokers, or too few voters to lose one, which also sets `reading.quorum.may_be_small`.
+/// `largest` is the highest replication factor among the topics without described partitions, with its topic.
 fn check_deployment(
     id: &DeploymentId,
     pools: &[Pool],

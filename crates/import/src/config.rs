@@ -21,7 +21,8 @@ use crate::setting::{Edit, Origin, SettingRow, Target};
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
 const DURABILITY_SETTINGS: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
-/// The replication factor assumed for a topic when the input gives none. It is also Kafka's default for internal topics.
+/// The replication factor assumed if the input has neither a factor nor a broker's config. It is also Kafka's default for
+/// internal topics.
 pub const TYPICAL_REPLICAS: usize = 3;
 
 #[derive(Default)]
@@ -31,11 +32,11 @@ pub struct Config {
     shared: BTreeMap<String, usize>,
     /// The indexes in `rows` of the settings that each topic overrides.
     topics: BTreeMap<String, Vec<usize>>,
-    /// Where min ISR values disagree, the row holds the highest. This maps the row's index to the lowest.
+    /// The lowest min ISR by index in `rows`, if the input's values disagree. The row itself holds the highest.
     lowest_min_isr: BTreeMap<usize, u32>,
-    /// The indexes in `rows` of the settings whose values come only from unknown software.
+    /// The indexes in `rows` of the values that no known software is sure to apply. See `Layer::is_unverified`.
     unverified: BTreeSet<usize>,
-    /// The oldest Kafka release that fits the input. `None` if the input or the user states the release.
+    /// The oldest Kafka release to simulate, 2.8 by default. `None` if the input or the user gives the release.
     pub oldest_release: Option<Version>,
     /// The settings with an unreadable value, if they can change the answer and the user has not set them.
     pub unread: Vec<String>,
@@ -130,7 +131,7 @@ impl Config {
         }
     }
 
-    /// Applies the defaults of the client that the user chose to every producer setting without a stated value.
+    /// Applies `keys::client_defaults` for the client that the user chose, except where the input or the user gives a value.
     fn add_chosen_client(&mut self) {
         let client = self.row(CLIENT).and_then(|row| Client::from_id(&row.value));
         for (name, value) in client.into_iter().flat_map(keys::client_defaults) {
@@ -158,7 +159,8 @@ impl Config {
             _ => (TYPICAL_REPLICAS, Origin::Unknown),
         };
         self.set_if_absent(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
-        // If the input has only the settings of an unrecognized client, its default `acks` is unknown.
+        // If the input has only the settings of an unrecognized client, its default `acks` is unknown, unless it enables
+        // idempotence, which requires `acks=all`.
         if only_clients
             && !reading.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
@@ -191,14 +193,15 @@ impl Config {
         if is_guessed && oldest < Version::V0_11 {
             self.set_if_absent(UNCLEAN, "false", Origin::Unknown);
         }
-        // These releases run with ZooKeeper or with KRaft. Only KRaft reports an ELR.
+        // Releases 2.8 to 3.9 run with ZooKeeper or with KRaft. Only KRaft reports an ELR.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
             && !reading.reports_elr
         {
             self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
-        // ELR is on by default only in new clusters. A running cluster may have been upgraded, so its value is unknown.
+        // ELR is on by default only in new clusters, so it is unknown if the release is a guess or the cluster is running
+        // and may have been upgraded.
         if defaults.value(ELR) == "on" && (is_guessed || !reading.partitions.is_empty()) {
             self.set_if_absent(ELR, "off", Origin::Unknown);
         }
@@ -273,7 +276,7 @@ impl Config {
                     .row(ACKS)
                     .is_some_and(|row| !matches!(row.known_value(), Some("all" | "-1"))),
         };
-        // Kafka creates these topics with a min ISR of their own.
+        // Kafka creates the transaction and share topics with a min ISR from their own broker settings.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
             && shown == ConfigVisibility::Hidden
             && self.topic_override_index(topic, MIN_ISR).is_none()
@@ -285,7 +288,7 @@ impl Config {
         config
     }
 
-    /// The simulator's settings for a topic, without its replicas.
+    /// The simulator's settings for a topic. The caller must add the replicas or the replication factor.
     pub fn topic_query(&self, topic: &TopicSettings) -> Query {
         let mut query = self.shared_query();
         for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
@@ -306,7 +309,7 @@ impl Config {
         query.remove(REPLICATION_FACTOR);
         query.remove(DEFAULT_REPLICATION_FACTOR);
         query.set("defaults", "kafka");
-        // Kafka 4.0 removed ZooKeeper, and since 3.0 KRaft is the model's default.
+        // The controller is left out from 4.0, which removed ZooKeeper, and for KRaft from 3.0, the model's default.
         let release = Version::of_release(&query.value(VERSION));
         let is_kraft = self.row(CONTROLLER).is_some_and(|row| row.value == "kraft");
         if release >= Some(Version::V4_0) || (is_kraft && release >= Some(Version::V3_0)) {
@@ -339,7 +342,7 @@ impl Config {
     }
 
     /// Whether an internal topic's replication factor is a risk: it is below three, is not above the topic's min ISR, or
-    /// exceeds the number of brokers.
+    /// exceeds the number of brokers in the smallest deployment. False if the factor is unknown.
     pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, reading: &Reading) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
@@ -350,14 +353,14 @@ impl Config {
         if topic.name == SHARE_TOPIC && !is_stated && min_isr.is_none() {
             return false;
         }
-        // A Kubernetes operator or a managed service may lower an unstated factor to fit the cluster.
+        // Without a broker's config, the default factor may not apply: an operator or a managed service may lower it to fit.
         let is_certain = is_stated || !reading.broker_sections.is_empty();
         let min_isr = min_isr.and_then(|row| row.value.parse().ok());
         factor <= min_isr.unwrap_or(0).max(2)
             || (is_certain && reading.fewest_brokers().is_some_and(|count| count < factor))
     }
 
-    /// The names of the settings that the answer uses but that only files of unknown software state.
+    /// The names of the settings that the answer uses, but whose values no known software is sure to apply.
     pub fn unverified_settings(&self, findings: &[PartitionHealth]) -> Vec<String> {
         let is_used = |index: usize, row: &SettingRow| match row.name.as_str() {
             MIN_ISR | UNCLEAN => findings.iter().any(|finding| {
@@ -379,8 +382,8 @@ impl Config {
         self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
     }
 
-    /// The rows in display order, which does not depend on edits. An assumed min ISR, unclean election or default
-    /// replication factor is left out if no topic uses it.
+    /// The rows in display order, which does not depend on edits. The row for min ISR, unclean election or the default
+    /// replication factor is left out if no topic uses it and neither the input nor the user gave its value.
     pub fn into_rows(mut self, findings: &[PartitionHealth]) -> Vec<SettingRow> {
         let mut unused = BTreeSet::from([MIN_ISR, UNCLEAN, DEFAULT_REPLICATION_FACTOR]);
         for PartitionHealth { partition, at, .. } in findings {

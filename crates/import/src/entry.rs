@@ -18,13 +18,13 @@ pub struct Entry {
 /// Where a setting applies, lowest precedence first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// The value is inferred from the input's format or content, not stated in it.
+    /// A value inferred from the input. Also the defaults of an MSK configuration, and its values if no cluster uses it.
     Inferred,
-    /// The default of a managed service such as MSK. The cluster's own settings may be in another file.
+    /// A default of a managed service such as MSK or of Confluent's operator. A cluster's settings may be in another file.
     ServiceDefault,
     /// The default of the image, chart, library or framework that a section configures.
     SoftwareDefault,
-    /// A value that a config file or a client's code states.
+    /// A value from a config file or a client's code, or a fact that the input shows for certain, such as the release.
     #[default]
     Static,
     /// The dynamic default of all brokers.

@@ -21,12 +21,12 @@ pub enum Status {
     NotSimulated,
     /// A replica is out of sync, but it would survive a crash.
     UnderReplicated,
-    /// Every replica is in sync, and the partition would survive a crash.
+    /// Every replica is in sync, and the partition would survive a crash. [`OutageEffect::LosesLatest`] is still possible.
     Healthy,
 }
 
 impl Status {
-    /// Whether the partition is unavailable, is one crash away from an outage or a loss, or could not be assessed.
+    /// Whether the status is anything but `Healthy` or `UnderReplicated`. `Unknown` and `NotSimulated` count as risks.
     pub fn is_risk(self) -> bool {
         self <= Status::NotSimulated
     }
@@ -68,15 +68,15 @@ impl OutageEffect {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionHealth {
-    /// The partition's state, as the input describes it.
+    /// The partition's state as the input describes it, or an invented healthy state if `at` is `None`.
     pub partition: Partition,
     /// The line that describes the partition. `None` for an [example](PartitionHealth::is_example).
     pub at: Option<Location>,
     /// The index in [`crate::ImportReport::profiles`] of the partition's settings.
     pub profile: usize,
     pub status: Status,
-    /// The broker whose crash has the worst effect, and that effect. Set only if the partition is one failure away, or
-    /// is below min ISR and can get worse.
+    /// The ISR member whose crash has the worst effect, and that effect, ignoring `LosesLatest`. Set only if the status
+    /// is `OneFailureAway`, or is `BelowMinIsr` and a crash can make it worse.
     pub weakest: Option<(u32, OutageEffect)>,
 }
 

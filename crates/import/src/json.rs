@@ -75,7 +75,7 @@ struct BrokerJson<'a> {
     crash: Vec<ImpactJson<'a>>,
 }
 
-/// The serializable form of an [`OutageImpact`]. Only partitions at risk are named.
+/// The serializable form of an [`OutageImpact`]. It names the partitions only if [`OutageEffect::is_risk`] is true.
 #[derive(Serialize)]
 pub struct ImpactJson<'a> {
     effect: OutageEffect,

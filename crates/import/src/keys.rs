@@ -79,7 +79,7 @@ pub fn is_min_isr(name: &str) -> bool {
     INTERNAL_TOPICS.iter().any(|topic| topic.min_isr == name)
 }
 
-/// The most entries in a list of replicas or voters, and the highest replication factor. More is treated as garbled input.
+/// The highest valid replication factor and the longest valid list of replicas. A longer list of voters is truncated.
 pub const MAX_LISTED_REPLICAS: usize = 100;
 
 /// The component that a setting configures.
@@ -199,7 +199,7 @@ fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
         (Owner::Broker, _) => has_parent_word,
-        // Only a producer has `acks`, so any key below `kafka` counts, whatever the application calls its parent.
+        // Only a producer has `acks`, so any parent below `kafka` counts, unless the key has `commit` or `spring` in it.
         (_, Some("producer") | None)
             if name == ACKS && has("kafka") && !has("commit") && !has("spring") =>
         {
@@ -210,7 +210,7 @@ fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
             has_parent_word
         }
         (_, Some(_)) => false,
-        // Brokers have a `request.timeout.ms` too, so the key counts as the producer's only in a Spring config.
+        // Brokers have a `request.timeout.ms` too, so a key that names no client is the producer's only in a Spring config.
         (_, None) if name == "request.timeout.ms" => has_parent_word && has("spring"),
         (_, None) => has_parent_word && (name != "retries" || has("kafka")),
     }
@@ -230,7 +230,7 @@ pub fn affects_answer(name: &str) -> bool {
         )
 }
 
-/// Returns a client library's defaults where they differ from the Java client's. `acks` is always included.
+/// Returns a client library's defaults for `acks` and for each setting in `KEYS` that differs from the latest Java client's.
 pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();
@@ -243,7 +243,7 @@ pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Rewrites a value as Kafka's Java configs spell it. A list of voters is reduced to their ids.
+/// Lower-cases a value. Also replaces a client's `acks` constant with 0, 1 or `all`, and reduces voters to their ids.
 pub fn canonical_value(name: &str, value: &str) -> String {
     let value = value.to_ascii_lowercase();
     match name {
@@ -268,8 +268,8 @@ pub fn canonical_value(name: &str, value: &str) -> String {
     }
 }
 
-/// Returns `value`, capped at the simulator's limit if it is a timeout. Kafka accepts longer ones, and `Integer.MAX_VALUE` is
-/// common.
+/// Returns `value`, capped at the simulator's longest duration if `name` ends in `.ms`. Kafka accepts longer durations, and
+/// `Integer.MAX_VALUE` is common.
 pub fn model_value(name: &str, value: &str) -> String {
     match value.parse::<u64>() {
         Ok(millis) if name.ends_with(".ms") => millis.min(LONGEST.0).to_string(),

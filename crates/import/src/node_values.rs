@@ -9,7 +9,7 @@ const MAX_NAME_BYTES: usize = 100;
 
 #[derive(Default)]
 pub struct NodeValues {
-    /// Each node's value as a running cluster reports it. `None` for a node without a value, or with conflicting ones.
+    /// Each node's value as a running cluster reports it. `None` if it is empty, is not a literal name, or conflicts.
     listed: BTreeMap<u32, Option<String>>,
     /// The node ids and the values that each section of a config file states, in input order.
     configured: BTreeMap<Section, (Vec<u32>, Vec<Option<String>>)>,
@@ -37,7 +37,8 @@ impl NodeValues {
         values.push(literal_name(value));
     }
 
-    /// Returns each node's value, or `None` if it is missing or conflicting. Tool output overrides a config file.
+    /// Returns each node's value, or `None` if it is unusable or conflicting. Tool output overrides a config file, even with
+    /// `None`. A configured node is left out if no value can be paired with its id.
     pub fn resolve(self) -> BTreeMap<u32, Option<String>> {
         let mut all = BTreeMap::new();
         for (nodes, mut values) in self.configured.into_values() {

@@ -26,7 +26,7 @@ pub struct Partition {
     pub from_log: bool,
 }
 
-/// A replica's role in its partition. Partitions with the same roles and settings share one simulation.
+/// A replica's role in its partition. The order matters: roles up to `InSync` are in the ISR.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReplicaRole {
     Leader,
@@ -48,7 +48,7 @@ impl Partition {
         }
     }
 
-    /// The partition's name in Kafka's notation, such as `orders-0`.
+    /// The partition's name in Kafka's notation, such as `orders-0`. An unnamed topic is shown as `topic`.
     pub fn name(&self) -> String {
         let topic = if self.topic.is_empty() {
             "topic"

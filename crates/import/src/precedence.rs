@@ -15,11 +15,12 @@ use crate::reading::Reading;
 pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
-    /// Whether at least one of those values is in a key that known software reads.
+    /// Whether known software is sure to apply at least one of the values that are not overridden.
     pub is_verified: bool,
 }
 
-/// Returns the range of values in force, keyed by topic and setting. The topic is `None` for a cluster-wide value.
+/// Returns the range of values in force, keyed by topic and setting. The topic is `None` for a cluster-wide value. Adds a
+/// warning to `problems` for values that conflict.
 pub fn resolve<'a>(
     reading: &'a Reading,
     problems: &mut Vec<(Location, Problem)>,
@@ -157,7 +158,7 @@ fn keep_last_of_each_key(
 fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, reading: &Reading) {
     let is_decided = reading.profiles.active().is_some();
     let is_default = |entry: &Entry| entry.layer.scope == Scope::SoftwareDefault;
-    // With an active profile, all of Spring's files and documents count as one application.
+    // If the active profiles are known and one of these entries has a profile, all Spring sections are one application.
     let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
     let application = |entry: &Entry| {
         let is_spring = entry.layer.spring_rank.is_some();

@@ -97,7 +97,7 @@ pub enum Problem {
     NoQuorumLeader,
     /// The controller quorum has only this many voters, so losing one loses the majority.
     FragileQuorum(usize),
-    /// The brokers have `controlled.shutdown.enable=false`.
+    /// At least one broker has `controlled.shutdown.enable=false`.
     NoControlledShutdown,
 }
 
