@@ -17,7 +17,7 @@ pub struct FigureSpec {
     pub heading: String,
     /// The text below the figure.
     pub caption: String,
-    /// Whether to show the run's answer: what happened to data, copies, writes and reads.
+    /// Whether to show the run's outcome: what happened to data, copies, writes and reads.
     pub answer: bool,
     /// The diagrams to draw, and their visible parts. At least one diagram is always selected.
     pub parts: Parts,

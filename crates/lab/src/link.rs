@@ -44,7 +44,7 @@ pub fn opens_front_page(query: &str) -> bool {
         .all(|p| is_neutral(&p.name) || tracking::is_tracking(&p.name))
 }
 
-/// Returns the query of the front page's scenario if `query` [opens that page](opens_front_page), and otherwise `query` itself.
+/// Returns the front page scenario's query if `query` [opens that page](opens_front_page), and otherwise `query`.
 pub fn query_or_front_page(query: &str) -> String {
     if opens_front_page(query) {
         format!("?scenario={FRONT_PAGE_SCENARIO_ID}&v=1")
@@ -61,8 +61,8 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Returns the path of the lesson that a link's `lesson` and `step` parameters name, relative to the course index.
-/// The link parser rejects both parameters, so their values come from `errors`. `None` if the link has neither.
+/// Returns the URL that a link's `lesson` and `step` name, relative to the course index, or `None` if it has neither.
+/// The URL is empty if `lesson` is missing or malformed. The parser rejects both parameters, so they are read from `errors`.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     errors.iter().find(|error| error.names_a_lesson())?;
     let value = |name| {
@@ -149,7 +149,7 @@ pub struct View {
 pub struct Link {
     /// The scenario and display state, built from the link's valid parameters.
     pub view: View,
-    /// An error for each parameter that was skipped as invalid.
+    /// An error for each parameter that is invalid or cannot be applied, and one if a link with a script has no `v`.
     pub mistakes: Vec<LinkError>,
     /// Each parameter's canonical name and its 1-based character position in the link.
     pub places: Vec<(String, usize)>,

@@ -101,7 +101,7 @@ fn error(error: Option<KafkaError>, meaning: Key) -> Field {
     field("errorCode", value, meaning)
 }
 
-/// Lists a message's fields with their values, in protocol order.
+/// Lists the fields that the lab shows for a message, with their values. They are a subset of the protocol's fields.
 pub fn fields(body: &Body) -> Vec<Field> {
     match body {
         Body::ProduceRequest(request) => vec![
@@ -368,7 +368,7 @@ pub fn batch_offsets(batch: &Batch) -> String {
     }
 }
 
-/// Formats a batch: its records and leader epoch, then its producer id, producer epoch and base sequence if it has them.
+/// Formats a batch's records or transaction marker, its leader epoch, and any producer id, producer epoch and base sequence.
 pub fn batch_content(batch: &Batch) -> String {
     let stamp = batch.producer.map(|stamp| {
         format!(

@@ -173,8 +173,8 @@ pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     }
 }
 
-/// Returns the instant at which playback pauses to ask the question: just after the last fault before any record is lost.
-/// Any step other than a send counts as a fault. If there is no such fault, the script's last step is used.
+/// Returns the default instant at which playback pauses to ask a question: just after the last non-produce step that
+/// precedes every record loss. If there is no such step, the script's last step is used.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

@@ -66,7 +66,7 @@ impl RecordCell {
     }
 }
 
-/// Returns a line for each of these that happened to the record: reordered, skipped or deleted. They have no table column.
+/// Returns a line for each fact that applies but has no column: reordered, skipped by the consumer, deleted by retention.
 pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
     let all = [
         (record.reordered, Key::CellReordered),

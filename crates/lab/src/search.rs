@@ -70,7 +70,8 @@ pub struct IndexFile {
 pub struct SearchResults<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
-    /// Whether the query matched exactly: one document has all its terms, and no word was corrected or dropped.
+    /// Whether some document has every term or a synonym of it, and no word was misspelled or unknown. Stop words, word
+    /// prefixes and unknown Chinese characters do not make a match inexact.
     pub exact: bool,
 }
 
@@ -132,7 +133,7 @@ impl SearchIndex {
     }
 
     /// Returns a term's inverse document frequency, given its score in each document. Recordings are not counted: they
-    /// have only a title, so they would make every word look rare.
+    /// have no body text, so they would make every word look rare.
     fn rarity(&self, weights: &[f32]) -> f32 {
         let pairs = self.documents.iter().zip(weights);
         let counted = pairs.filter(|(document, _)| document.kind != DocumentKind::Recording);
@@ -140,7 +141,7 @@ impl SearchIndex {
         (1.0 + counted.count() as f32 / with_term.max(1) as f32).ln()
     }
 
-    /// Returns the documents that match `query`, best first.
+    /// Returns the best matches for `query`, best first. Drops weak matches and limits the number of scenarios and lessons.
     pub fn find(&self, query: &str) -> SearchResults<'_> {
         let query = self.vocabulary.parse_query(query);
         // For each document: its score, and the summed rarity of the terms that it has.
@@ -167,7 +168,7 @@ impl SearchIndex {
             let coverage: f32 = found / all_terms;
             let has_all = coverage >= 1.0;
             complete |= has_all;
-            // There are so many recordings that partial matches would bury everything else.
+            // A recording must match every term, because there are so many that partial matches would crowd out the rest.
             if score > 0.0 && (has_all || document.kind != DocumentKind::Recording) {
                 ranked.push((score * coverage * coverage, document));
             }

@@ -17,7 +17,7 @@ pub const LONGEST: usize = 500;
 /// The maximum number of scenes that the alt text describes. More would never fit in [`LONGEST`] characters.
 const MAX_SCENES: usize = 50;
 
-/// Appends the author's `caption` to `title`, then as many of the `sentences` as fit the length limit.
+/// Joins `title`, the author's `caption` and the leading `sentences` that fit. Truncates to [`LONGEST`] characters.
 pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String>) -> String {
     let mut alt = format!("{title} {caption}").trim_end().to_owned();
     if alt.chars().count() > LONGEST {
@@ -32,18 +32,18 @@ pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String
     alt
 }
 
-/// Returns the alt text's sentences: one for the brokers' offsets if the picture shows them, then one for each scene.
-/// Returns none during a comparison.
+/// Returns the alt text's sentences: one for the brokers' offsets if the picture shows them, then one for each scene
+/// that ends within the displayed time range. Returns none during a comparison.
 pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
-    // The title of a comparison already states the outcome of both runs.
+    // The title of a comparison already states the outcome of both runs, unless the picture hides the outcome.
     if session.compared().is_some() {
         return Vec::new();
     }
     let result = session.result();
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
-    // Stop at an unanswered question, because later scenes would reveal its solution. A picture of the cluster view alone
-    // shows a single moment, so stop at the playhead instead.
+    // Stop at an unanswered question, because later scenes would reveal its solution. If the picture has only the cluster
+    // view and no outcome, it shows a single moment, so stop at the playhead instead.
     let moment =
         (!figure.answer && !figure.has_timelines_or_messages()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));

@@ -8,7 +8,7 @@ use highwater_i18n::{Text, say};
 
 use crate::session::{Session, query};
 
-/// The maximum number of sequence diagram rows in a picture. More would exceed the size of a browser's canvas.
+/// The maximum number of sequence diagram rows in a picture. More could exceed a browser's canvas size limit.
 const MAX_ROWS: usize = 200;
 
 /// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of the drawing.

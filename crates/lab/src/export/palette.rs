@@ -18,7 +18,8 @@ pub struct IndexedImage {
 }
 
 impl IndexedImage {
-    /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours.
+    /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours that are at least
+    /// `MIN_COLOUR_DISTANCE` apart, and every other colour maps to the nearest of them.
     pub fn new(rgba: &[u8], width: usize) -> IndexedImage {
         let (mut counts, mut seen) = (vec![0_u32; BUCKET_COUNT], Vec::new());
         for pixel in rgba.chunks_exact(4) {

@@ -1,5 +1,5 @@
-//! Writes PNG files and reads their text chunks. Pixels are neither compressed nor decoded here, which keeps a codec out
-//! of the wasm.
+//! Writes PNG files and reads their text chunks. The caller compresses the pixels, and they are never decoded, so the
+//! wasm needs no image codec.
 
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
@@ -105,7 +105,7 @@ fn chunks(image: &[u8]) -> impl Iterator<Item = Chunk<'_>> {
     })
 }
 
-/// Computes the CRC-32 of a chunk. The chunks are small, so a faster, table-based library is not worth the larger wasm.
+/// Computes the CRC-32 of a chunk's type and data, bit by bit. A table-based library is faster but enlarges the wasm.
 fn checksum(kind: &[u8], data: &[u8]) -> u32 {
     let shift = |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320);
     let add = |crc: u32, byte: &u8| (0..8).fold(crc ^ u32::from(*byte), shift);

@@ -6,7 +6,7 @@ use highwater_core::scenario::{Expected, names};
 use crate::link::{self, Content, LinkError, View, widget};
 use crate::session::Session;
 
-/// A row or a column of a table of outcomes, written `LABEL: name=value name=value`.
+/// A row or a column of a table of outcomes, written `LABEL: name=value name=value`. The label is optional.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableEntry {
     /// The heading that the author gave the row or column. May be empty.
@@ -17,7 +17,7 @@ pub struct TableEntry {
 }
 
 impl TableEntry {
-    /// Parses one entry. The optional label ends with `: `, or with the full-width colon `：` that Chinese keyboards type.
+    /// Parses one entry. The label ends at the last `: ` or full-width colon `：`, which Chinese keyboards type.
     pub fn parse(written: &str) -> TableEntry {
         let after_plain = written.rfind(": ").map_or(0, |at| at + 1);
         // Search only before `script=`, because a script's title may also contain a full-width colon.
@@ -62,7 +62,8 @@ impl TableEntry {
         }
     }
 
-    /// Replaces each pasted link with its scenario and settings. Fails if any remaining word is not `name=value`.
+    /// Replaces each link in `run` with its scenario and settings. Fails if `run` is empty, a link is invalid, or any other
+    /// word has no `=`.
     pub fn resolved(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             Some((address, _)) if !address.contains('=') => {
@@ -97,8 +98,8 @@ impl TableEntry {
         format!("{}\n{}", base.run, TableEntry::write_all(rows))
     }
 
-    /// Parses the output of [`TableEntry::save`]. `base` is the figure's current run. If it has changed since the save, rows
-    /// that relied on the old run get a copy of its parameters, so that their results stay the same.
+    /// Parses the output of [`TableEntry::save`]. `base` is the figure's current run. If it differs from the saved one, each
+    /// row without its own scenario gets the saved run's parameters, except those it overrides, so its result is unchanged.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);

@@ -9,7 +9,7 @@ pub struct InspectorTable {
     pub name: String,
     /// The translation key of the sentence that describes the table, shown below its heading.
     pub description: Key,
-    /// The column headings, which are Kafka's field names.
+    /// The untranslated column headings. Some are Kafka's field names, and others are labels such as `role` or `value`.
     pub columns: Vec<&'static str>,
     /// The cells, row by row.
     pub rows: Vec<Vec<String>>,

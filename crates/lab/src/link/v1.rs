@@ -32,7 +32,7 @@ const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
 /// The keyword in `open=all`, which makes the Messages view draw all idle polling. The other items of the `open`
 /// parameter are the times of idle periods to expand.
 const OPEN_ALL_KEYWORD: &str = "all";
-/// The languages that the `lang` parameter accepts.
+/// The languages that the `lang` parameter accepts, alone or with subtags, as in `ko-KR`.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
 /// Parses a link or its query. Invalid parameters are reported and skipped.

@@ -13,7 +13,7 @@ use crate::figure::FigureSpec;
 use crate::toggle::Toggle;
 pub use errors::error_messages;
 
-/// The names that the `controls` attribute accepts, in the order of [`Toggle::ALL`]. It accepts the settings' aliases too.
+/// The settings that the `controls` attribute can list, in the order of [`Toggle::ALL`]. It also accepts aliases and `none`.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -102,8 +102,8 @@ pub struct WidgetOptions {
 }
 
 impl WidgetOptions {
-    /// The widget's height in px in a wide and in a narrow page column, until the reader presses "Show all". It does
-    /// not depend on the run, so the host page can reserve the space before the widget loads.
+    /// The widget's height in px in a wide and in a narrow page column, until the reader presses "Show all". It does not
+    /// depend on the run, so the host page can reserve the space before the widget loads. [`Height::Content`] gives 0.
     pub fn collapsed_heights(&self) -> [u32; 2] {
         let two_diagrams =
             self.figure.parts.has(FigurePart::Cluster) && self.figure.has_timelines_or_messages();
@@ -119,7 +119,7 @@ impl WidgetOptions {
     }
 }
 
-/// Splits a caption that begins with a bullet into its items. Any other caption is one paragraph.
+/// Splits a caption that begins with `•` into lines that each begin with `•`. Any other caption is returned whole.
 pub fn caption_lines(caption: &str) -> Vec<String> {
     match caption.strip_prefix('•') {
         Some(items) => items
@@ -135,7 +135,8 @@ fn full_name(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
 }
 
-/// Parses a widget's URL query. Invalid options are reported in [`WidgetOptions::mistakes`] and keep their defaults.
+/// Parses a widget's URL query. Invalid options are reported in [`WidgetOptions::mistakes`] and ignored, except that a
+/// list keeps its valid items and overlong text is truncated.
 pub fn read(address: &str) -> WidgetOptions {
     let mut options = WidgetOptions::default();
     let mut link: Vec<(String, String)> = Vec::new();
@@ -157,8 +158,8 @@ pub fn read(address: &str) -> WidgetOptions {
             continue;
         }
         seen.push(name);
-        // Read free text with `query::plain`, because `query::parameters` alters punctuation when it
-        // repairs a damaged link.
+        // Read free text with `query::plain`, because `query::parameters` percent-decodes repeatedly and strips
+        // trailing punctuation from the last value.
         match *name {
             "caption" => {
                 options.figure.caption =
@@ -286,8 +287,8 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     }
 }
 
-/// Parses `list`, the value of the attribute `name`, as figure parts. Records an error for each word that is not a part
-/// of one of `views`.
+/// Parses `list`, the value of the attribute `name`, as figure parts. Skips and reports each word that does not name a
+/// [`FigurePart`] belonging to one of `views`.
 fn parse_parts(
     options: &mut WidgetOptions,
     name: &str,

@@ -18,8 +18,8 @@ pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
 }
 
 fn error_message(text: &Text, error: &LinkError) -> String {
-    // An error in the version parameter `v` means that the link was cut short or is from a newer Highwater release.
-    // `LinkError::message` explains both.
+    // An error in the version parameter `v` usually means that the link was cut short or is from a newer Highwater
+    // release. `LinkError::message` explains both.
     if error.part == "v" {
         return error.message(text);
     }
