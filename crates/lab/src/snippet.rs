@@ -36,7 +36,7 @@ const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the URL has {length} characters; the limit is {}", link::LONGEST)]
 pub struct UrlTooLong {
-    /// The length of the longest URL in the snippet.
+    /// The length of [`Embed::frame_url`].
     pub length: usize,
 }
 
@@ -89,20 +89,21 @@ impl Embed {
         }
     }
 
-    /// Applies the author's hosting options to the URLs in the snippet and in the picture.
+    /// Applies the author's hosting options to the URLs in the snippet and in the picture. Ignores the author's own copy
+    /// of the widget files unless [`Embed::can_self_host`] is true.
     pub fn with_hosting(self, hosting: &Hosting) -> Embed {
         let mut addresses = hosting.addresses(&self.local_site);
         addresses.folder.take_if(|_| !self.can_self_host());
         Embed { addresses, ..self }
     }
 
-    /// Whether the author can serve this figure from their own copy of the widget files. Those files contain no lessons
-    /// or recordings.
+    /// Whether the author can serve this figure from their own copy of the widget files. False on a platform that needs a
+    /// picture, and for a lesson or a recording, which those files do not contain.
     pub fn can_self_host(&self) -> bool {
         !(self.form.platform.needs_picture() || self.form.kind.is_lesson() || self.is_recording)
     }
 
-    /// Whether two embeds draw the same figure, ignoring their platforms, addresses and heights.
+    /// Whether two embeds have the same lab link query, kind of figure, display options and time range.
     pub fn has_same_figure(&self, other: &Embed) -> bool {
         let [own, other] = [self, other].map(|embed| {
             let form = &embed.form;
@@ -123,7 +124,7 @@ impl Embed {
         Embed { measured, ..self }
     }
 
-    /// Checks that the figure's URL is within the length limit. A figure that exceeds it can still be saved as a
+    /// Checks that [`Embed::frame_url`] is within the length limit. A figure that exceeds it can still be saved as a
     /// picture.
     pub fn validate_url_length(&self) -> Result<(), UrlTooLong> {
         match self.frame_url().len() {
@@ -137,8 +138,8 @@ impl Embed {
         self.frame_url_with(self.form.snippet_theme(), self.height_attribute())
     }
 
-    /// The URL of the Share dialog's preview, which uses `page_theme` if the figure's theme is `auto`. The preview is
-    /// as tall as its content, unless the author typed a height.
+    /// The URL of the Share dialog's preview, which uses `page_theme` if the snippet's theme is `auto`. Except for a
+    /// lesson, the URL sets the height that the author typed, or else the content's height.
     pub fn preview_url(&self, page_theme: Option<&str>) -> String {
         let theme = match self.form.snippet_theme() {
             "auto" => page_theme.unwrap_or("auto"),
@@ -162,7 +163,8 @@ impl Embed {
         fallback || (platform.needs_picture() && !self.is_netlify_embed())
     }
 
-    /// The picture's file name: the scenario's name, a hash of the figure's options, and `.svg` or `.png`.
+    /// The picture's file name. It has the lesson's or scenario's name, a hash of the widget's URL query and the picture's
+    /// width, and `.svg` or `.png`.
     pub fn picture_file_name(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
         let url = self.widget_url(self.form.attributes());
@@ -174,7 +176,7 @@ impl Embed {
         format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
     }
 
-    /// Returns the error messages that the published widget would show for these options.
+    /// Returns the error messages that the published widget would show for these options. A lesson is not checked.
     pub fn errors(&self, session: &Session, text: &Text) -> Vec<String> {
         if self.form.kind.is_lesson() {
             return Vec::new();
@@ -236,8 +238,8 @@ impl Embed {
         Some(self.form.height.trim().to_owned()).filter(|height| !height.is_empty())
     }
 
-    /// Returns the value of the `height` attribute: the typed height, or else the measured ones with some room to
-    /// spare.
+    /// Returns the value of the `height` attribute: the typed height, or else the measured heights plus a margin, as
+    /// `desktop,phone`. `None` if there is neither.
     fn height_attribute(&self) -> Option<String> {
         self.author_height().or_else(|| {
             let measured = self.measured?;
@@ -270,7 +272,7 @@ impl Embed {
         Some((name, self.lesson_step()?.number.to_string()))
     }
 
-    /// The attributes that select the content and theme of `<highwater-lab>`.
+    /// The `<highwater-lab>` attributes for the display options. A lesson has its slug, theme and step or question.
     fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.form.attributes();
         if let Some(step) = self.lesson_step() {

@@ -15,42 +15,43 @@ use super::state::Session;
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
 const PAUSE_BEFORE_IDLE_SKIP_MS: f64 = 1_000.0;
-/// When playback moves by scene, the [hops](super::hops) of one scene share at most this much real time, in ms.
+/// The real time in ms that the [hops](super::hops) of one scene share at most, in [`Session::scene_frame_ms`].
 const MAX_SCENE_MS: f64 = 1_700.0;
-/// The maximum real time in ms that one [hop](super::hops) takes, when playback moves by scene.
+/// The maximum real time in ms that [`Session::scene_frame_ms`] gives to one [hop](super::hops).
 const MAX_SCENE_HOP_MS: f64 = 400.0;
-/// The real time in ms for which the end of a scene stays on screen.
+/// The real time in ms for which the end of a scene stays on screen, at normal speed.
 const SCENE_END_PAUSE_MS: f64 = 1_200.0;
 
 /// The content of the caption that playback shows at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Caption {
-    /// For run A and run B, the index of the current scene and whether the playhead has reached its end.
+    /// For run A and run B, the index of the current scene and whether the playhead has reached its end. `None` if there
+    /// is no run B, or before the run's first scene.
     Scenes([Option<(usize, bool)>; 2]),
     /// A caption for one event, when playback moves by [hop](super::hops) instead of by scene.
     Hop {
-        /// The event to describe in run A and in run B.
+        /// The event to describe in run A and in run B. If their times differ, only the later one is set.
         events: [Option<EventId>; 2],
-        /// Whether to add the event's explanation. It is omitted when playback moves on too quickly to read it.
+        /// Whether to add the event's explanation. While playback runs, only a [`Weight::Major`] hop gets one.
         explained: bool,
-        /// The idle time that playback skipped just before this caption, if it was long.
+        /// The simulated time since the previous hop, if the playhead is at a hop and that time is at least [`LONG_PAUSE`].
         skipped: Option<Millis>,
     },
 }
 
-/// Whether playback has reached the run's outcome. Views use it, for example, to hide or label the run's answer.
+/// Whether the playhead has reached the end of the last scene. Views use it to hide or label the run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// Playback is running and has not reached the end, so the answer is not revealed yet.
+    /// Playback is running and has not reached the end of the last scene.
     Playing,
-    /// Playback is paused before the end of the last scene, so the answer is labelled as the end result.
+    /// Playback is not running, and the playhead is before the end of the last scene.
     Midway,
     /// The playhead is at or after the end of the last scene.
     Finished,
 }
 
 impl Session {
-    /// Whether the user has expanded a scene of the Story view, so that playback stops at each [hop](super::hops).
+    /// Whether a scene of the Story view is expanded, or a lesson has asked for playback by [hop](super::hops).
     pub fn is_scene_expanded(&self) -> bool {
         self.hop_by_hop
     }
@@ -94,8 +95,8 @@ impl Session {
         })
     }
 
-    /// Whether the cluster view draws messages in transit. It does during playback, even if paused, and while the user
-    /// steps through a run by [hop](super::hops).
+    /// Whether the cluster view draws messages in transit. It does during playback, even if paused. Otherwise it does only
+    /// if the session moves by [hop](super::hops) and a hop remains after the playhead.
     pub fn shows_messages_in_transit(&self) -> bool {
         self.player.progress.is_some() || !(self.moves_by_scene() || self.is_finished())
     }
@@ -181,7 +182,7 @@ impl Session {
         run.hops.split(self.playhead).0.last().copied()
     }
 
-    /// The importance of the hop at the playhead's time, if there is one.
+    /// The weight of the current hop, if it is in the playhead's millisecond. With two runs, the higher weight counts.
     fn current_hop_weight(&self) -> Option<Weight> {
         let hops = self.runs().filter_map(|run| self.current_hop(run));
         hops.filter(|hop| hop.instant.at == self.playhead.at)
@@ -281,8 +282,8 @@ impl Session {
         }
     }
 
-    /// The real time in ms until playback stops by itself, excluding the extra time spent on failures, timeouts and
-    /// elections.
+    /// The real time in ms until playback stops by itself, or 0 if it is not running. Excludes the extra time that
+    /// [`Pace`](super::pace::Pace) requires.
     pub fn remaining_playback_ms(&self) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
@@ -311,7 +312,7 @@ impl Session {
         }
     }
 
-    /// The minimum real time in ms until the next frame, so that a failure, election or timeout is on screen long enough.
+    /// The minimum real time in ms until the next frame at normal speed, as each run's [`Pace`](super::pace::Pace) requires.
     pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.min_playback_ms(from, to));
@@ -343,8 +344,7 @@ impl Session {
         }
     }
 
-    /// The real time in ms until the next frame when playback moves by scene. A scene's hops share at most
-    /// [`MAX_SCENE_MS`].
+    /// The real time in ms until the next frame when playback moves by scene, before any speed factor is applied.
     fn scene_frame_ms(&self) -> f64 {
         let (previous, next) = self.scene_ends_around_playhead();
         if previous == Some(self.playhead) && self.playhead > self.begin() {

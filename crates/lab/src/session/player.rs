@@ -14,13 +14,13 @@ pub struct Window {
     pub to: Option<Millis>,
 }
 
-/// The state of playback: whether it runs, how fast, and where it stops.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// An extra speed factor for routine events, which `Session::speed_up_to_fit` sets. Moving the playhead resets it to 1.
+    /// An extra speed factor that `Session::speed_up_to_fit` sets. It does not shorten the minimum times of `Pace`.
+    /// Seeking resets it to 1.
     pub speedup: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,
@@ -45,7 +45,7 @@ impl Default for Player {
 }
 
 impl Player {
-    /// Stops playback and clears its state, except for the user's chosen speed.
+    /// Stops playback, sets `positioned`, and resets every other field except `speed`.
     pub fn reset(&mut self, positioned: bool) {
         *self = Player {
             speed: self.speed,

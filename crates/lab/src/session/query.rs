@@ -1,4 +1,4 @@
-//! Builds the timeline views of a session.
+//! Builds a session's timeline views, and the drawing options for its cluster and Messages views.
 
 use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
@@ -11,7 +11,7 @@ use highwater_i18n::{Text, kafka_names};
 
 use super::state::Session;
 
-/// The session's timeline view: Story, Steps or Charts. Unless one was chosen, the number of sends in the run decides.
+/// The session's timeline view: Story, Steps or Charts. The default is Charts if run A has many sends, and otherwise Story.
 pub fn style(session: &Session) -> Style {
     session
         .style
@@ -101,7 +101,7 @@ pub fn story_from_timelines(
     Story::new(&sources, session.shown(), session.until(), parts, text)
 }
 
-/// Builds the session's Steps view, with the timelines that `panels` selects.
+/// Builds the session's Steps view with only the given `panels`.
 pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     Steps::new(
         &sources(text, session, &timelines(session)),
@@ -110,7 +110,7 @@ pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     )
 }
 
-/// Builds the session's Charts view, with the timelines that `panels` selects.
+/// Builds the session's Charts view with only the given `panels`.
 pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     Charts::new(
         &sources(text, session, &timelines(session)),
@@ -119,8 +119,8 @@ pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     )
 }
 
-/// Adapts a figure's `parts` to its cluster view. The tree layout is turned off during a comparison, which has no room
-/// for it.
+/// Returns the parts to draw in a figure's cluster view. If `parts` asks for the tree layout, applies
+/// [`Parts::with_tree_layout`], except during an A/B comparison, which has no room for a tree.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
     parts.tree &= session.compared().is_none();
     match parts.tree {

@@ -95,7 +95,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             target.extend([line, "\n"]);
             continue;
         }
-        // Find this line's steps in the new list. Their index has shifted by `growth` if a step was inserted before them.
+        // Find this line's steps in the new list. An insertion or removal before them shifts their index by `growth`.
         let expected_shift = if read + count <= common_prefix {
             0
         } else {

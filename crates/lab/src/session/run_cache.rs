@@ -25,7 +25,7 @@ impl RunCache {
         result
     }
 
-    /// Moves or adds `result` to the newest position, then evicts the oldest runs until the cache is within its limits.
+    /// Makes `result` the newest entry, then evicts the oldest runs until the cache is within its limits or only it remains.
     fn insert_as_newest(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());

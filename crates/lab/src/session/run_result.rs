@@ -36,9 +36,9 @@ pub struct RunResult {
     pub scenes: Scenes,
     /// The instants at which playback stops to show a caption.
     pub hops: Hops,
-    /// The failures, elections and timeouts that playback shows slowly.
+    /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which playback shows slowly.
     pub pace: Pace,
-    /// The simulated time at which each script step started.
+    /// The simulated time at which each step started. A step that never ran has its `at` time, or else the previous step's.
     pub times: Vec<Millis>,
 }
 
@@ -70,12 +70,12 @@ impl RunResult {
         })
     }
 
-    /// The run's answer: what happened to data, copies, writes and reads.
+    /// The run's outcome as the application sees it, such as lost records and outages of writes and reads.
     pub fn answer(&self) -> &Answer {
         &self.summary.answer
     }
 
-    /// The faults, roles and ISR throughout the run.
+    /// An index for looking up the faults, broker roles and ISR at any point of the run.
     pub fn index(&self) -> &RunIndex {
         &self.summary.index
     }
@@ -113,8 +113,8 @@ impl RunResult {
         self.event(self.moments.at(instant)?.1)
     }
 
-    /// The instant that the script's `check` step marks, which is just after the last significant event before that step.
-    /// `None` unless the script has exactly one `check` step.
+    /// The instant just after the last significant event before the script's `check` step. `None` unless the script has
+    /// exactly one `check` step, that step ran, and a significant event precedes it.
     pub fn marked_instant(&self) -> Option<Instant> {
         let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
         let mut checks = steps.filter(|(step, _)| step.action == Action::Check);

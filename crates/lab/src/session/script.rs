@@ -1,7 +1,7 @@
-//! Adds a step to a script without changing when the other steps run.
+//! Inserts a step into a scenario at a given simulated time.
 //!
-//! An `after` or `then` step is timed relative to the previous step. If a step is inserted before it, it becomes an
-//! `at` step with the time at which it last ran.
+//! An `after` or `then` step is timed relative to the previous step. If such a step directly follows the new one, it
+//! becomes an `at` step with its start time in the last run, so that the insertion does not shift it.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Scenario, Step, When};

@@ -27,7 +27,7 @@ use highwater_i18n::{Text, say};
 
 pub use super::origin::Origin;
 
-/// Why the last command was rejected. The next edit clears the error.
+/// Why a command was rejected. The session keeps the error until the next edit, undo or redo, or until the user closes it.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum CommandError {
     /// A setting has an invalid value.
@@ -43,7 +43,7 @@ pub enum CommandError {
     /// An added step would make the script invalid.
     #[error("invalid step")]
     Step(ScriptError),
-    /// The command cannot be applied while the script is invalid.
+    /// The command needs a valid script, but the editor's text has errors or the requested settings cannot be applied.
     #[error("the script is invalid")]
     InvalidScript,
     /// A recorded trace could not be read.
@@ -157,7 +157,7 @@ impl Session {
         session
     }
 
-    /// The built-in scenario or recording that the open script is based on.
+    /// The built-in scenario or recording that was opened last. The script may have been edited or replaced since.
     pub fn origin(&self) -> &Origin {
         &self.origin
     }
@@ -180,7 +180,7 @@ impl Session {
         &self.errors
     }
 
-    /// The scenario that was last parsed without errors, which is the one that ran.
+    /// The scenario of run A. If the editor's text is invalid, it comes from the last valid text or from the valid lines.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
@@ -195,7 +195,8 @@ impl Session {
         &self.result
     }
 
-    /// The explanation of the last setting change: the problem that it prevented, or why the outcome stayed the same.
+    /// The explanation of the last setting change: a problem that it prevented, a record that it affected, or why it had
+    /// no effect.
     pub fn remark(&self) -> Option<&Remark> {
         self.remark.as_ref()
     }
@@ -205,7 +206,7 @@ impl Session {
         self.matrix.as_ref()
     }
 
-    /// Why the last command had no effect.
+    /// The error of the most recently rejected command, unless it has been cleared.
     pub fn error(&self) -> Option<&CommandError> {
         self.error.as_ref()
     }
@@ -267,7 +268,7 @@ impl Session {
         (self.selected, self.playhead) = self.default_focus();
     }
 
-    /// Moves the playhead to its default, unless the user has placed it.
+    /// Moves the playhead to its default, unless it [has been placed](Session::is_playhead_placed).
     pub(super) fn reset_playhead_unless_placed(&mut self) {
         if !self.player.positioned {
             self.playhead = self.clamp(self.default_focus().1);
@@ -281,8 +282,8 @@ impl Session {
     /// Returns the initial selection and playhead position. Selects the first lost record, preferring acknowledged
     /// ones.
     ///
-    /// In Story the playhead is at the end. Other views use the first of these that exists: a difference between runs A
-    /// and B, an event that caused the outcome, the script's only `check` step, or the last significant event.
+    /// In Story the playhead is at the end. Other views use the first of these that exists: the first difference between
+    /// runs A and B, the first cause of the verdict, the script's only `check` step, the last significant event, or the end.
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();

@@ -1,6 +1,6 @@
-//! Adds a step to a script that uses zones or voters.
+//! Adds a step to a script that uses zones or KRaft voters.
 //!
-//! In such a script, one statement expands to several steps: `kill zone:a` also stops the zone's controllers, for
+//! In such a script, one statement can expand to several steps: `kill zone:a` also stops the zone's controllers, for
 //! example. If those steps were printed, the parser would expand them again, so this module edits the statements
 //! instead.
 
@@ -10,7 +10,7 @@ use highwater_core::scenario::{Script, When, print_when};
 use super::lines;
 use super::rewrite::push_lines_with_repeats;
 
-/// A statement, with its start time in the current run and the comments that precede it.
+/// A statement, with its start time in the current run and the comments above it or on its line.
 struct TimedStatement {
     when: When,
     action: String,
@@ -18,7 +18,8 @@ struct TimedStatement {
     comments: String,
 }
 
-/// Inserts an action at `at`, after any others in that millisecond. Returns the new text and the statement's index.
+/// Inserts `action` at time `at`, after the statements that start at that time. Returns the new text and the index of
+/// the new statement.
 pub(super) fn insert_action(
     text: &str,
     script: &Script,

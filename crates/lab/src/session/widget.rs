@@ -167,7 +167,7 @@ impl Session {
         Tenths::try_from(scaled).unwrap_or_default()
     }
 
-    /// Converts a slider position between 0 and `length` to an instant. The inverse of [`Session::slider_position`].
+    /// Converts a slider position between 0 and `length` to the instant after all events at that position's time.
     pub fn instant_at_slider(&self, place: Tenths, length: Tenths) -> Instant {
         let (from, to) = self.slider_range();
         let span = i64::from(to.saturating_sub(from));

@@ -73,7 +73,7 @@ impl Embed {
         }
     }
 
-    /// Returns instructions that tell the author where to paste the snippet, and where to upload its picture if it has one.
+    /// Returns instructions that tell the author where to paste the snippet, and where to put any picture they must publish.
     pub fn instructions(&self, text: &Text) -> String {
         let (platform, file) = (self.form.platform, self.picture_file_name());
         let note = if self.is_netlify_embed() {
@@ -97,7 +97,7 @@ impl Embed {
         text.sentences([text.fill(note, &[])].into_iter().chain(picture))
     }
 
-    /// Writes a plain `<iframe>`, preceded by the figure's text for browsers without scripts.
+    /// Writes a plain `<iframe>`, preceded by a `<noscript>` element with the figure's title, summary and caption.
     fn iframe_html(&self) -> String {
         let platform = self.form.platform;
         let mut url = self.frame_url();

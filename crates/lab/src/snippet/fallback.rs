@@ -17,7 +17,8 @@ pub fn gallery_picture_path(id: &str, locale: Locale, narrow: bool) -> String {
 }
 
 impl Embed {
-    /// Uses the gallery's pictures of the figure `id` as the fallback, so that the author need not upload one.
+    /// Uses the gallery's pictures of the figure `id` as the fallback, so that the author need not upload one. Has no
+    /// effect on the fallback if the platform runs no scripts or the author has chosen to publish their own picture.
     pub fn with_gallery_picture(self, id: &str) -> Embed {
         let gallery_id = Some(id.to_owned());
         Embed { gallery_id, ..self }
@@ -36,8 +37,8 @@ impl Embed {
         self
     }
 
-    /// Summarizes the figure as lines of text. Uses the first of these that the figure has: a table of outcomes, a
-    /// prediction question, the run's answer, or a diagram.
+    /// Summarizes the figure as lines of text. Uses the first of these that the figure shows: a table of outcomes, a
+    /// prediction question, or the outcome of each run. Otherwise uses the description in the picture's alt text.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.simulate_widget(session);
         if let Some(outcomes) = outcomes {
@@ -133,8 +134,8 @@ impl Embed {
         ))
     }
 
-    /// Returns the escaped URL that opens the run in the lab. If the lab has no public address and the author hosts the
-    /// widget files, the URL opens their `embed.html` instead.
+    /// Returns [`Embed::page_url`], escaped for an HTML attribute. If the lab has no public address and the author hosts
+    /// the widget files, returns the URL that opens the run in their `embed.html` instead.
     fn run_url(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {

@@ -24,7 +24,7 @@ pub struct LessonStep {
 /// [`Embed::errors`](super::Embed::errors) validates it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmbedForm {
-    /// The kind of figure. [`EmbedForm::choose_kind`] sets it.
+    /// The kind of figure. Change it with [`EmbedForm::choose_kind`], which also resets the options that depend on it.
     pub kind: FigureKind,
     /// The lesson step that the Share dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
@@ -47,7 +47,8 @@ pub struct EmbedForm {
     pub narrow: bool,
     /// Whether the picture is an SVG file, where the platform accepts one.
     pub svg: bool,
-    /// Whether the widget's placeholder, shown until it loads, is a picture instead of text.
+    /// Whether the widget's placeholder, shown until it loads, is a picture that the author publishes. Applies only on
+    /// platforms that run scripts.
     pub picture: bool,
     /// Whether the widget loads only after the reader interacts with its placeholder picture.
     pub load_on_touch: bool,
@@ -98,8 +99,8 @@ impl EmbedForm {
         of_lesson.flatten().chain(FigureKind::RUN_KINDS).collect()
     }
 
-    /// Switches to a kind of figure and resets the options to that kind's defaults. If the kind offers toggles, only those
-    /// that change the run's outcome are selected.
+    /// Switches to a kind of figure, and resets the parts, timeline view, outcome display, toggles and playhead to its
+    /// defaults. A table or a lesson also loses the question and the time range.
     pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
@@ -149,7 +150,7 @@ impl EmbedForm {
         self.kind != FigureKind::Table && !self.kind.is_lesson()
     }
 
-    /// The parts that the author can leave out of the chosen diagrams.
+    /// The parts of the figure that the author can hide, given the other options.
     pub fn optional_parts(&self) -> Vec<FigurePart> {
         let (parts, is_run) = (self.figure.parts, self.has_diagram_options());
         let is_offered = |part: &FigurePart| match part.view() {
@@ -176,7 +177,8 @@ impl EmbedForm {
         self.platform = platform;
     }
 
-    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's link.
+    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's link. Omits the playhead
+    /// unless the figure has a cluster view, Steps or a question. For a table, removes run B and the timeline view.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.style == Style::Steps
@@ -189,8 +191,8 @@ impl EmbedForm {
         }
     }
 
-    /// The theme that the snippet specifies. A plain iframe defaults to light, because it cannot detect the page's
-    /// theme and could turn dark on a white blog.
+    /// The theme that the snippet specifies. On platforms that use a plain iframe, `auto` becomes `light`, because the
+    /// iframe cannot detect the page's theme and could turn dark on a white blog.
     pub(super) fn snippet_theme(&self) -> &'static str {
         match (self.figure.theme.name(), self.platform) {
             ("auto", Platform::Frame | Platform::Tistory | Platform::DevTo) => "light",
