@@ -23,8 +23,8 @@ pub enum Outage {
     Crash,
 }
 
-/// Builds a scenario that writes a record, takes `brokers` down and writes another. `None` if the partition is
-/// inconsistent or outside the model's limits.
+/// Builds a scenario that writes a record, takes `brokers` down and writes another. It has only one write if none of
+/// `brokers` hosts a running replica. `None` if the partition is inconsistent or outside the model's limits.
 pub(crate) fn build(
     partition: &Partition,
     settings: &Settings,

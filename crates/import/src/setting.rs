@@ -11,7 +11,7 @@ use crate::location::Location;
 pub enum Target {
     /// The value for brokers and clients. Topics that set their own keep it.
     Cluster,
-    /// The topic overrides to which the input gives this value. They share one row.
+    /// Every topic override that has this value in the input. Those overrides share one [`SettingRow`].
     Topics(String),
     /// The cluster-wide value and every topic's override.
     Everywhere,
@@ -65,7 +65,7 @@ pub enum Origin {
 pub struct SettingRow {
     /// Kafka's name for the setting.
     pub name: String,
-    /// The value in force, as Kafka spells it.
+    /// The value in force, as Kafka spells it. With [`Origin::Unknown`], it is only one of the plausible values.
     pub value: String,
     /// The source of the value. If several topics share the row, it is the source of the first topic's value.
     pub origin: Origin,

@@ -17,8 +17,8 @@ use crate::scenario::{self, Outage};
 /// The producer's request and delivery timeout. It only decides how long a run waits for a write that cannot succeed.
 const WRITE_TIMEOUT: Millis = Millis(2_000);
 
-/// The cache key of a simulation. It omits broker ids and their order, which only decide which of two equal replicas
-/// leads.
+/// The cache key of a simulation. It omits broker ids and replica order, so partitions that differ only in those share
+/// a result.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct OutageShape {
     profile: usize,
@@ -142,7 +142,7 @@ impl<'a> Simulator<'a> {
 
 fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     let mut base = profile.query.clone();
-    // `acks` is fixed here, because its default would otherwise change with each variant's release.
+    // Pin `acks`, because its default would otherwise change with each variant's Kafka release.
     base.set(ACKS, &profile.query.value(ACKS));
     let settings = |changes: Vec<(&str, &str)>| {
         let query: highwater_checker::Query = base.pairs().chain(changes).collect();
@@ -183,7 +183,7 @@ fn worst_leader_crash(mut settings: Settings) -> OutageEffect {
     let mut partition = Partition::healthy("", settings.replicas.len());
     if settings.acks == Acks::All {
         // In the worst case, only the followers that min ISR requires have the record, and they have since left the
-        // ISR. They are the last replicas, so an unclean election prefers the others.
+        // ISR. They are taken from the end of the replica list, so an unclean election prefers the others.
         let followers = partition.isr.split_off(1).into_iter().rev();
         partition.elr = followers
             .take(settings.min_insync_replicas.saturating_sub(1) as usize)
@@ -232,8 +232,8 @@ fn classify_effect(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     }
 }
 
-/// Whether the partition ends below min ISR. A verdict reports that only under acks=all, so this reruns the scenario with
-/// it. It matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing.
+/// Whether the partition ends below min ISR. A verdict reports that only under acks=all, so this reruns with acks=all.
+/// Min ISR matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing below it.
 fn rejects_acks_all(scenario: &Scenario) -> bool {
     let mut scenario = scenario.clone();
     scenario.settings.acks = Acks::All;

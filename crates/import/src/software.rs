@@ -19,13 +19,13 @@ pub struct Software {
     pub source: &'static str,
     /// The paths of the maps, lists and strings that hold settings under Kafka's own names.
     configs: PathPatterns,
-    /// The paths in `configs` whose values are strings.
+    /// The paths in `configs` where the software expects a string instead of a map.
     texts: PathPatterns,
-    /// The paths in `configs` whose values are lists of lines.
+    /// The paths in `configs` where the software expects a list of lines instead of a map.
     lists: PathPatterns,
-    /// The software's own keys for broker and topic settings.
+    /// The full paths of the software's own keys for broker and topic settings, such as `spec.replicas`.
     keys: PathPatterns,
-    /// The software's own keys for client settings.
+    /// The full paths of the software's own keys for client settings, such as `spring.kafka.producer.acks`.
     client_keys: PathPatterns,
     /// The key prefixes for a Java client's settings. The rest of such a key is Kafka's own name for the setting.
     client_configs: PathPatterns,
@@ -43,7 +43,7 @@ pub struct Software {
     pub defaults: &'static [(&'static str, &'static str)],
     /// Whether Kafka's defaults apply to the broker settings that are not in `defaults`. Otherwise those are unknown.
     pub has_kafka_defaults: bool,
-    /// Words that identify the application's files, if its keys are not distinctive. One match is enough.
+    /// Substrings that identify the application's files. One match is enough. An empty list matches every file.
     markers: &'static [&'static str],
 }
 
@@ -85,7 +85,7 @@ const EMPTY_BASE: Software = Software {
 
 const CONTAINER_COMMAND_PATHS: PathPatterns = &["command", "entrypoint", "args"];
 
-/// The values in the `server.properties` that Kafka ships as a sample.
+/// The replication settings for internal topics in the sample `server.properties` that Kafka ships.
 const SAMPLE_CONFIG_DEFAULTS: &[(&str, &str)] = &[
     (OFFSETS_FACTOR, "1"),
     (TRANSACTIONS_FACTOR, "1"),
@@ -191,7 +191,7 @@ pub const BITNAMI_IMAGE_4: Software = Software {
     ..BITNAMI_IMAGE_3
 };
 
-/// Confluent's and Debezium's Connect images, the only ones that turn `CONNECT_*` variables into a worker's settings.
+/// Confluent's and Debezium's Connect images. They turn `CONNECT_*` variables into a worker's settings.
 pub const CONNECT_IMAGE: Software = Software {
     name: "Confluent's and Debezium's Connect images",
     source: "confluentinc/kafka-images; debezium/container-images: docker-entrypoint.sh",
@@ -252,7 +252,7 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     ..EMPTY_BASE
 };
 
-/// The defaults that Confluent's operator applies to a cluster with this many brokers.
+/// The known defaults of Confluent's operator for a cluster with this many brokers. Empty for three or more.
 pub fn confluent_operator_defaults(brokers: usize) -> &'static [(&'static str, &'static str)] {
     match brokers {
         ..3 => &[
@@ -369,7 +369,8 @@ pub const MSK: Software = Software {
     ..EMPTY_BASE
 };
 
-/// MSK's defaults for a cluster in this number of availability zones. Express brokers count as tiered storage.
+/// MSK's defaults for a cluster in this number of availability zones. The replication factor and min ISR are included only
+/// for two or three zones. Pass `is_tiered` as true for tiered storage and for Express brokers.
 pub fn msk_defaults(zones: usize, is_tiered: bool) -> Vec<(&'static str, &'static str)> {
     let mut defaults = vec![(keys::UNCLEAN, if is_tiered { "false" } else { "true" })];
     match zones {
@@ -414,7 +415,7 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
 
 // Clients and frameworks
 
-/// The applications, frameworks and libraries whose keys may appear in any file.
+/// The applications, frameworks and libraries that are tried for a key when the enclosing software has no rule for it.
 pub const APPLICATIONS: [&Software; 7] = [
     &SPRING,
     &SPRING_CLOUD_STREAM,
@@ -448,8 +449,8 @@ const SPRING: Software = Software {
     ..EMPTY_BASE
 };
 
-/// Spring Cloud Stream. Its default `acks` was 1 up to 5.0.1 and `all` since, and its files do not show the version. Keys
-/// under a named binder's `environment` are not listed, because they do not apply to the other binders.
+/// Spring Cloud Stream. `defaults` omits `acks`: it is 1 up to 5.0.1 and `all` later, and the files do not show the version.
+/// Keys under a named binder's `environment` are not listed, because they do not apply to the other binders.
 const SPRING_CLOUD_STREAM: Software = Software {
     name: "Spring Cloud Stream",
     source: "spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties, BindingUtils",
@@ -535,7 +536,7 @@ pub struct InputKey<'a> {
     pub is_for_client: bool,
 }
 
-/// Whether a key is spelled like an environment variable.
+/// Whether a key is spelled like an environment variable: it has an underscore and no lower-case letters.
 pub fn is_variable(key: &str) -> bool {
     key.contains('_') && !key.contains(char::is_lowercase)
 }
@@ -596,7 +597,7 @@ impl Software {
         matches_any(self.configs, path)
     }
 
-    /// The type that the software expects for the settings at this path.
+    /// The type that the software expects for the settings at this path. `None` if it expects no settings there.
     pub fn config_type(&self, path: &str) -> Option<ValueType> {
         let types = [
             (self.texts, ValueType::Text),

@@ -14,7 +14,7 @@ pub const MAX_BYTES: usize = 32_000_000;
 pub struct Source {
     /// The name shown beside line numbers. May be empty.
     pub name: String,
-    /// The full text, before it is normalized.
+    /// The full text, exactly as it was pasted or read.
     pub text: std::sync::Arc<str>,
 }
 

@@ -12,25 +12,25 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// The most missing brokers that are reported as one cause each. With more, they share [`CommonCause::ManyBehind`]. The
-/// first still gets its own cause if it is missing at least twice as often as the next.
+/// Up to this many down or out-of-sync brokers get one cause each. With more, they share [`CommonCause::ManyBehind`], but
+/// the first keeps its own cause if it is down or out of sync in at least twice as many partitions as the second.
 const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommonCause {
-    /// A broker that is down, and the number of partitions that miss its replica as a result.
+    /// A broker that is down, and the number of partitions in which it is offline or outside the ISR.
     Down(u32, usize),
-    /// A broker, and the number of ISRs that it is missing from.
+    /// A broker that is not known to be down, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// The remaining brokers that are missing from ISRs, when there are too many to report one by one. They are sorted by
+    /// The down or out-of-sync brokers that get no cause of their own because there are too many. They are sorted by
     /// how many at-risk partitions they affect, most first.
     ManyBehind(Vec<u32>),
-    /// These topics, sorted, have one replica. An empty name stands for new topics.
+    /// The at-risk topics that have one replica, sorted. An empty name means topics that are yet to be created.
     SingleReplica(Vec<String>),
-    /// These topics, sorted, need every replica in sync for an acks=all write.
+    /// The at-risk topics with several replicas whose min ISR is at least their replication factor, sorted.
     NoSpareReplica(Vec<String>),
-    /// The shutdown takes down more than one in-sync replica of this many partitions.
+    /// The shutdown stops more than one in-sync replica in each of this many at-risk partitions.
     StoppedTogether(usize),
     NoControlledShutdown,
     UncleanElection,
@@ -41,7 +41,7 @@ pub enum CommonCause {
 /// The short form of an [`ImportReport`]: the common causes of its findings, and a few example partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportSummary {
-    /// The causes that the findings share, the most important first.
+    /// The causes in display order. [`CommonCause::StoppedTogether`] is first if it covers most at-risk partitions.
     pub causes: Vec<CommonCause>,
     /// The worst partitions, of different topics where possible, as indexes in [`ImportReport::findings`].
     pub examples: Vec<usize>,
@@ -113,7 +113,7 @@ fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&PlannedShutdow
         .collect()
 }
 
-/// The replicas that are down or outside the ISR, each with whether it is known to be down.
+/// The ids of the replicas that are down or outside the ISR, each with `true` if it is known to be down.
 fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
         let is_in_sync = partition.isr.contains(id);
@@ -147,7 +147,7 @@ fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -
     {
         counts.entry(id).or_default().affected += 1;
     }
-    // If no partition is at risk, every broker that is behind is still reported.
+    // Keep the brokers that affect an at-risk partition. If no partition is at risk, keep them all.
     let mut brokers = Vec::from_iter(counts);
     brokers.retain(|(_, count)| count.affected > 0 || affected.is_empty());
     brokers.sort_by_key(|(_, count)| Reverse((count.affected, count.all)));
@@ -218,7 +218,7 @@ fn shutdown_causes(
 }
 
 fn example_indexes(report: &ImportReport, affected: &[usize]) -> Vec<usize> {
-    // An invented partition is worth showing only if it is known to be at risk.
+    // A partition that the input does not describe (`is_example`) is shown only if it is known to be at risk.
     let candidates = affected.iter().copied().filter(|index| {
         let finding = &report.findings[*index];
         !finding.is_example() || finding.status < Status::Unknown

@@ -84,7 +84,8 @@ pub fn format_partition_state(report: &ImportReport, finding: &PartitionHealth) 
     )
 }
 
-/// Describes a partition's current problem, its worst crash, and the assumptions about it. May be empty.
+/// Describes a partition's current outage, its worst crash, and the assumptions about it. Also notes a reassignment, and
+/// an internal topic that is not healthy. May be empty.
 pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) -> String {
     let in_sync = finding.partition.isr.len();
     let may_fail_now = report.profiles[finding.profile].is_unknown(keys::MIN_ISR)
@@ -208,7 +209,7 @@ pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: O
     }
 }
 
-/// Explains why the searches for a lost record cannot be run for a profile.
+/// Explains why a profile has no `Ladder` of searches: its replication factor is unknown, or it cannot be simulated.
 pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
         answer::describe_unknown_setting(text, keys::REPLICATION_FACTOR)

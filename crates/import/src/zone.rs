@@ -1,4 +1,4 @@
-//! Simulates the loss of each zone. A zone is the nodes with one value of `broker.rack`.
+//! Simulates the loss of each zone. A zone is the set of nodes that share a value of `broker.rack`.
 
 use std::collections::BTreeMap;
 
@@ -28,13 +28,13 @@ pub struct ZoneLoss {
 }
 
 impl ZoneLoss {
-    /// Whether the zone's loss would or might make a partition unavailable, or cost the quorum its majority.
+    /// Whether the zone has any [`outages`](Self::outages), or the quorum would or might lack a majority without it.
     pub fn may_cause_outage(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
     }
 
-    /// The impacts that would or might make partitions unavailable or lose committed records. A loss of the latest
-    /// writes is left out, because a single crash causes it too.
+    /// The impacts that would or might make partitions unavailable or lose committed records.
+    /// [`OutageEffect::LosesLatest`] is left out, because a crash of the leader alone causes it too.
     pub fn outages(&self) -> impl Iterator<Item = &OutageImpact> {
         self.impacts
             .iter()
@@ -42,7 +42,7 @@ impl ZoneLoss {
     }
 }
 
-/// Simulates a crash of each zone, and returns the results worst first.
+/// Simulates a crash of each zone. The results are sorted worst first: by quorum majority, then by effect on partitions.
 pub(crate) fn simulate_zone_losses(
     findings: &[PartitionHealth],
     profiles: &[Profile],

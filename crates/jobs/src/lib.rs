@@ -41,7 +41,8 @@ pub enum Update {
 pub type Job = Box<dyn Iterator<Item = Update>>;
 
 impl Request {
-    /// Starts the job. A job with an invalid query yields no updates; the page validates queries and shows the error.
+    /// Starts the job. An import runs to completion in this call. A job with an invalid query yields no updates; the page
+    /// validates queries and shows the error.
     pub fn start(self) -> Job {
         match self {
             Request::WhatIf(query) => {

@@ -40,7 +40,7 @@ impl Controls {
     /// Offers every action in the cluster view.
     pub const ALL: Controls = Controls { enabled: true };
 
-    /// Returns the actions that apply to `node` in its current state.
+    /// Returns the actions that apply to `node` in its current state. Empty for [`Controls::NONE`].
     pub fn node_controls(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> ControlSet {
         let mut offer = ControlSet::default();
         match (node, snapshot.replica(node)) {
@@ -63,7 +63,7 @@ impl Controls {
         offer
     }
 
-    /// Returns the actions that apply to a whole zone in its current state.
+    /// Returns a button that crashes or restarts the zone, and a menu of network actions. Empty for [`Controls::NONE`].
     pub fn zone_controls(
         &self,
         text: &Text,

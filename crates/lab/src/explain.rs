@@ -18,7 +18,7 @@ use crate::toggle::Toggle;
 pub enum Remark {
     /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of the change.
     Prevented(Harm, Vec<ChangeCost>),
-    /// The run's [answer](RunResult::answer) is the same, but the outcome of one record has changed.
+    /// The run's [answer](RunResult::answer) is the same, but a record's outcome or waiting time changed.
     Record(RecordChange),
     /// The setting change affected neither the run's [answer](RunResult::answer) nor any record.
     NoEffect(NoEffect),
@@ -32,7 +32,8 @@ pub struct NoEffect {
     pub reason: Key,
 }
 
-/// Returns a remark if the most serious problem of the run `before` does not occur in the run `after`.
+/// Returns a remark if the worst [`Harm`] of the run `before` is absent from the run `after`. `None` if `after` was cut off
+/// or has worse damage to its data.
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark> {
     let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {
@@ -47,10 +48,10 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
     Some(Remark::Prevented(harm, costs))
 }
 
-/// Returns the remark for a change of `toggle` that left the run's [answer](RunResult::answer) the same. It names the
-/// first record whose outcome changed, or else explains why the change had no effect.
+/// Returns the remark for a change of `toggle` that left the run's [answer](RunResult::answer) the same. It names the first
+/// record whose outcome changed, or else the first whose waiting time changed, or else why the change had no effect.
 ///
-/// Returns `None` if the toggle kept its value, a run was cut off, or the answer changed. If no record's outcome changed,
+/// Returns `None` if the toggle kept its value, a run was cut off, or the answer changed. If no record changed,
 /// a different cause of the final outage also gives `None`.
 pub fn unchanged_answer_remark(
     toggle: Toggle,
@@ -127,7 +128,7 @@ fn smallest_isr(run: &Run) -> usize {
     )
 }
 
-/// The `acks` of each send. It can differ from the setting, because a step may override it.
+/// The `acks` of each `send()` call. It can differ from the setting, because a script step may override it.
 fn acks_used(run: &Run) -> impl Iterator<Item = Acks> {
     run.events.iter().filter_map(|event| match event.kind {
         EventKind::ProduceCalled { acks, .. } => Some(acks),

@@ -42,8 +42,8 @@ impl Export {
     /// Draws the session's current view, or the table of outcomes if `options` has one.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // As in a widget, timelines replace the Messages view while a question is unanswered. They also replace it if the
-        // figure asks for specific timelines and not for the sequence diagram.
+        // As in a widget, timelines replace the Messages view while a prediction question is unanswered. They also replace
+        // it if `parts` has neither all the timelines nor the sequence diagram (`FigurePart::Requests`).
         let parts = options.figure.parts;
         let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
         session.messages &=
@@ -148,8 +148,8 @@ fn draw_caption_line(line: &str, width: u32) -> Figure {
     figure
 }
 
-/// Returns the text of the picture's last line, a link to the lab. It includes the address, because some sites remove
-/// the link around a picture.
+/// Returns the text of the picture's last line, a link to the lab. If `page` is an absolute URL, the text includes the
+/// address, because some sites remove the link around a picture.
 fn lab_link_text(text: &Text, page: &str) -> String {
     let words = say!(text, PictureInvitation);
     match page.split_once("://") {
@@ -158,7 +158,7 @@ fn lab_link_text(text: &Text, page: &str) -> String {
     }
 }
 
-/// Appends a colon, unless `name` already ends in a colon or in the punctuation that ends a sentence.
+/// Appends a colon, unless `name` already ends in `:`, `.`, `!`, `?`, `。` or `？`.
 fn with_trailing_colon(name: &str) -> String {
     let has_mark = name.ends_with(['?', '？', '.', '。', '!', ':']);
     format!("{name}{}", if has_mark { "" } else { ":" })
@@ -196,7 +196,7 @@ fn title_and_description(
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }
 
-/// Lists a scenario's settings for display. The four main settings come first, if its Kafka release has them. Any other
+/// Lists a scenario's settings for display. Each [`Toggle`] that its Kafka release has comes first. Any other
 /// setting is listed only if it differs from its default.
 pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = (Toggle::ALL.into_iter())
@@ -209,8 +209,8 @@ pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// Returns the [`settings_for_display`] that all the scenarios share. If `parts` hides the settings, the list is empty, except
-/// that it still names an older Kafka release that they all use.
+/// Returns the [`settings_for_display`] that all the scenarios share. If `parts` hides the settings, returns only their
+/// Kafka release, and only if they all use the same one and it is not the default.
 pub fn shared_settings_for_display<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,

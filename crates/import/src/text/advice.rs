@@ -1,4 +1,4 @@
-//! Advice on what to do next. It is tailored to the input, and never suggests a value that is already set.
+//! Advice on what to do next, chosen from a report's causes, reasons and current settings.
 
 use std::collections::BTreeSet;
 
@@ -14,13 +14,13 @@ use crate::problem::Problem;
 use crate::report::ImportReport;
 use crate::summary::{CommonCause, has_unclean_election};
 
-/// Tells the user which commands print the racks.
+/// Tells the user how to look up each node's rack.
 pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// Lists the advice for the causes and then for the reasons, without repeats. `for_reason` returns the advice for
-/// one reason.
+/// Lists the advice for `causes` and then for the assessment's reasons, without repeats. `for_reason` returns the advice for
+/// one reason. With no reasons and no partition state, it also advises importing the cluster's state.
 pub fn collect_advice(
     text: &Text,
     report: &ImportReport,
@@ -68,7 +68,7 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
     })
 }
 
-/// The advice for a reason that no [`CommonCause`] explains. For an unknown setting, see [`how_to_find`].
+/// The advice for one reason, if there is any. `None` for [`Reason::UnknownSetting`]: use [`how_to_find`] for that.
 pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
@@ -113,8 +113,8 @@ fn advice_to_disable_unclean_election(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
-/// Describes how to make these partitions durable: at least three replicas, and a min ISR that is above 1 but below the
-/// number of replicas.
+/// Advises the changes that give these partitions at least three replicas, and a min ISR that is above 1 but below the
+/// number of replicas. An unknown min ISR gets no advice. `None` if there is nothing to change.
 fn replication_advice<'a>(
     text: &Text,
     report: &ImportReport,
@@ -123,7 +123,7 @@ fn replication_advice<'a>(
     let (mut changes, mut needs_replicas) = (BTreeSet::new(), false);
     for finding in findings {
         let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
-        // Changing a broker setting helps only for a topic that does not exist yet.
+        // A broker's replication factor settings affect only topics that do not exist yet.
         let internal = keys::internal_topic(topic).filter(|_| finding.is_example());
         match internal {
             _ if profile.replicas >= 3 => {}

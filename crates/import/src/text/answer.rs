@@ -142,7 +142,8 @@ pub fn choices(name: &str) -> &'static [&'static str] {
     }
 }
 
-/// Describes the producer and the topic that were assumed because the input has none. May be empty.
+/// Describes the assumed topic settings ([`Origin::Typical`]), and `acks` if it is Kafka's default or was inferred from a
+/// client's log. May be empty.
 pub fn describe_assumed_settings(text: &Text, report: &ImportReport) -> String {
     let rows = || report.settings.iter();
     let typical = rows().filter(|row| row.origin == Origin::Typical);

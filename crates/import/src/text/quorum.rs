@@ -24,7 +24,8 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
     sentences.into_iter().flatten()
 }
 
-/// Describes the voters that are missing now, and then the effect of `trigger` on the majority.
+/// Names the voters that are down or may be behind, then describes the effect of `trigger` on the majority. For
+/// [`Majority::Uncounted`] and [`Majority::Kept`], says only that the answer depends on the list of voters.
 pub(super) fn describe_majority(
     text: &Text,
     quorum: &Quorum,
@@ -64,8 +65,8 @@ pub(super) fn advice_for_quorum(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// States which nodes are voters, or that the quorum was not checked. Also names the voters that are down or behind, unless
-/// a reason in `assessment` already does. Empty for ZooKeeper.
+/// States which nodes are voters, or that the quorum was not checked. Adds the voters that are down or behind, unless
+/// `assessment` has a [`Reason::Quorum`], and a note if the input does not show their lag. Empty for ZooKeeper.
 pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);

@@ -77,7 +77,7 @@ pub(super) fn weak_acks(report: &ImportReport) -> Option<&str> {
     row.known_value().filter(|value| ["0", "1"].contains(value))
 }
 
-/// The warnings that the assessment does not state already.
+/// The report's warnings, except those that `assessment` already gives as reasons.
 pub fn warnings<'a>(
     report: &'a ImportReport,
     assessment: &'a Assessment,
@@ -92,7 +92,7 @@ pub fn warnings<'a>(
         .filter(move |(_, problem)| !is_reason(problem))
 }
 
-/// The first warning of each kind, with the number of others like it. Those that rule out "safe" come first.
+/// The first of the [`warnings`] of each kind, with the number of others like it. Those about incomplete input come first.
 pub fn warnings_by_kind(
     text: &Text,
     report: &ImportReport,
@@ -118,8 +118,8 @@ pub fn warnings_by_kind(
     kinds.into_iter().map(line).collect()
 }
 
-/// States the evidence for the answer: whether it is a cluster or files, and how far the quorum was checked. Also names the
-/// assumed producer and topic, unless [`config_only_assumptions`] does.
+/// States whether the answer is based on cluster state, config files or both, and how far the quorum was checked. Also names
+/// the assumed producer and topic settings, unless [`config_only_assumptions`] does.
 pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),
@@ -134,7 +134,7 @@ pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assess
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
-/// Describes the effect of losing a zone on the partitions and on the controller quorum.
+/// Describes the effect of losing a zone on the partitions and the quorum. Expects [`ZoneLoss::may_cause_outage`] to hold.
 pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -> String {
     let outages = zone.outages().map(|impact| {
         let describe = |index: &usize| {
@@ -170,7 +170,8 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// Lists the zones that can be lost without an outage. If zones were not fully checked, states that instead. May be empty.
+/// Names the first few zones that can be lost without an outage, or states that zones were not fully checked. Empty if they
+/// were checked and either no zone can be lost or a partition is already offline or below min ISR.
 pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
@@ -178,7 +179,7 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     let without_rack = &report.cluster.without_rack;
     let spared = report.zones.iter().filter(|zone| !zone.may_cause_outage());
     let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
-    // While a partition is already unavailable, no zone is reported as safe to lose.
+    // While a partition is already offline or below min ISR, no zone is reported as safe to lose.
     let mut findings = report.findings.iter();
     let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
     if !without_rack.is_empty() {
