@@ -17,7 +17,7 @@ use crate::i18n::use_text;
 use custom::CustomSearch;
 use form::SettingsForm;
 
-/// The checker page. Its URL always holds the current settings and search options.
+/// The checker page. It writes each change of the settings or search options to its URL.
 #[component]
 pub fn CheckerPage(
     /// The query string that the page was opened with.

@@ -7,10 +7,10 @@ use crate::components::playback::{CaptionView, PlaybackControls, use_frame_loop}
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Describes the scene at the playhead.
+/// Shows the playback caption, which describes what happens at the playhead.
 #[component]
 pub fn SceneCaption(
-    /// A message to show instead of the scene's description, if set.
+    /// A message to show instead of the caption, if set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
 ) -> impl IntoView {
@@ -24,7 +24,7 @@ pub fn SceneCaption(
     }
 }
 
-/// A collapsible section with the playback controls and `children`. It advances playback even while it is closed.
+/// A collapsible section with the playback controls and `children`. It runs the playback frame loop, even while closed.
 #[component]
 pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
     let text = use_text();

@@ -53,7 +53,7 @@ pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoV
     }
 }
 
-/// A collapsed list of events, each with links to its sources.
+/// A collapsed list of sentences that explain a run, with links to Kafka's source or KIPs. Renders nothing if it is empty.
 #[component]
 pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
     let source = |link: Link| view! { " "<a href=link.href target="_blank" rel="noreferrer">{link.label}</a> };

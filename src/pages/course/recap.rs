@@ -1,5 +1,5 @@
-//! The recap page, which follows the core lessons and the whole course. It shows the score, the missed questions, the
-//! takeaways and a printable settings summary.
+//! The recap pages: one after the core lessons and one after the whole course. A recap shows the score, the missed or
+//! skipped questions, the takeaways and, if it has one, a printable settings summary.
 
 use highwater_i18n::say;
 use highwater_lessons::address::{ReturnPage, query_for_step};

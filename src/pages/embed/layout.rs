@@ -56,7 +56,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
             ("widget-two-diagrams", has_two_diagrams),
             ("widget-pair", compared.is_some()),
             ("widget-differs", differs),
-            // Hide the caption where Charts or Story already shows the state at the playhead.
+            // Hide the playback caption where the Charts or Story style already shows the state at the playhead.
             (
                 "widget-uncaptioned",
                 (is_charts && is_collapsed) || (is_story && !is_opened && !has_cluster),

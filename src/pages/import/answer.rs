@@ -81,7 +81,7 @@ pub fn AnswerReasons(
     }
 }
 
-/// Lists the zones whose loss could make a partition or the controller quorum unavailable.
+/// Lists the zones whose loss could make a partition or the controller quorum unavailable, or lose committed records.
 #[component]
 fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();

@@ -20,8 +20,8 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // If the input lists no partitions, the report has one example partition. List it only if its log was built from a
-    // leader epoch checkpoint file in the input.
+    // If the input lists no partitions, the report has only invented ones. List those only if the input has a leader
+    // epoch checkpoint file to build a log from.
     let lists_partitions = has_partitions || report.epochs.is_some();
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);
@@ -53,7 +53,8 @@ fn InputWarningList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     }
 }
 
-/// Lists each distinct combination of topic settings, with a link to the What if page if that page supports it.
+/// Lists each distinct combination of topic settings. Each links to the "What if?" page, unless its replication factor is
+/// unknown or that page would reject the settings.
 #[component]
 fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
@@ -86,7 +87,7 @@ fn TopicSettingsLink(profile: Profile) -> impl IntoView {
                 href.push(if index == 0 { '?' } else { '&' });
                 encode(&mut href, &format!("{name}={value}"));
             }
-            // The link opens a new tab, because leaving this page would lose the import, which is not in the URL.
+            // The link opens a new tab, so that the report stays open.
             view! { <a href=href target="_blank">{settings}</a> }.into_any()
         }
         None => text

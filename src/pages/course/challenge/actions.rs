@@ -1,4 +1,4 @@
-//! The buttons for the moves of a challenge. Each is shown on the card of the node that it acts on, as in the lab.
+//! The buttons for the moves of a challenge. Where possible, a button is on the card of the node that it acts on.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ pub struct AllowedMove {
 }
 
 impl AllowedMove {
-    /// Groups the moves by the node whose card shows their button. Moves that belong to no visible node are under `None`.
+    /// Groups the moves by the node whose card shows their button. Moves with no button on a visible card are under `None`.
     pub fn group_by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
         let (text, challenge) = (use_text(), game.challenge.read_value());
         let mut moves: BTreeMap<_, Vec<AllowedMove>> = BTreeMap::new();
@@ -83,7 +83,7 @@ fn button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     })
 }
 
-/// Shows a button for each of `moves`, except those that would have no effect on the cluster in its current state.
+/// Shows a button for each of `moves`, except those for which [`has_no_effect`] is true after the latest move.
 #[component]
 pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
     let offered = Memo::new(move |_| {

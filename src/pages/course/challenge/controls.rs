@@ -46,7 +46,7 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     view! { <div><span class="quiet">{label.clone()}</span><Segmented label options value on_change /></div> }
 }
 
-/// Lists the reader's moves in a challenge, with Undo and Reset buttons.
+/// Lists the reader's moves in a challenge, with a move counter and the Undo, Reset and Skip buttons.
 #[component]
 pub fn MoveHistory(game: Game) -> impl IntoView {
     let (text, rules) = (use_text(), &game.challenge.read_value().rules);

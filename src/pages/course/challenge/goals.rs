@@ -67,7 +67,7 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         (game.is_out_of_moves() && !game.is_playing_move.get() && !game.is_solved())
             .then(|| say!(text, ChallengeNoMoves))
     };
-    // Scroll to the report only after a move has played, so that the cluster stays in view until then.
+    // Scroll to the report when the attempt changes. If a move is playing, wait for it, so that the cluster stays in view.
     let settled = move || {
         game.attempt.track();
         !game.is_playing_move.get()

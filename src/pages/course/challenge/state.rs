@@ -20,8 +20,8 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// For each goal, why it is not met, or `None` if it is. During playback, an entry changes only when the playhead
-    /// reaches that change.
+    /// For each goal, why it is not met, or `None` if it is. While a move plays, a goal that becomes met or unmet keeps its
+    /// old entry until the playhead reaches that change.
     pub goals: Memo<Vec<Option<Shortfall>>>,
     /// Whether the latest move or the solution is still playing. It turns false early if the challenge is solved.
     pub is_playing_move: RwSignal<bool>,

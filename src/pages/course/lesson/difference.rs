@@ -1,4 +1,4 @@
-//! Compares the outcomes of runs A and B under a lesson's figure.
+//! A comparison of the outcomes of runs A and B. It is shown below a lesson step's figure.
 
 use highwater_core::sim::Instant;
 use highwater_i18n::{answer, say};

@@ -1,4 +1,4 @@
-//! The end of a lesson: the score and the questions to retry.
+//! The end of a lesson: the score and each question's result, with links to retry missed or unanswered questions.
 
 use highwater_i18n::say;
 use highwater_lessons::address::ReturnPage;
@@ -61,7 +61,7 @@ fn QuestionResultRow(navigator: Navigator, solution: QuestionSolution) -> impl I
                 Some(say!(text, LessonAnswerIt)),
             ),
         };
-        // The last step's question is on the same page, with its own button.
+        // The last step's question needs no link, because this summary is shown in that step.
         let link = action
             .filter(|_| step < lesson.read_value().steps.len())
             .map(|label| view! { <a href=format!("#step-{step}") on:click=retry>{label}</a> });

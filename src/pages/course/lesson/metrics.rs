@@ -1,4 +1,4 @@
-//! Broker metrics at the playhead, for lessons about monitoring.
+//! Broker and controller metrics at the playhead, for lessons about monitoring.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the value of each metric at the playhead. A metric is written as `IsrShrinksPerSec of 1`, where 1 is a broker id.
+/// Shows each metric's value at the playhead. A metric is written as `NAME of BROKER_ID` or `NAME of controller`.
 #[component]
 pub fn MetricTiles(metrics: Vec<String>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -22,7 +22,7 @@ pub fn MetricTiles(metrics: Vec<String>) -> impl IntoView {
             .map_or(Node::Controller, |id| Node::Broker(BrokerId(id)));
         let query = format!("metric {metric}");
         let value = move || {
-            // A broker that is down reports nothing.
+            // Show a dash if the metric has no value, as when its broker is down.
             let read = |result: &RunResult| {
                 query::eval::value(result, lab.playhead.get(), &query)
                     .map_or_else(|_| "–".to_owned(), |value| value.localized(text))

@@ -13,9 +13,9 @@ pub struct StepPlayer {
     pub lab: Lab,
     /// Whether playback is waiting for the reader to answer or to press the button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether playback is on its way to the step's outcome, that is, after `waiting` and before `finished`.
+    /// Whether neither `waiting` nor `finished` is true. It stays true if the reader pauses playback.
     pub playing_outcome: Signal<bool>,
-    /// Whether playback has reached the step's outcome. It stays true if the reader rewinds.
+    /// Whether playback has reached [`LessonClip::outcome`]. Rewinding does not reset it, but clearing the answer does.
     pub finished: Signal<bool>,
     outcome: Instant,
 }
@@ -52,7 +52,7 @@ impl StepPlayer {
         }
     }
 
-    /// Jumps to the outcome, if playback is running towards it.
+    /// Moves the playhead to [`LessonClip::outcome`]. Does nothing if `waiting` or `finished` is true.
     pub fn skip_to_outcome(self) {
         if self.playing_outcome.get_untracked() {
             self.lab.dispatch(Command::Seek(self.outcome));

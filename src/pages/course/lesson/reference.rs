@@ -7,7 +7,7 @@ use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::prose::inline;
 
-/// Lists the lesson's terms, prerequisites and recordings. Terms include their definitions, for readers without tooltips.
+/// Lists the lesson's terms with their definitions, then links to prerequisite lessons and recordings of real clusters.
 #[component]
 pub fn ReferenceSection(navigator: Navigator) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());

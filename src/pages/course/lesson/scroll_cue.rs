@@ -8,7 +8,7 @@ use crate::browser::observe::on_window;
 use crate::browser::{focus, scroll};
 use crate::i18n::use_text;
 
-/// The part of a step that the reader must see before going on.
+/// The part of a lesson step that [`ScrollCue`] scrolls into view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ScrollCueTarget {
     /// The question, down to its buttons.
@@ -18,7 +18,7 @@ pub enum ScrollCueTarget {
 }
 
 impl ScrollCueTarget {
-    /// The distance in px that the page must scroll down to show the whole target.
+    /// The distance in px to scroll down to reach the target's bottom edge. Zero or negative if no scrolling is needed.
     fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
         Some(match self {
             // Measure to the bottom of the screen instead of to the pager. The pager stops covering the question once
@@ -36,7 +36,8 @@ impl ScrollCueTarget {
     }
 }
 
-/// A button that scrolls to `target`, then focuses the choices or Next. CSS shows it only in the one-column layout.
+/// A button that scrolls to `target`, then focuses the question's choices or Next. CSS shows it only in the one-column
+/// layout, and never if the page is embedded or shows one step alone.
 #[component]
 pub fn ScrollCue(
     /// The content to scroll to. `None` if the step has a start button, or if its question has been answered.
@@ -72,7 +73,7 @@ pub fn ScrollCue(
             true => format!("question-{number}-choices"),
             false => format!("next-{number}"),
         };
-        // The scroll event, which hides this button, fires before the next frame.
+        // Wait a frame, because Next cannot take the focus until the scroll event has hidden this button.
         request_animation_frame(move || focus::without_scrolling(&successor));
     };
     let label = move || match targets_question() {

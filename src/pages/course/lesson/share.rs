@@ -10,7 +10,6 @@ use crate::components::share::{ShareDialog, site_url};
 use crate::i18n::use_text;
 use crate::route::Route;
 
-/// Opens the Share dialog for the current step.
 #[component]
 pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
     const BUTTON_ID: &str = "open-share";

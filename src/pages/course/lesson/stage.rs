@@ -102,7 +102,7 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
 }
 
 /// Renders the cluster at the step's outcome, for the static page. If the app cannot run, CSS shows this instead of the
-/// step's figure.
+/// step's figure. In a step with a question, it does so only after the reader has checked the answer.
 #[component]
 fn StaticOutcome(figure: StepFigure) -> impl IntoView {
     let lab = Lab::new(figure.clip.read_value().session(true));
@@ -144,7 +144,7 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-/// Switches between the authored run and the sandbox, then focuses the button that switches back.
+/// Switches between the lesson's own run and the sandbox, then focuses the button that switches back.
 #[component]
 fn SandboxToggle(in_sandbox: RwSignal<bool>, label: String) -> impl IntoView {
     const BUTTON_ID: &str = "switch-run";

@@ -25,7 +25,7 @@ pub struct StepFigure {
     pub hw_guess: Option<Callback<Offset>>,
 }
 
-/// Renders the view `kind` of the [`Lab`](crate::store::Lab) in context.
+/// Renders the [`View`] that `kind` selects. The run comes from the [`Lab`](crate::store::Lab) in the context.
 #[component]
 pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
     let clip = figure.clip.read_value();
