@@ -1,4 +1,4 @@
-//! Entry point of the course, the checker, "My cluster" and the gallery.
+//! Entry point of the course, checker, import ("My cluster") and gallery pages.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
@@ -26,7 +26,7 @@ fn main() {
                 mount("app", language, move || view! { <CheckerPage search /> });
             }
             Route::Import => mount("app", language, ImportPage),
-            // Only the form and the buttons are replaced, so that the widgets load once.
+            // Mount only the form and the buttons, because replacing the whole page would reload its embedded widgets.
             Route::Gallery => {
                 mount(DESTINATION_FORM_ID, language, DestinationForm);
                 let figure = |index| {

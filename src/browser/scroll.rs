@@ -14,7 +14,7 @@ pub fn reveal(node: NodeRef<Div>) {
     });
 }
 
-/// Scrolls down to the first match of `selector` in the next frame, unless the user has already scrolled past its top.
+/// Scrolls the first match of `selector` into view in the next frame, unless the user has already scrolled past its top.
 pub fn down_to(selector: &'static str) {
     request_animation_frame(move || {
         if let Ok(Some(element)) = document().query_selector(selector)
@@ -39,7 +39,7 @@ pub fn window_height() -> f64 {
         .unwrap_or_default()
 }
 
-/// The distance in px from the top of the viewport to the bottom of the lowest match of `selector`. 0 if none match.
+/// The lowest bottom edge among the matches of `selector`, in px below the viewport's top. 0 if none is below that top.
 pub fn lowest_bottom_edge(selector: &str) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;

@@ -19,7 +19,7 @@ use web_sys::{MessageChannel, MessageEvent, MessagePort, Worker};
 
 use super::{assets, root};
 
-/// How long to wait for each response from the worker. Without it, a stalled download of the worker would hang the job.
+/// How long to wait for each response from the worker. The timeout keeps a stalled worker download from hanging the job.
 const TIMEOUT_MS: u32 = 45_000;
 
 thread_local! {

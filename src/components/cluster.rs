@@ -32,7 +32,7 @@ use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The most cells that a log shows at half width, which is used for comparisons and for the tree layout.
+/// The most cells that a log shows when it has half of the view's width, as in a comparison or the tree layout.
 const HALF_WIDTH_LOG_CELLS: u64 = 5;
 
 /// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.
@@ -42,7 +42,7 @@ pub struct ClusterOverrides {
     pub run_names: Option<[String; 2]>,
     /// A label to show instead of the producer's default name.
     pub producer_name: Option<String>,
-    /// Extra buttons, each shown on the card of its node.
+    /// Extra buttons, each shown on the card of its node. Only the first entry for a node is used.
     pub buttons: Vec<(Node, ViewFn)>,
 }
 

@@ -1,4 +1,4 @@
-//! The frame of a modal dialog.
+//! A modal dialog with a heading and a close button.
 
 use highwater_i18n::say;
 use leptos::ev::MouseEvent;
@@ -12,7 +12,7 @@ use crate::i18n::use_text;
 pub fn Dialog(
     /// The heading, which is also the dialog's accessible name.
     title: String,
-    /// Selects the dialog's CSS class: "share" gives `lab-share`.
+    /// The suffix of an extra CSS class for the dialog. For example, "share" adds `lab-share`.
     kind: &'static str,
     /// Runs when the user closes the dialog. The parent must then unmount it.
     on_close: Callback<()>,

@@ -8,7 +8,7 @@ use crate::i18n::use_text;
 /// Lists fields with their values and meanings.
 #[component]
 pub fn FieldList(
-    /// The message's fields, in protocol order.
+    /// The fields, in display order. An empty value is shown as `[]`.
     fields: Vec<Field>,
 ) -> impl IntoView {
     let text = use_text();

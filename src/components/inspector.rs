@@ -41,8 +41,8 @@ pub fn Inspector() -> impl IntoView {
     }
 }
 
-/// Follows the playhead at most once every [`REFRESH_INTERVAL`], because rebuilding a long run's state and logs is too slow for
-/// every frame.
+/// Returns a copy of the playhead that updates at most once every [`REFRESH_INTERVAL`]. Rebuilding a long run's state and
+/// logs on every frame is too slow.
 fn use_throttled_playhead() -> ReadSignal<Instant> {
     let playhead = use_lab().playhead;
     let (instant, set_instant) = signal(playhead.get_untracked());

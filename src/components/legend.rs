@@ -14,7 +14,7 @@ use crate::store::use_lab;
 pub fn Legend(
     /// An entry for each symbol or colour that the view draws.
     entries: Memo<Vec<LegendEntry>>,
-    /// Shows the shared legend here, instead of under the view that was mounted first.
+    /// Shows the shared legend here, instead of under the view that was mounted first. If several set it, the last wins.
     #[prop(optional)]
     is_main: bool,
 ) -> impl IntoView {

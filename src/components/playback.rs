@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The element id of the Play button when `space_key` is set. Ids are unique, so only one player on a page may set it.
+/// The element id that the Play button gets if `space_key` is true. At most one player on a page may set `space_key`.
 pub const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 pub(crate) const PLAY_ICON: &str = "M3 1l10 6-10 6z";
@@ -48,7 +48,7 @@ pub fn Playback(
     /// A message to show instead of the caption, if set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
-    /// Whether the Space key plays and pauses on this page. If so, the Play button shows that shortcut.
+    /// Shows Space as the Play button's shortcut and gives the button [`PLAY_BUTTON_ID`]. The page must handle the key.
     #[prop(optional)]
     space_key: bool,
 ) -> impl IntoView {
@@ -193,7 +193,7 @@ pub fn CaptionView() -> impl IntoView {
     view! { {time}{sentence} }
 }
 
-/// The caption of run A (`side` 0) or run B (`side` 1). It omits the script's steps after `limit`.
+/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. A scene's title omits the steps after `limit`.
 fn caption_for_run(
     text: &Text,
     result: &RunResult,

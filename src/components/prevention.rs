@@ -12,8 +12,8 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The "Prevented by" line, shown only if the run has a bad outcome. A comparison or an open prediction question hides
-/// it. Its space is reserved during the search, so that the layout does not shift.
+/// The "Prevented by" line, shown if the run has a [`Harm`], except during a comparison or an unanswered prediction
+/// question. Its space is reserved during the search and during playback, so that the layout does not shift.
 #[component]
 pub fn PreventedByLine() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

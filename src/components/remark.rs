@@ -14,8 +14,8 @@ use crate::store::use_lab;
 /// The element id of the remark's Undo button. The button gets the focus after the user applies a suggested change.
 pub const UNDO_BUTTON_ID: &str = "undo-change";
 
-/// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a record's outcome,
-/// or why it changed nothing.
+/// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a record's outcome or
+/// waiting time, or why it changed nothing.
 #[component]
 pub fn SettingChangeRemark() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -1,4 +1,4 @@
-//! Warnings that help the user interpret a run's result.
+//! Warnings and notes about a run, such as where the script's client library differs from the simulated Java client.
 
 use highwater_i18n::say;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};

@@ -21,7 +21,7 @@ pub fn ScriptLink(
     /// Opens at the end of the run, where a counterexample shows its violation.
     #[prop(optional)]
     at_end: bool,
-    /// Makes the lab play the run from its start when the link is opened.
+    /// Makes the lab play the run from its start when the link is opened, unless the user prefers reduced motion.
     #[prop(optional)]
     plays: bool,
 ) -> impl IntoView {

@@ -1,4 +1,4 @@
-//! Tries a change of settings, and compares the answers before and after it.
+//! Reruns a script with changed settings, and compares the [`Answer`]s of the two runs.
 
 mod records;
 
@@ -46,7 +46,7 @@ impl SettingsChange {
         self.pairs().any(|(own, _)| own == name)
     }
 
-    /// Whether this change sets every setting that `other` does.
+    /// Whether this change sets every setting that `other` does. The values may differ.
     pub(crate) fn has_all_settings_of(&self, other: &SettingsChange) -> bool {
         other.pairs().all(|(name, _)| self.has_setting(name))
     }
@@ -63,7 +63,7 @@ impl SettingsChange {
 pub enum RelativeOutcome {
     /// The result has improved, for example by fewer lost records or a shorter wait.
     Better,
-    /// The result is the same as before. Durations within 10 % of each other count as equal.
+    /// The result is unchanged. Two durations count as equal if they differ by at most 10 % of the longer.
     Same,
     /// The result has got worse, for example by more lost records or a longer wait.
     Worse,
@@ -79,7 +79,7 @@ impl RelativeOutcome {
         }
     }
 
-    /// Compares two durations of which the longer is the worse. Durations within 10 % of each other count as equal.
+    /// Compares two durations, where longer is worse. They count as equal if they differ by at most 10 % of the longer.
     pub fn of_durations(before: Millis, after: Millis) -> RelativeOutcome {
         match before.0.abs_diff(after.0) > before.max(after).0 / 10 {
             true => RelativeOutcome::of(before, after),
@@ -87,8 +87,8 @@ impl RelativeOutcome {
         }
     }
 
-    /// Compares the longest delays of writes or reads and, if those are the same, the longest service outages. If neither
-    /// outage ends, the one that starts earlier is the worse.
+    /// Compares [`Availability::delay`] and, if that is the same, the lengths of the longest outages. If both of those
+    /// outages outlast their runs, it compares only their start times, and the earlier start is worse.
     pub fn of_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.longest_outage, after.longest_outage)
@@ -110,7 +110,7 @@ impl RelativeOutcome {
     }
 }
 
-/// How each part of an answer compares with an earlier answer.
+/// How each [`Part`] of the [`Answer`] after a change compares with the same part before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AnswerDiff([RelativeOutcome; 4]);
 
@@ -138,7 +138,7 @@ impl AnswerDiff {
         self.0[part as usize]
     }
 
-    /// Whether `part` is better or worse in the later answer.
+    /// Whether `part` got better or worse.
     pub fn differs(self, part: Part) -> bool {
         self.of(part) != RelativeOutcome::Same
     }
@@ -149,8 +149,8 @@ impl AnswerDiff {
     }
 }
 
-/// Returns a sort key that is greater for a worse outcome. It compares the kind of outcome first, then how many records
-/// are affected, then which. It ignores which brokers still have a lost record.
+/// Returns a sort key that is greater for a worse outcome: the kind of outcome, the number of affected records, their record
+/// numbers, then the most copies of a duplicate or the number of `Unknown` records that are missing from the log.
 fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {
@@ -171,7 +171,7 @@ fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
 }
 
 impl Answer {
-    /// Whether `part` differs between this answer and `other`. See [`AnswerDiff`].
+    /// Whether [`AnswerDiff`] rates `part` better or worse in `other`. Small differences in duration do not count.
     pub fn differs(&self, other: &Answer, part: Part) -> bool {
         AnswerDiff::new(self, other).differs(part)
     }

@@ -23,7 +23,7 @@ impl EncodedJob {
         EncodedJob(Bincode::decode::<Request>(request).start())
     }
 
-    /// Runs the job until its next update. Returns an encoded `Option`, which is `None` once the job has finished.
+    /// Runs the job until its next update. Returns an encoded `Option<Update>`, which is `None` once the job has finished.
     pub fn advance(&mut self) -> JsValue {
         Bincode::encode(self.0.next())
     }

@@ -24,7 +24,7 @@ pub fn ActionBar(
     #[prop(optional)] node: Option<Node>,
 ) -> impl IntoView {
     let lab = use_lab();
-    // Each button is keyed by its position from the right, so that Crash keeps the focus when it turns into Restart.
+    // Buttons are keyed by position from the right, so that the Crash button keeps the focus when it turns into Restart.
     let button = move |slot: usize| {
         let control = move || offer.read().buttons.iter().nth_back(slot).cloned();
         let act = move |_| {

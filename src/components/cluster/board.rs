@@ -57,7 +57,7 @@ impl Board {
         rows
     }
 
-    /// The grid row of a node or a zone, counted from 1. Reactive.
+    /// The CSS grid row of a node or a zone, counted from 1. `None` if it is not shown. Reactive.
     pub fn grid_row(self, wanted: Row) -> Option<usize> {
         Some(self.rows.read().iter().position(|row| *row == wanted)? + 1)
     }

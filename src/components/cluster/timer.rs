@@ -9,7 +9,7 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the countdown on the card of `node`, if it has one. It counts down a broker session or a replica lag timeout.
+/// Counts down the broker session timeout or replica lag timeout that `ClusterSnapshot::timer_shown_on` picks for `node`.
 #[component]
 pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -1,4 +1,4 @@
-//! A zone as a box around its brokers.
+//! Draws an availability zone as a box around its brokers.
 
 use highwater_diagram::cluster::{Row, labels};
 use highwater_diagram::part::FigurePart;
@@ -10,7 +10,7 @@ use super::board::Board;
 use super::card::{Badges, Card};
 use crate::i18n::use_text;
 
-/// Renders the zone at `index`: its dedicated controllers, the buttons that simulate a zone failure, and its brokers.
+/// Renders the zone at `index`: its dedicated controllers, the controls that fail or restore it, and its brokers.
 #[component]
 pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
     let text = use_text();

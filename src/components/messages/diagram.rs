@@ -30,7 +30,7 @@ pub struct DiagramOverlayInput {
     pub window: Memo<(u32, u32)>,
 }
 
-/// Draws the messages of the [`Lab`](crate::store::Lab) in context, and follows the playhead.
+/// Draws a sequence diagram for each run of the [`Lab`](crate::store::Lab) context, and scrolls it to follow the playhead.
 #[component]
 pub fn SequenceDiagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.

@@ -1,4 +1,4 @@
-//! The messages as a paged list. It also includes the messages that the diagram hides in collapsed periods.
+//! The messages as a paged list. Idle polling, heartbeats and repeated failures are listed only if `show_idle` is set.
 
 use highwater_core::kafka::ids::MessageId;
 use highwater_i18n::arg::millis;

@@ -14,7 +14,7 @@ use crate::store::{Lab, shared_memo, use_lab};
 /// The messages of run A or run B.
 #[derive(Clone, Copy)]
 pub struct RunMessages {
-    /// The element id of the run's diagram, which gets the focus when the details close.
+    /// The element id of the diagram's `Arrows` overlay, which gets the focus when the details panel closes.
     pub id: &'static str,
     pub result: Memo<Arc<RunResult>>,
     pub index: Memo<Arc<MessageIndex>>,
@@ -41,7 +41,7 @@ impl MessagesState {
                 index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
             });
         let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
-        // Clear the selection when the run changes, because message ids are valid only within one run.
+        // Clear the selection when the script or either run changes, because message ids are valid only within one run.
         Effect::new(move || {
             lab.track_content();
             in_b.set(false);

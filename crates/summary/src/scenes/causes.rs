@@ -1,4 +1,4 @@
-//! Sets the [`Role`] of the scenes that caused a run's loss or delay.
+//! Sets the [`Role`] of the scenes that lead to a run's loss or delay, lose a record, or acknowledge one that is lost.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, LinkState};
@@ -69,8 +69,8 @@ pub fn assign_roles(
     }
 }
 
-/// Finds the event that led up to `cause`, for each broker that it blames. This is the broker's last exit from the ISR
-/// before the delay began. For a follower that held the HW back, it is the last pause of its fetching.
+/// For each broker that `cause` blames, finds its last exit from the ISR or, if it held the HW back, its last fetch pause.
+/// It searches back from the start of the longest write outage, or else of the longest write or read wait, or else time 0.
 fn events_leading_to_cause<'a>(
     run: &'a Run,
     answer: &Answer,

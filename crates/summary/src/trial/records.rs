@@ -1,5 +1,5 @@
-//! Compares two runs record by record. An answer reports only the worst outcome and the longest wait, so runs with
-//! equal answers can still differ for single records.
+//! Compares two runs record by record. An [`Answer`](crate::Answer) reports only the worst outcome and the longest wait,
+//! so runs with equal answers can still differ for individual records.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::Wait;
@@ -20,8 +20,8 @@ pub enum RecordChange {
 }
 
 impl RecordChange {
-    /// Finds the first record whose outcome differs. If there is none, finds the first whose wait differs noticeably. Each
-    /// array has the run before the change of settings, then the run after it.
+    /// Finds the first record whose outcome differs or, if there is none, the first with a wait that differs by over 10 %
+    /// and by at least [`NOTICEABLE`]. Each array has the run before the change of settings, then the run after it.
     pub fn find_first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
         let [before, after] = verdicts.map(|verdict| &verdict.records);
         let other_outcome = (0..before.len().max(after.len())).find(|&index| {
@@ -54,7 +54,7 @@ fn outcome_flags(record: &RecordVerdict) -> [bool; 9] {
     ]
 }
 
-/// The durations of two waits, if both ended and they differ noticeably.
+/// The durations of two waits, if both ended and they differ by over 10 % and by at least [`NOTICEABLE`].
 fn differing_wait_durations(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
     let (before, after) = (before?.duration()?, after?.duration()?);
     let differs = RelativeOutcome::of_durations(before, after) != RelativeOutcome::Same;
