@@ -76,8 +76,8 @@ impl Route {
         }
     }
 
-    /// The URL that opens the lab with a healthy cluster, relative to the site root. `Route::Lab.path()` gives the
-    /// front page instead.
+    /// The URL that opens the lab with a healthy, empty cluster, relative to the site root. [`Route::path`] of
+    /// [`Route::Lab`] opens the front page instead.
     pub fn new_cluster_path(locale: Locale) -> String {
         format!("{NEW_CLUSTER_QUERY}&lang={}&v=1", locale.folder())
     }

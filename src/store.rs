@@ -162,7 +162,7 @@ impl Lab {
     }
 }
 
-/// A session's script and runs before an update. Comparing pointers afterwards shows whether the update replaced any.
+/// A session's script and runs. Comparing snapshots by pointer shows whether an update replaced any of them.
 struct ContentSnapshot {
     script: Arc<str>,
     a: Arc<RunResult>,

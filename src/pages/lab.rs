@@ -40,8 +40,8 @@ use state::{Modal, Page, use_page};
 use toolbar::Toolbar;
 use workspace::Workspace;
 
-/// Shows the front page if the URL selects no view, and the lab otherwise. Static rendering always gives the front
-/// page. The state survives a change of language.
+/// Shows the lab, or the front page while `Page::is_front` holds. Static rendering has no query, so it always gives the
+/// front page. The session and the page state survive a change of language.
 #[component]
 pub fn LabPage() -> impl IntoView {
     let query = root::query();

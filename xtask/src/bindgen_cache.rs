@@ -1,4 +1,4 @@
-//! Skips wasm-bindgen for a module that has not changed.
+//! Skips wasm-bindgen for a wasm module that has not changed.
 //!
 //! Trunk runs wasm-bindgen on every module after every edit, even a CSS edit, which is slow for large debug modules.
 //! Under `--watch`, a copy of this program takes wasm-bindgen's place on Trunk's PATH.
@@ -57,7 +57,7 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the paths of the wasm modules that wasm-bindgen reads and writes when called with `arguments`.
+/// Returns the paths of the wasm modules that wasm-bindgen reads and writes, or `None` if `arguments` do not give both.
 fn input_and_output_paths(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
     let words = || arguments.iter().filter_map(|word| word.to_str());
     let value = |flag| words().find_map(|word| word.strip_prefix(flag));

@@ -32,8 +32,8 @@ pub fn add_erase_components_to_rustflags(sh: &Shell) {
 
 /// Builds the release site into `dist/`.
 ///
-/// Trunk would compile the binaries one after another, and linking each uses only one core, so Cargo first compiles
-/// them in parallel.
+/// Trunk would compile the binaries one after another, and linking each uses only one core. So Cargo compiles them
+/// first, while Trunk is set up and the page renderer is compiled.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let phases = &Phases::new(4);

@@ -51,7 +51,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     .run()?)
 }
 
-/// Type-checks the fuzz targets, which the workspace's lints do not reach.
+/// Type-checks the fuzz targets. They are in a separate workspace, so `cargo clippy --workspace` skips them.
 pub fn check_targets(sh: &Shell) -> Result<()> {
     Ok(cmd!(
         sh,

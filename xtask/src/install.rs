@@ -1,4 +1,4 @@
-//! Installs a Rust program into the tools folder: prebuilt if a package manager on PATH has it, otherwise from source.
+//! Installs a Rust program into a cache folder: prebuilt through micromamba or cargo-binstall, or else from source.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -19,7 +19,7 @@ pub struct Tool<'a> {
 }
 
 impl Tool<'_> {
-    /// Finds the program on PATH or in the tools folder, and installs it if neither has this version.
+    /// Returns the path of this version of the program, from PATH or [`tools_folder`]. Installs it if neither has it.
     pub fn find_or_install(&self, sh: &Shell) -> Result<PathBuf> {
         let Tool {
             package,
@@ -33,7 +33,7 @@ impl Tool<'_> {
         let folder = tools_folder(sh)?;
         let suffix = if self.optimized { "-optimized" } else { "" };
         let name = format!("{package}-{version}{suffix}");
-        // micromamba refuses a folder that another installer has written to.
+        // micromamba gets its own folder, because it refuses one that another installer has written to.
         let (cargo_root, conda_root) = (folder.join(&name), folder.join("conda"));
         let conda_prefix = conda_root.join("envs").join(&name);
         let [cargo_program, conda_program] =
@@ -57,8 +57,8 @@ impl Tool<'_> {
         ];
         for (manager, download) in downloads {
             let Some(download) = download else { continue };
-            // A failed download falls back to the next installer, so its output is dropped. Only a program that runs
-            // counts as success.
+            // The installer's output and exit status are ignored. It has succeeded only if the program runs and reports
+            // the right version.
             let _ = download.output();
             if let Some(found) = installed() {
                 println!("Installed {package} {version} with {manager}");

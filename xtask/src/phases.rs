@@ -21,7 +21,7 @@ impl Phases {
         }
     }
 
-    /// Runs `work` as phase `number`, counted from 1. Prints one line at the start, and one with the duration at the end.
+    /// Runs `work` as phase `number`, counted from 1. Prints a line at the start and, on success, one with the duration.
     pub fn run<T>(&self, number: usize, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
         let label = format!("[{number}/{}] {name}", self.count);
         println!("{label} ...");
@@ -34,7 +34,7 @@ impl Phases {
         Ok(value)
     }
 
-    /// Lists the total time and each phase's time again, because Cargo's output has scrolled the earlier lines away.
+    /// Returns the total time and each finished phase's time, which Cargo's output has scrolled away since it was printed.
     pub fn summary(&self) -> String {
         let mut finished = self.finished.lock().unwrap_or_else(PoisonError::into_inner);
         finished.sort();

@@ -67,7 +67,7 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
     if let Some(folder) = sh.var_os("HIGHWATER_CASES") {
         sh.set_var("HIGHWATER_CASES", std::path::absolute(folder)?);
     }
-    // The default run uses a fixed seed, so that it is repeatable. The full run uses a new seed each time.
+    // Unless the user sets a proptest seed, the default run uses a fixed one to be repeatable, and `--full` a new one.
     if sh.var_os("PROPTEST_RNG_SEED").is_none() {
         let seed = if full {
             UNIX_EPOCH.elapsed()?.as_secs()

@@ -23,13 +23,13 @@ pub struct Trunk {
 }
 
 impl Trunk {
-    /// Finds or installs Trunk and wasm-bindgen for a single build.
+    /// Finds or installs Trunk and wasm-bindgen. A tool built from source is unoptimized, so that it installs quickly.
     pub fn find_or_install(sh: &Shell) -> Result<Trunk> {
         Trunk::find_or_install_with_bindgen(sh, false)
     }
 
-    /// Finds or installs Trunk and wasm-bindgen for `--watch`. Rebuild speed matters more than install time there, so
-    /// wasm-bindgen is optimized and skips unchanged modules.
+    /// Finds or installs Trunk and wasm-bindgen for `--watch`, where rebuild speed matters more than install time. A
+    /// wasm-bindgen built from source is optimized, and [`bindgen_cache`] skips unchanged modules.
     pub fn find_or_install_for_watch(sh: &Shell) -> Result<Trunk> {
         let trunk = Trunk::find_or_install_with_bindgen(sh, true)?;
         let folder = paths::target().join("watch-tools");
@@ -118,8 +118,8 @@ pub fn ensure_node_packages(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
-/// Finds a program by its environment variable or its usual names. If it is missing, installs `packages` when run as
-/// root on a system with `apt-get`.
+/// Returns the program that the environment variable `variable` names or, if it is unset, the first of `names` on PATH.
+/// If none of `names` is found, installs `packages` when run as root on a system with `apt-get`.
 pub fn system_program(
     sh: &Shell,
     variable: &str,

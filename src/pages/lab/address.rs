@@ -30,7 +30,7 @@ pub fn link(page: Page) -> String {
 }
 
 /// When this key changes, the URL update pushes a history entry instead of replacing the current one. `None` while a
-/// recording loads, so that opening it adds no entry.
+/// recording loads: the URL is not updated then, and the loaded recording adds no entry.
 fn history_entry_key(session: &Session) -> Option<(u64, bool)> {
     session
         .wanted_recording()
@@ -51,7 +51,7 @@ pub fn autoplay_if_requested(page: Page) {
     });
 }
 
-/// Keeps the URL in sync with the session, and loads the session from the URL after Back or Forward.
+/// Writes the session's link to the URL, or no query if the link is too long. Loads the URL's session on Back or Forward.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     let current_key = StoredValue::new(lab.peek(history_entry_key));

@@ -124,7 +124,7 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
     }
 }
 
-/// Explains why the selected record is still waiting at the playhead.
+/// Explains why the selected record is not yet acknowledged, committed or visible at the playhead, or says that it is.
 #[component]
 pub fn WhyNot() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

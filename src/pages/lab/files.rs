@@ -74,7 +74,8 @@ pub fn load_recordings(page: Page) {
     });
 }
 
-/// Opens pasted or dropped Kafka tool output in "My cluster", even from the script editor. Returns whether it did.
+/// Opens the event's text in "My cluster" if it is Kafka tool output or a config file, and returns whether it did.
+/// Events in an `<input>` are left alone, but those in the script editor are not.
 fn redirect_to_import(
     page: Page,
     event: &web_sys::Event,

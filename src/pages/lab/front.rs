@@ -1,4 +1,4 @@
-//! The front page: a puzzle with four toggles, its answer and its story.
+//! The front page: a puzzle in which the reader changes four settings to prevent the loss of a record.
 
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::Part;
@@ -27,7 +27,7 @@ pub fn FrontPage() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let is_finished = lab.select(|session| session.progress() == Progress::Finished);
     let revision = lab.select(Session::revision);
-    // The cluster view replaces the answer when playback starts, and stays until a setting changes.
+    // The cluster view replaces the answer tiles while playback is unfinished, and then until the next edit or undo.
     let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
         let now = Some(revision.get());
         now.filter(|_| !is_finished.get() || watched == Some(&now))

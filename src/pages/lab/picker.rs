@@ -45,7 +45,7 @@ pub fn PickerDialog() -> impl IntoView {
         }
         requested == Some(true) || expanded()
     });
-    // The items to show, and whether they match every word of the query.
+    // The items to show, and whether the match is exact. `None` until the search index has loaded.
     let found = Memo::new(move |_| {
         let search = index.get()?.ok().filter(|_| expanded())?;
         let (documents, exact) = if is_blank() {

@@ -45,7 +45,7 @@ pub fn ScriptView() -> impl IntoView {
     }
 }
 
-/// Lists the script's errors. Clicking one selects its text in the editor.
+/// Lists the script's first [`MAX_ERRORS`] errors. Clicking one opens the editor and selects the invalid text.
 #[component]
 pub fn ScriptErrors() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());

@@ -1,4 +1,4 @@
-//! The Share dialog, with the lab's run, its link and its script file.
+//! The lab's Share dialog. It extends [`ShareDialog`] with a button that saves the script.
 
 use highwater_i18n::say;
 use highwater_lab::link::CORRECTIONS;

@@ -21,7 +21,7 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// The id of the tab's button.
+    /// The DOM id of the tab's button.
     pub fn button_id(self) -> String {
         format!("tab-{self:?}")
     }
@@ -69,9 +69,9 @@ pub struct Page {
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
-    /// Whether the URL asks for the front page, which it does by naming no view. It is cleared once the lab is shown.
+    /// Whether the URL at page load, or after Back or Forward, asked for the front page. Cleared once the lab is shown.
     pub wants_front: RwSignal<bool>,
-    /// Whether to show the front page. Another scenario, a script error or a comparison switches to the lab.
+    /// Whether to show the front page: `wants_front` is set, and its scenario is open with no script error and no run B.
     pub is_front: Memo<bool>,
     /// The name of the scenario.
     pub name: Memo<String>,
@@ -161,7 +161,7 @@ impl Page {
             .dispatch(Command::ShowMessages(tab == Tab::Messages));
     }
 
-    /// The current translations, for handlers that outlive a change of language.
+    /// The translations of the current language, read without tracking. For handlers that outlive a change of language.
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }

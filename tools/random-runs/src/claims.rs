@@ -14,8 +14,8 @@ use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// The delay from the end of a run to the first added test send. It exceeds `metadata.max.age.ms`, the longest of the
-/// clients' timers.
+/// The delay from the end of a run to the first probe, a send added to test a claim. It exceeds `metadata.max.age.ms`, so
+/// the clients have refreshed their metadata by then.
 const FIRST_PROBE_DELAY: Millis = Millis(310_000);
 
 /// The number of sends added after a run to test whether writes and reads work. They are a minute apart.
@@ -38,7 +38,7 @@ impl SummarizedRun {
         (!run.cut_off).then(|| SummarizedRun::new(run))
     }
 
-    /// The `acks` that the answer's write outage refers to: `all` if any send used it, or else the producer's own.
+    /// The `acks` that the summary's write outage refers to: `all` if any send used it, or else the scenario's setting.
     fn acks_setting_for_write_outage(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         match calls.any(|call| call.acks == Acks::All) {
@@ -56,8 +56,8 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the script ends with an ordinary send, which therefore comes after every fault. Checks and waits are
-    /// ignored. The send must use [`Self::acks_setting_for_write_outage`].
+    /// Whether the last step other than a `check` or a wait is a send that names no broker, does not lose its request, and
+    /// uses [`Self::acks_setting_for_write_outage`]. Such a send comes after every fault.
     fn ends_with_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
@@ -98,7 +98,7 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
         when: When::After(Millis(60_000)),
         action: Action::Check,
     });
-    // The event limit is raised because retries fill an endless outage with events, and those runs matter most.
+    // The event limit is raised because retries during an endless outage add many events, and a cut-off run is skipped.
     let Some(after) = SummarizedRun::simulate_with_event_limit(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
@@ -137,8 +137,8 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     Ok(stops.iter().flatten().count() as u64)
 }
 
-/// Checks that a duration such as "stopped for 31 s" is the longest gap between acks. The scenario needs the steady
-/// sends of [`scenario_with_steady_sends`](crate::incidents::scenario_with_steady_sends).
+/// Checks that the reported write outage, such as "stopped for 31 s", is as long as the longest gap between acks. The
+/// scenario needs the sends of [`scenario_with_steady_sends`](crate::incidents::scenario_with_steady_sends).
 ///
 /// # Errors
 ///
@@ -187,7 +187,7 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// # Errors
 ///
-/// Fails if that send waits longer.
+/// Fails if that send is acknowledged too long after the outage ends. A send that is never acknowledged is not checked.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario)
         .filter(|found| found.acks_setting_for_write_outage() != Acks::None)
@@ -205,7 +205,7 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     else {
         return Ok(0);
     };
-    // Fixed times keep the added send from moving the other steps.
+    // Give each step its original start time, so that the added send does not delay the later steps.
     let mut changed = scenario.clone();
     for (step, record) in changed.steps.iter_mut().zip(&before.run.steps) {
         step.when = record.began.map_or(step.when, When::At);
@@ -232,7 +232,8 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks the settings that the answer names as causes. A large change to each must alter an outage or a wait.
+/// Checks each timeout that the summary names as a cause. Unless it is hard-coded, dividing or multiplying it by about 8
+/// must change the longest outage or the longest wait of writes or reads.
 ///
 /// # Errors
 ///
@@ -246,7 +247,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
         [answer.writes, answer.reads].map(|part| (part.longest_outage, part.longest_wait))
     };
     let answer = &before.summary.answer;
-    // Skip an outage that outlasts the run, because changing its timeout would change nothing before the run ends.
+    // Skip the run if an outage or a wait outlasts it, because a different timeout may change nothing before the run ends.
     if [answer.writes, answer.reads]
         .iter()
         .any(|part| part.delay() == Millis(u64::MAX))

@@ -1,6 +1,6 @@
 //! Generates scripts like those that people write: a few faults and repairs in a cluster with ordinary settings.
 //!
-//! The core's generator covers every step and rule. This module adds syntax that the core's lacks, such as voters.
+//! The core's [`highwater_core::check::random`] generator aims at coverage instead, but never sets `voters`.
 
 use std::fmt::Write;
 
@@ -24,7 +24,7 @@ const FAULTS_AND_REPAIRS: [(&str, &str); 9] = [
     ("cut consumer #", "heal-link consumer #"),
 ];
 
-/// A script with single sends and transactions between faults, some of which are never repaired.
+/// Generates occasional sends, and sometimes transactions, mixed with faults. A fault may never be repaired.
 pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
     let acks = pick(random, &["all", "all", "1", "0"]);

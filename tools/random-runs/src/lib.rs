@@ -23,7 +23,6 @@ pub const MOST_EVENTS: u32 = 6_000;
 /// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
 const SEEDS_PER_DETERMINISM_CHECK: u64 = 8;
 
-/// A run with its verdict, impact and summary.
 struct SummarizedRun {
     run: Run,
     verdict: Verdict,
@@ -73,7 +72,7 @@ const fn experiment(
     }
 }
 
-/// The experiments, each with its generator of scripts and its check.
+/// Every experiment. [`FailedSeed::experiment`] is an index into this list.
 pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "ends of stops",
@@ -147,8 +146,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
 #[derive(Clone, Debug)]
 pub struct FailedSeed {
     pub seed: u64,
-    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if one of the simulator's own checks
-    /// failed.
+    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if [`trial`] or the determinism check failed.
     pub experiment: Option<usize>,
     /// The failure message.
     pub why: String,
@@ -171,7 +169,7 @@ pub struct Tally {
     pub claims: BTreeMap<&'static str, u64>,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
-    /// The number of failed checks. One seed can fail several.
+    /// The number of failed checks, set by [`run_seeds`] only. One seed can fail several.
     pub failures: u64,
     /// The failure with the lowest seed for each kind of failure message.
     pub failed: Vec<FailedSeed>,
@@ -192,8 +190,8 @@ impl Tally {
     }
 }
 
-/// Runs a scenario through the simulator's own checks. If it passes, adds its counts to `tally`. With `twice`, also
-/// checks that a second run is identical.
+/// Checks a scenario with [`trial`] and, with `twice`, checks that a second run is identical. Adds the run's counts to
+/// `tally` only if the checks pass.
 fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
     let passed = trial(scenario, MOST_EVENTS)?;
     if twice {
@@ -207,7 +205,7 @@ fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<()
     Ok(())
 }
 
-/// Runs the experiment with this index, or the model's checks for `None`. Returns the failure or panic message, if any.
+/// Runs the experiment with this index, or [`check_model`] for `None`. Returns the failure or panic message, if any.
 fn find_failure(
     experiment: Option<usize>,
     scenario: &Scenario,
@@ -250,7 +248,7 @@ fn failure_kind(why: &str) -> String {
         .collect()
 }
 
-/// Runs the model's checks and the experiments that are due for `seed`, and adds the results to `tally`.
+/// Runs [`trial`] and each experiment whose `every` divides `seed`. Adds the results to `tally`, and prints each failure.
 pub fn run_seed(seed: u64, tally: &mut Tally) {
     tally.runs += 1;
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));

@@ -90,7 +90,8 @@ impl SummarizedRun {
         self.verdict.lost_initial_count() > 0 || self.verdict.records.iter().any(is_lost)
     }
 
-    /// Whether a decided transaction is still open, although the leader is writable and has committed its whole log.
+    /// Whether a transaction is still open after its commit or abort was decided, although the partition is available and
+    /// the leader's HW has reached its log end offset.
     fn has_hanging_transaction(&self) -> bool {
         let leader = self.run.last().cluster().acting_leader();
         (self.impact.open_transaction).is_some_and(|open| open.expires.is_none())

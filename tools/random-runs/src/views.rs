@@ -1,4 +1,4 @@
-//! Checks the views of a run against the simulator and against the answer.
+//! Checks the Story, Steps, Charts and Messages views of a run against the simulator's state and the run's summary.
 //!
 //! The checks read what a user sees: each cell's line style and background, and its English text.
 
@@ -27,8 +27,8 @@ use highwater_summary::{ServiceOutage, Summary};
 
 use crate::MOST_EVENTS;
 
-/// Checks that Story, Steps, Charts, Messages and the answer agree with the simulator on who is down and who leads.
-/// Returns the number of times that the running brokers or the leaders changed.
+/// Checks that Story, Steps and Messages show the simulator's down brokers and leaders. Also checks which brokers Charts
+/// ever shows as down, and the summary's new leader. Returns the number of times that the brokers' roles changed.
 ///
 /// # Errors
 ///
@@ -89,7 +89,8 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
     }
     for row in views.messages().rows {
         let event = &run.events[row.event.0 as usize];
-        // A Messages row may show any state within its millisecond, even one in the middle of a `bounce` step.
+        // A row may show any state from just before its event to the end of that millisecond. Rows near a broker start
+        // are skipped, because they may show a state in the middle of a `bounce` step.
         let first = states.partition_point(|(events, ..)| *events <= row.event.0 as usize);
         let last = states.partition_point(|(_, now, _)| *now <= event.at);
         let during = &states[first.saturating_sub(1)..last];
@@ -122,7 +123,6 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
 pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
     let story = views.story();
-    // Skip incomplete stories: a very long one omits scenes.
     if views.run.cut_off || story.rows.iter().any(|row| row.omitted > 0) {
         return Ok(0);
     }
@@ -150,7 +150,7 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     let has_marker =
         (all.iter()).any(|label| ["✕ COMMIT lost", "✕ ABORT lost"].contains(&&**label));
     match views.summary.answer.data {
-        // The answer reports only the lost records, even if a transaction marker was lost too.
+        // `Data::Lost` does not say whether a transaction marker was lost too, so the story may show one or not.
         Data::Lost { .. } => {}
         ref data if has_marker == matches!(data, Data::MarkerLost { .. }) => {}
         ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
@@ -198,7 +198,7 @@ fn check_story_shows_outages(
             let length = words.split_once(" for ").or(words.split_once(" after "));
             let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
             let continues = words.contains("resume") || words.contains("still");
-            // A label with "stay" either continues an open outage or begins an endless one in the last row.
+            // A label with "stay" continues the open outage if there is one, and otherwise begins an endless one.
             match shown.last_mut() {
                 Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
                 _ if !continues => shown.push((row.heading.number, end)),
@@ -220,7 +220,7 @@ fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
     both.map(Label::text)
 }
 
-/// Checks that `labels` name the `expected` records. A label lists records as in "m1, m3–m5".
+/// Checks that `labels` name exactly the `expected` records, as in "m1, m3–m5". If a label says "more", a subset passes.
 fn check_labels_name_records<'a>(
     kind: &str,
     labels: impl Iterator<Item = &'a String>,

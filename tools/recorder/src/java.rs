@@ -58,7 +58,7 @@ impl Runtime {
         })
     }
 
-    /// Runs the plan's steps on a new Kafka cluster.
+    /// Runs the plan's steps on a new Kafka cluster. Saves `kafka-topics.sh --describe` output in `describe`, if given.
     pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<DriverOutput> {
         let describe = describe.map(std::path::absolute).transpose()?;
         self.run_main_class("Driver", Some(plan), describe)
@@ -69,8 +69,8 @@ impl Runtime {
         self.run_main_class("Failover", None, None)
     }
 
-    /// Runs a Java main class and parses its JSON output. The cluster's logs stay in the cache directory until the next
-    /// run.
+    /// Runs a Java main class and parses the `observed.json` that it writes. First waits for any other recording of this
+    /// release. The cluster's logs stay in the cache directory until the next run.
     fn run_main_class<T: DeserializeOwned>(
         &self,
         class: &str,

@@ -96,7 +96,8 @@ fn choose_release(chosen: Option<String>, settings: &Settings) -> Result<String>
     support::release(&version.unwrap_or_default())
 }
 
-/// Returns the output path. Fails early if it is not a file in an existing directory, because recording takes minutes.
+/// Returns `chosen` or the default output path. Fails if the path is a directory or its parent is missing, so that a bad
+/// path is reported before the minutes that recording takes.
 fn checked_output_path(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
     let out = chosen.unwrap_or_else(|| format!("{name}.kafka-{release}.json").into());
     let writable = !out.is_dir()
