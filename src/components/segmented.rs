@@ -5,7 +5,7 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 thread_local! {
-    /// A counter that gives each radio group a unique `name`. It is per thread, so that static pages are reproducible.
+    /// The number in the next radio group's `name`. It is per thread, so parallel page renders do not affect each other.
     static NEXT_GROUP: Cell<usize> = const { Cell::new(0) };
 }
 
@@ -16,7 +16,7 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     label: String,
     /// Each value with its label.
     options: Signal<Vec<(T, String)>>,
-    /// The value whose button is selected.
+    /// The current value. The parent must update it in `on_change`.
     value: Signal<T>,
     /// Receives the user's choice.
     on_change: Callback<T>,

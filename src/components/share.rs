@@ -37,13 +37,13 @@ struct ShareState {
     form: RwSignal<EmbedForm>,
     /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
-    /// The figure built from the current options. The measured `heights` are added later, when the snippet is generated.
+    /// The figure built from `form` and the hosting options, without the measured `heights` or the fallback text.
     embed: Memo<Embed>,
     /// The widget's heights in px as `[blog column, phone]`. Each is `None` until the preview has measured it.
     heights: RwSignal<[Option<u32>; 2]>,
-    /// Whether the preview is still measuring the widget's heights. The snippet cannot be copied until it is done.
+    /// Whether the preview is waiting for `heights`. Copying the snippet is disabled until both arrive or it times out.
     measuring: RwSignal<bool>,
-    /// The error messages for the author's current options.
+    /// The error messages for the current options. Any error disables copying the snippet and saving the picture.
     errors: RwSignal<Vec<String>>,
 }
 
@@ -51,8 +51,8 @@ fn use_share() -> ShareState {
     expect_context()
 }
 
-/// The Share dialog, which opens when it is mounted. Given a `link`, it starts with that link and opens the figure
-/// builder on request.
+/// The Share dialog, which opens when it is mounted. Given a `link` of at most [`LONGEST`] bytes, it shows the link and a
+/// button that opens the figure builder. Otherwise it shows the builder at once.
 #[component]
 pub fn ShareDialog(
     /// The session that the figure shows. It is a copy, so playback behind the dialog does not change the snippet.
@@ -62,7 +62,7 @@ pub fn ShareDialog(
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
     link: Option<String>,
-    /// The id of the gallery figure that `form` was built from, if any.
+    /// The id of the gallery figure that `form` came from. Its picture can be the fallback while the figure is unchanged.
     #[prop(optional)]
     gallery_id: Option<String>,
     /// Runs when the user closes the dialog. The parent must then unmount it.
@@ -152,7 +152,7 @@ fn FigureBuilder(
     }
 }
 
-/// Loads the translations for the figure's language. The signal keeps the previous ones until the new ones arrive.
+/// Loads the translations for the figure's language. Until they arrive, the signal has the page's or the last loaded ones.
 fn use_figure_text(form: RwSignal<EmbedForm>) -> ReadSignal<&'static Text> {
     let (text, set_text) = signal(use_text());
     let locale = Memo::new(move |_| form.read().locale);

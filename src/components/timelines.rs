@@ -46,7 +46,7 @@ pub fn Timelines(
     /// Selects which of the producer, broker and consumer timelines are shown. By default all three are.
     #[prop(into, default = Signal::stored(Parts::ALL))]
     panels: Signal<Parts>,
-    /// Fits the view into a collapsed widget. Charts get shorter, and Story hides the scenes that do not fit.
+    /// Fits the view into an embedded widget that is not expanded. Charts get shorter, and Story hides rows that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
     /// Whether to show the switch between the Story, Steps and Charts views.

@@ -10,8 +10,8 @@ use super::remark::SettingChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the outcome of run A, beside that of run B during a comparison. It is hidden while a prediction question is
-/// open.
+/// Shows the outcome of run A, beside that of run B during a comparison. It is hidden while [`Session::until`] hides the
+/// rest of the run, as it does during a prediction question.
 #[component]
 pub fn Verdict() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -53,11 +53,10 @@ pub fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-/// Shows the data, copies, writes or reads result of the run. During a comparison it shows a value for each run, unless
-/// they are equal.
+/// Shows the data, copies, writes or reads result of run A. During a comparison it adds run B's result, if that is better
+/// or worse.
 #[component]
 pub fn AnswerTile(
-    /// Whether the tile shows data, copies, writes or reads.
     part: Part,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -130,7 +130,8 @@ pub fn WhatIfTable(
     }
 }
 
-/// Describes which settings differ between two finished reports, and how the results changed.
+/// Describes which settings differ between two finished reports, and how the results changed. `None` if no setting differs
+/// or either query is invalid.
 fn describe_report_differences(
     text: &Text,
     old: &(Query, WhatIfReport),

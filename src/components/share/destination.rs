@@ -1,5 +1,5 @@
-//! The author's publishing platform and hosting URLs. The Share dialog and the gallery edit them, and the browser
-//! stores them.
+//! The author's publishing platform and hosting URLs. The Share dialog and the gallery edit them, and they are saved in
+//! browser storage.
 
 use highwater_i18n::say;
 use highwater_lab::snippet::Platform;
@@ -42,7 +42,7 @@ pub struct Destination {
     pub hosting: RwSignal<Hosting>,
 }
 
-/// Returns the [`Destination`] that the Share dialog and the gallery share.
+/// Returns the page's only [`Destination`]. The first call reads it from browser storage.
 pub fn use_destination() -> Destination {
     CHOICES.with(|(platform, hosting)| Destination {
         platform: platform.into(),
@@ -59,21 +59,21 @@ impl Destination {
         storage::write(FOLDER_URL_STORAGE_KEY, Some(&hosting.folder));
     }
 
-    /// The URL at which readers can open the lab. `None` if this copy runs on a loopback address and the author has
-    /// entered no public URL.
+    /// The URL at which readers can open the lab: this copy's own, unless that is a loopback address. In that case it is the
+    /// address that the author typed: `None` if blank, or an error if invalid.
     pub fn public_site(self) -> Result<Option<String>, AddressError> {
         self.hosting.read().public_site(&site_url())
     }
 
-    /// Whether the lab's public URL is valid or unset. If `can_self_host` is set, also checks the URL of the
-    /// self-hosted widget files.
+    /// Whether the lab's public URL is valid or unset. If `can_self_host` is set and the author chose to host the widget
+    /// files, their URL must be valid too.
     pub fn has_valid_urls(self, can_self_host: bool) -> bool {
         self.public_site().is_ok()
             && (!can_self_host || self.hosting.read().self_hosted_url().is_ok())
     }
 }
 
-/// A menu of publishing platforms, which stores the author's choice.
+/// A menu of publishing platforms. It saves the author's choice in browser storage.
 #[component]
 pub fn PlatformField() -> impl IntoView {
     let platform = use_destination().platform;
@@ -91,10 +91,10 @@ pub fn PlatformField() -> impl IntoView {
     }
 }
 
-/// Asks for Highwater's public address, if this copy runs on a loopback address such as `localhost`.
+/// Asks for Highwater's public address. Renders nothing unless this copy runs on a loopback address such as `localhost`.
 #[component]
 pub fn PublicAddressField(
-    /// Whether links and snippets work for readers even if no public address is entered.
+    /// Describes the address as optional, instead of warning when it is blank. Set it if the author hosts the widget files.
     #[prop(optional, into)]
     is_optional: Signal<bool>,
 ) -> impl IntoView {

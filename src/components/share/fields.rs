@@ -13,7 +13,7 @@ pub fn Checkbox(
 ) -> impl IntoView {
     let change = move |event| {
         on_change.run((event_target_checked(&event),));
-        // Reset the box to the form's value, because the form may reject a change such as hiding the last diagram.
+        // Reset the box to `checked`, because `on_change` may reject a change, such as hiding a figure's only diagram.
         event_target::<web_sys::HtmlInputElement>(&event).set_checked(checked.get_untracked());
     };
     view! { <label class="share-check"><input type="checkbox" prop:checked=checked on:change=change />{label}</label> }

@@ -1,4 +1,4 @@
-//! The embed snippet for the chosen publishing platform, with its instructions and picture.
+//! The embed snippet for the chosen publishing platform, with its instructions and a button that saves the picture.
 
 use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
@@ -11,7 +11,8 @@ use super::use_share;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
-/// Asks for the publishing platform, and offers the snippet to copy and the picture to save.
+/// Asks for the publishing platform and hosting URLs, and offers the snippet to copy and the picture to save. If the
+/// widget's URL is too long, an error replaces the snippet.
 #[component]
 pub fn SnippetPanel() -> impl IntoView {
     let (share, text) = (use_share(), use_text());

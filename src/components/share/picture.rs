@@ -18,7 +18,7 @@ pub(super) enum PictureError {
     Png(#[from] PngError),
 }
 
-/// The media type and content of a picture's file. The extension of `name`, `.svg` or `.png`, selects the format.
+/// Encodes a picture and returns its media type and bytes. The format is SVG if `name` ends in `.svg`, and otherwise PNG.
 pub(super) async fn encode_file(
     name: &str,
     export: &Export,
@@ -33,7 +33,7 @@ pub(super) async fn encode_file(
 /// A button that downloads a picture as SVG or PNG, and shows any error below itself.
 #[component]
 pub fn SavePictureButton(
-    /// Returns the file name and the picture.
+    /// Called on each click. Returns the file name, whose extension selects the format, and the picture.
     export: Callback<(), (String, Export)>,
     label: String,
 ) -> impl IntoView {

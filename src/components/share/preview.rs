@@ -17,7 +17,7 @@ use crate::i18n::use_text;
 
 /// How long the options must stay unchanged before the preview and the error list are updated, in ms.
 const DEBOUNCE_MS: u32 = 200;
-/// How long to wait for the widget to report its height, in ms. After that, the snippet uses the default height.
+/// How long to wait for the widget's heights, in ms. After that, the snippet can be copied without measured heights.
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
 
 #[component]
@@ -107,8 +107,8 @@ fn OptionErrors() -> impl IntoView {
     }
 }
 
-/// Previews the widget at the width of one of [`TEXT_COLUMN_WIDTHS`]. It loads even while hidden, because the snippet needs the
-/// height at both widths.
+/// Previews the widget at the width `TEXT_COLUMN_WIDTHS[column]` and records its height in `ShareState::heights`. It loads
+/// even while hidden, because the snippet needs the height at both widths.
 #[component]
 fn WidgetPreview(
     column: usize,
@@ -157,7 +157,7 @@ fn WidgetPreview(
             share.measuring.set(false);
         }
     });
-    // A frame that is wider than the dialog is scaled down, which preserves its layout.
+    // A frame that is wider than the preview area is scaled down, which preserves its layout.
     let width = TEXT_COLUMN_WIDTHS[column];
     let percent = move || (100 * available.get() / width).min(100);
     view! {

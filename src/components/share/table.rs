@@ -1,5 +1,5 @@
-//! Edits the rows of a table figure. The author's rows and title are saved in the browser, so that a table can collect
-//! runs from several visits to the dialog.
+//! Edits the rows of a table figure. The author's rows and title are saved in browser storage, so that a table can collect
+//! runs from several visits to the dialog. Choosing a suggested table deletes the rows from storage.
 
 use highwater_i18n::say;
 use highwater_lab::figure::TableEntry;
@@ -22,7 +22,7 @@ const ADD_BUTTON_ID: &str = "share-add-row";
 struct TableDraft {
     /// The rows that the figure shows: those of a suggested table, or the author's own.
     shown: RwSignal<Vec<TableEntry>>,
-    /// The rows that the author has added or edited. They are kept here while a suggested table is shown.
+    /// The rows of the author's own table. They are kept here while a suggested table is shown.
     own: StoredValue<Vec<TableEntry>>,
     /// The table row for the run that the Share dialog was opened with.
     this_run: StoredValue<TableEntry>,
@@ -46,8 +46,8 @@ impl TableDraft {
         self.save_as_own_rows(rows);
     }
 
-    /// Appends a row and saves the result as the author's own rows. A row with its own scenario is added to `own`. A
-    /// row that only changes settings is added to `shown`.
+    /// Appends `row` to `own` if it names its own scenario, and otherwise to `shown`, which may be a suggested table. The
+    /// result replaces both lists and is written to storage.
     fn add_row(self, row: TableEntry) {
         let mut rows = match row.has_own_scenario() {
             true => self.own.get_value(),
@@ -68,8 +68,8 @@ pub fn TableRowsEditor() -> impl IntoView {
         options.push(name);
     }
     let first = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
-    // Restore the saved rows only if the figure starts with a suggested table. A gallery figure keeps the rows that it
-    // has.
+    // Restore the saved rows only if the figure starts with a suggested table. Any other initial rows, such as a gallery
+    // figure's, become the author's own.
     let own = match suggested.contains(&first) {
         true => TableEntry::restore(
             &storage::read(ROWS_STORAGE_KEY).unwrap_or_default(),

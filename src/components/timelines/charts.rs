@@ -55,7 +55,7 @@ fn RunCharts(
     side: usize,
     charts: Memo<Arc<Charts>>,
     timelines: RunTimelines,
-    /// The time under the mouse pointer, shared so that both runs mark it.
+    /// The simulated time at the pointer's position, shared so that the charts of both runs mark it.
     pointer: RwSignal<Option<Millis>>,
 ) -> impl IntoView {
     let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());

@@ -45,7 +45,7 @@ pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
 fn GapRow(table: StepsState, gap: IdleGap, to: Millis) -> impl IntoView {
     let IdleGap { from, text, open } = gap;
     let toggle = move |_| {
-        // Move the focus to the table first, because expanding the period replaces this button.
+        // `close` moves the focus to the table. Call it first, because toggling the idle period replaces this button.
         table.close();
         table.lab.dispatch(Command::ExpandPause(from..to, !open));
     };

@@ -24,7 +24,8 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
     });
 }
 
-/// Scrolls the page until the first match of a selector is above the playback bar. Call it after [`reveal`].
+/// Scrolls the page down until the first match of a selector is above the playback bar, or its top reaches the top of the
+/// window. Call it after [`reveal`].
 ///
 /// Does nothing on a page without that bar, or while the focus is in the cluster view.
 pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str) {
@@ -53,7 +54,7 @@ pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
 }
 
 fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
-    // Put the row 70% of the way down, so that the earlier rows that explain it stay in view.
+    // Leave 70% of the free space under the headings above the row, so that the earlier rows that explain it stay in view.
     let above = (view.height() - HEADINGS_HEIGHT - target.height()).max(0.0) * 0.7;
     let lowest_that_fits = (view.height() - target.height()).max(0.0);
     target.top() - view.top() - (HEADINGS_HEIGHT + above).min(lowest_that_fits)

@@ -19,7 +19,7 @@ use crate::i18n::use_text;
 pub fn StepsView(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
-    /// Whether this Steps view is inside a scene of the Story view, which then provides the legend.
+    /// Whether this Steps view is inside a row of the Story view. Its legend entries then appear in the Story view's legend.
     #[prop(optional)]
     is_nested: bool,
 ) -> impl IntoView {
@@ -80,8 +80,8 @@ pub fn StepsView(
     }
 }
 
-/// Renders one section of the Steps view. The section with `sides` 1 has a single run, or the common start of two runs.
-/// The section with `sides` 2 shows both runs from their first difference on.
+/// Renders the section of the Steps view that shows `sides` runs side by side. With 1, that is a single run, or the common
+/// start of two runs. With 2, it is both runs from their first difference on.
 #[component]
 fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();

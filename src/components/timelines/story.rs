@@ -32,9 +32,10 @@ struct StoryState {
     panels: Memo<Parts>,
     /// The names of the broker columns. On a phone, each broker's cell shows the name of its column.
     log_names: Memo<Vec<String>>,
-    /// The number of the scene at the playhead. `None` while the whole story is shown, with no scene highlighted.
+    /// The number of the scene at the playhead, or 0 before the first scene. `None` if the playhead has not been placed, or
+    /// is at the end of the run or at `Session::until`. No scene is highlighted then.
     current: Memo<Option<usize>>,
-    /// The index of the row that the user has expanded into Steps.
+    /// The index of the row that the user has expanded to show its Steps view.
     opened: RwSignal<Option<usize>>,
     folding: FoldedRows,
 }

@@ -34,11 +34,11 @@ pub struct StepsState {
     pub steps: Memo<Arc<Steps>>,
     /// The time of each row in order, for finding a row's index by binary search.
     times: Memo<Vec<Millis>>,
-    /// The half-open range of row indexes that is rendered, if the run is too long to render whole.
+    /// The half-open range of row indexes to render. It applies only if [`StepsState::is_virtualized`].
     pub window: RwSignal<(usize, usize)>,
     /// The number of rows that fill the viewport, estimated from the rows last rendered.
     capacity: StoredValue<usize>,
-    /// How many scheduled scrolls have not run yet. Each one scrolls to the playhead's row in the next frame.
+    /// How many updates by `follow_playhead` still wait for the next animation frame, in which they may scroll the table.
     pending_scrolls: StoredValue<usize>,
 }
 
@@ -82,7 +82,7 @@ impl StepsState {
         scroll::reveal(self.scroller, ".tl-explanation");
     }
 
-    /// Closes the explanation and focuses the table, because the focus may have been inside the explanation.
+    /// Closes any open explanation and focuses the table, because the focused element may be about to be removed.
     pub fn close(self) {
         self.explained.set(None);
         if let Some(scroller) = self.scroller.get_untracked() {

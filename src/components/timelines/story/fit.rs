@@ -1,4 +1,4 @@
-//! Hides ("folds") the less important rows of a story until the remaining rows fit a collapsed widget.
+//! Hides ("folds") the less important rows of a story until the rest fit an embedded widget that is not expanded.
 
 use std::sync::Arc;
 
@@ -11,15 +11,16 @@ use web_sys::{Element, HtmlElement};
 
 use crate::browser::observe::use_width;
 
-/// The minimum height in px of a summary line. One such line replaces each group of folded rows.
+/// The minimum height in px of a summary line. One such line replaces each group of folded rows before a visible row.
 const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 
-/// For each row of the story, whether it is folded: hidden, and counted in a summary line.
+/// For each row of the story, whether it is folded: hidden to save height.
 #[derive(Clone, Copy)]
 pub struct FoldedRows(Memo<Vec<bool>>);
 
 impl FoldedRows {
-    /// If `compact` is set, measures the rendered story and folds rows until it fits. The `opened` row is never folded.
+    /// While `compact` is set, measures the rendered story and folds rows until it fits or one is left. The `opened` row is
+    /// never folded.
     pub fn new(
         story: Memo<Arc<Story>>,
         scroller: NodeRef<Div>,
@@ -106,8 +107,8 @@ fn row_heights(scroller: &Element) -> Vec<i32> {
         .collect()
 }
 
-/// Returns how many rows must be folded to save `excess` px. Rows are folded in `order`, and the last one always stays
-/// visible.
+/// Returns how many rows from the start of `order` must be folded to save `excess` px, allowing for the summary lines. The
+/// count never includes the last row in `order`, even if the others save too little.
 fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];
     let mut saved = 0;

@@ -32,7 +32,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     let heading = Memo::new(move |_| row.read().heading.clone());
     let is_open = Memo::new(move |_| state.opened.get() == Some(index));
     // The row shows the state at the end of its scene, so during playback it is styled as pending until the playhead
-    // gets there.
+    // gets there. An expanded row is exempt.
     let is_unfolding = Memo::new(move |_| {
         state.lab.playing.get() && !is_open.get() && state.lab.playhead.get() < row.read().end
     });
@@ -97,7 +97,8 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     }
 }
 
-/// A summary line that says how many scenes are hidden just before the row at `index`.
+/// A summary line above the row at `index`. It counts the folded rows just before that row, plus `StoryRow::omitted`.
+/// Renders nothing if the count is 0 or the row itself is folded.
 #[component]
 fn FoldedRowsLine(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     let text = use_text();
@@ -123,7 +124,7 @@ fn SceneSteps(state: StoryState, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     }
 }
 
-/// Moves the focus to the previous or next scene's button when the user presses Up or Down.
+/// Moves the focus to the button of the previous or next visible row when the user presses Up or Down.
 fn focus_adjacent_scene(event: KeyboardEvent) {
     let neighbour: fn(&Element) -> Option<Element> = match event.key().as_str() {
         "ArrowDown" => Element::next_element_sibling,

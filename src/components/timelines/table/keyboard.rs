@@ -10,7 +10,8 @@ use web_sys::Element;
 use super::StepsState;
 
 impl StepsState {
-    /// Handles Up, Down, Home, End, Enter and Escape. Returns the row that the playhead moved to, if any.
+    /// Handles Up, Down, Home and End, which move the playhead, and Enter and Escape, which open and close the explanation.
+    /// Returns the row that the playhead was placed on, if any, and highlights that row's first record.
     pub fn handle_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
         let (key, is_open) = (event.key(), self.explained.get_untracked().is_some());
         if key == "Escape" && is_open {

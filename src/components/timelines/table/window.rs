@@ -8,7 +8,7 @@ use web_sys::Element;
 use super::StepsState;
 use crate::components::timelines::scroll;
 
-/// Runs with up to this many rows are rendered whole, so that the browser's Find and screen readers reach every row.
+/// A view with up to this many rows is rendered whole, so that the browser's Find and screen readers reach every row.
 const MAX_FULLY_RENDERED_ROWS: usize = 200;
 /// The minimum height of a row in px. Spacers assume this height for each row that is not rendered.
 pub const ROW_HEIGHT: usize = 18;
@@ -18,7 +18,7 @@ pub const OVERSCAN_ROWS: usize = 4;
 pub const INITIAL_VIEWPORT_ROWS: usize = 46;
 
 impl StepsState {
-    /// Whether the run has so many rows that only those near the viewport are rendered.
+    /// Whether the view has so many rows that only those near the viewport are rendered.
     pub fn is_virtualized(self) -> bool {
         self.times.read().len() > MAX_FULLY_RENDERED_ROWS
     }
@@ -29,7 +29,7 @@ impl StepsState {
             .partition_point(|time| *time < at)
     }
 
-    /// Renders the rows for a viewport that begins at row `first`.
+    /// Sets `window` to the rows of a viewport that begins at row `first`, plus [`OVERSCAN_ROWS`] on each side.
     fn render_from_row(self, first: usize) {
         let window = (
             first.saturating_sub(OVERSCAN_ROWS),
@@ -40,7 +40,8 @@ impl StepsState {
         }
     }
 
-    /// Shifts the rendered range if the viewport shows a spacer instead of rows. Also updates `capacity`.
+    /// In a virtualized view, updates `capacity`, and shifts `window` if the viewport shows a spacer instead of rows. The
+    /// return value exists only to allow `?`.
     pub fn fill_viewport(self) -> Option<()> {
         let scroller = self
             .scroller
@@ -90,7 +91,7 @@ impl StepsState {
         Some(())
     }
 
-    /// Keeps the playhead's row rendered and in view.
+    /// Keeps the playhead's row rendered, and scrolls it into view unless its explanation is open.
     pub fn follow_playhead(self) {
         Effect::new(move |previous: Option<()>| {
             let current = self.current.get();
@@ -98,8 +99,8 @@ impl StepsState {
             let steps = self.steps.get_untracked();
             let fork = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
-            // While the user drags the slider, shift the rendered rows a little at each move. Jumping by a page would
-            // render too many in one frame.
+            // Outside playback, the user may be dragging the slider, so shift the rendered rows a little at each move.
+            // Jumping by a page would render too many in one frame.
             let is_scrubbing =
                 previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
