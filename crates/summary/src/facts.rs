@@ -17,8 +17,8 @@ use crate::interval::Interval;
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
-/// The shortest wait of a client that counts as a stall. It exceeds one default retry back-off, because even a planned
-/// leader change can delay a client that long.
+/// The shortest client wait that is reported without a partition outage to explain it. It exceeds one default retry
+/// back-off, because even a planned leader change can delay a client that long.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
 /// The inputs from which an answer is computed: a run, its index, its verdict and its impact.
@@ -95,8 +95,8 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
-    /// Counts the copies of a duplicated record, choosing the one of `records` that was appended most often. Returns the
-    /// highest count in any replica's final log, but at least 2.
+    /// Counts the copies of the most often appended of `records`, which must be sorted numbers of duplicated records.
+    /// Returns the highest count in any replica's final log, but at least 2.
     pub fn most_copies_in_a_log(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
@@ -118,7 +118,7 @@ impl<'a> Facts<'a> {
             .is_some_and(|write| write.aborted)
     }
 
-    /// Whether a record was sent with `acks=0`, so that the producer expected no response.
+    /// Whether the producer sent a record with `acks=0`. False if the send failed before a request went out.
     pub fn is_unconfirmed(self, record: &RecordVerdict) -> bool {
         self.impact
             .record(record.record)

@@ -1,4 +1,4 @@
-//! The statements about a run that make up an answer's reasons and its full verdict. Each becomes one sentence.
+//! The statements about a run that make up `Answer::reasons` and `Answer::full`. Each becomes one sentence.
 
 use std::ops::Range;
 
@@ -16,8 +16,8 @@ use crate::outages::HypotheticalSend;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// A wait or an outage of at least this length counts as long. This threshold decides whether it gets
-/// [`Severity::Warning`], and which further outages and causes are worth reporting.
+/// An outage or a record's wait of at least this length gets [`Severity::Warning`] or worse. The threshold also helps to
+/// select the outages and causes that are reported besides the longest one.
 pub const LONG_WAIT: Millis = Millis(1_000);
 
 /// How serious a part of an answer is, which decides its colour. Later variants compare as greater.
@@ -25,7 +25,7 @@ pub const LONG_WAIT: Millis = Millis(1_000);
 pub enum Severity {
     /// Neither good nor bad. For example, nothing was sent or confirmed, a delay was brief, or the result is not known yet.
     Neutral,
-    /// No problem. Depending on the part, nothing was lost, every ack had several copies, or no delay was noticeable.
+    /// Depending on the part: nothing was lost, every record had several copies at its ack, or no delay was noticeable.
     Good,
     /// Something went wrong, but less than a loss. Examples are a duplicate, a failed send and a long wait.
     Warning,
@@ -73,7 +73,7 @@ pub enum Finding {
     TruncatedToHw(BrokerId),
     /// The partition has no leader, and no replica that can be elected has the lost records.
     NoElectableCopy,
-    /// The leader took these records for a retry of an earlier batch, and acknowledged them without an append.
+    /// The leader mistook these records for a retry of an earlier batch, and acknowledged them without appending them.
     MistakenForRetry(Records),
     /// This broker was elected cleanly, although it lacked the lost records.
     LeaderLacked(BrokerId),
@@ -86,9 +86,9 @@ pub enum Finding {
 
     /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was available but disabled.
     UnrecognizedRetry { idempotence_off: bool },
-    /// The cause of reordering: a later batch was appended before an earlier one, with this many requests in flight.
+    /// A later batch was appended before an earlier one. `in_flight` is the configured maximum of requests in flight.
     Overtaken { in_flight: u32, idempotence: bool },
-    /// Requests reached `request.timeout.ms` after their append, and the retries left up to this many copies.
+    /// Followers delayed a send for `request.timeout.ms` or longer, and retries without idempotence left `copies` copies.
     TimedOutAndRetried { copies: usize, timeout: Millis },
     /// This many records were skipped because the consumer's position was already past their offsets.
     PositionPassed(usize),
@@ -108,13 +108,13 @@ pub enum Finding {
         hypothetical: Option<HypotheticalSend>,
         is_longest: bool,
     },
-    /// The longest wait of a record, for its ack or for the consumer. Waits that an outage explains do not count.
+    /// The longest wait of a record, for its ack or for the consumer. Waits that lie mostly within outages do not count.
     Waited {
         part: Part,
         record: u64,
         period: Period,
     },
-    /// A cause of the outage or record wait that the preceding finding reports.
+    /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
     /// The cause of an outage that outlasts the run. Unlike `Because`, it follows no finding about the outage, so its
     /// `Part` says whether writes or reads are stopped.
@@ -153,7 +153,7 @@ pub enum Finding {
         after: Millis,
         setting: &'static str,
     },
-    /// The producer retried after this error, so the application never received it.
+    /// The producer retried after this error, so the application received a timeout instead.
     OnlyRetried(KafkaError),
     /// The producer used an outdated leader and had no retries left.
     StaleMetadata { retries: u32 },
@@ -174,7 +174,7 @@ pub enum Finding {
     Handovers { count: usize, time: Millis },
     /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.
     AckedWithout { brokers: BrokerSet, copies: usize },
-    /// Every `acks=all` write was acknowledged only when all replicas had it.
+    /// The record with the fewest copies at its ack was sent with `acks=all`, and every replica had it by then.
     AckedByAll,
     /// This `acks=all` record was acknowledged with only `copies` copies, which met `min.insync.replicas`.
     AckedWithFewer {

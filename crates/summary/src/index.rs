@@ -131,14 +131,14 @@ impl RunIndex {
         self.after_events(u32::MAX)
     }
 
-    /// The coordinator's state of a transaction at time `at`. The leader's log may not have the transaction's marker.
+    /// The coordinator's state of a transaction at `at`: `Began` at any time before its end. The log may lack its marker.
     pub fn transaction_at(&self, transaction: u32, at: Millis) -> TransactionState {
         let end = self.transaction_ends.get(&transaction);
         end.filter(|(ended, _)| *ended <= at)
             .map_or(TransactionState::Began, |(_, state)| *state)
     }
 
-    /// The periods in which `property` has a value, in order. Only the last status of each millisecond counts.
+    /// The periods in which `property` keeps one `Some` value, in order. Only the last status of each millisecond counts.
     pub fn spans<T: PartialEq>(
         &self,
         property: impl Fn(&ClusterStatus) -> Option<T>,

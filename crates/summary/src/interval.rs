@@ -90,7 +90,7 @@ impl Interval {
         (self.middle()..=self.end_or_forever()).contains(&at)
     }
 
-    /// The same interval, but starting earlier by `time`.
+    /// The same interval, but starting earlier by `time`, and at zero at the earliest.
     pub fn extended_back(&self, time: Millis) -> Interval {
         Interval {
             start: self.start.since(time),
@@ -154,12 +154,12 @@ pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     remove_overlaps([first, rest].concat())
 }
 
-/// One or more adjacent intervals in which a client got no ack or record. A long gap is reported as an outage.
+/// One or more adjacent intervals in which a client got no ack or record. It is a candidate for a `ServiceOutage`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap(Vec<Interval>);
 
 impl Gap {
-    /// Joins adjacent intervals into gaps. A gap also ends at each time in `served`, the sorted times of acks or reads.
+    /// Joins adjacent intervals into gaps, and splits them at `served`, the times of acks or reads. Both must be sorted.
     pub fn from_intervals(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {

@@ -8,7 +8,7 @@ use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 
 use crate::interval::Interval;
 
-/// A timeout that decided how long a wait lasted.
+/// A timeout, back-off or timer interval that decided how long a wait lasted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
     /// The name of the setting, as a script writes it.
@@ -17,7 +17,7 @@ pub struct Limit {
     pub value: Millis,
     /// How often the timeout is checked, if only periodically. A wait can exceed the timeout by that much.
     pub checked_every: Option<Millis>,
-    /// Whether the timeout counts from the last heartbeat, which can make the wait shorter.
+    /// Whether the timeout counts from the last heartbeat, so that the wait can be shorter than `value`.
     pub from_heartbeat: bool,
     /// Whether the model always uses Kafka's default, so that no script can change the value.
     pub is_fixed: bool,

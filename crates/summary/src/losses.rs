@@ -22,11 +22,12 @@ pub enum UnnamedLoss {
 }
 
 /// The event in which a record was lost, or `None` if it was not. A missing record counts as lost only if it was
-/// acknowledged, readable or sent with `acks=0`.
+/// acknowledged or readable, or if it was sent with `acks=0` and no simulation limit ended the run early.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
         // If no election lost the record, the verdict dates the loss to the run's last event, which may be unrelated.
-        // The last earlier event that affected a log is used instead.
+        // So search back from there for an event that passes `affects_logs`, but no further than the record's ack or,
+        // without an ack, the event that made it readable.
         let promise = record.acknowledged.or(record.visible);
         let is_cause = |event: &&Event| {
             promise.is_some_and(|since| since.event == event.id) || affects_logs(&event.kind)
@@ -60,7 +61,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
     Some(election.map_or(append.since.event, |event| event.id))
 }
 
-/// Whether an event can remove records from a log, or change which replica leads or can be elected.
+/// Whether an event is of a kind that can remove records from a log, or change which replica leads or can be elected.
 fn affects_logs(kind: &EventKind) -> bool {
     matches!(
         kind,

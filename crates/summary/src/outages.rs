@@ -1,4 +1,4 @@
-//! Finds the outages of writes and reads ([`ServiceOutage`]), and their causes. Each is a period in
+//! Finds the outages of writes and reads, and their causes. A [`ServiceOutage`] is a period in
 //! which the producer can get no ack, or the consumer no committed record. Unlike a partition outage (the core's
 //! `Outage`), it can occur while the partition has a working leader.
 
@@ -23,7 +23,7 @@ pub struct ServiceOutages {
     /// The periods in which the producer could get no ack. If the `acks` setting or any send uses `all`, only `acks=all`
     /// sends count.
     pub writes: Vec<ServiceOutage>,
-    /// The times in which the consumer could receive no committed record.
+    /// The periods in which the consumer could receive no committed record.
     pub reads: Vec<ServiceOutage>,
 }
 
@@ -41,16 +41,17 @@ pub struct ServiceOutage {
     pub period: Period,
     /// Whether the outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress.
+    /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress. If the
+    /// run uses `acks=all`, only sends with `acks=all` count.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The main reason for the outage. Of the conditions that blocked the client, it lasted longest without a break.
+    /// The condition that blocked the client longest without a break. `None` if a hanging transaction stops reads.
     pub blocker: Option<Blocker>,
     /// The outage's causes, the most important first. An outage that outlasts the run has only the cause that applies at
     /// the end of the run.
     pub causes: Vec<WaitCause>,
 }
 
-/// The result that a send would have had during an outage of writes in which the script sent nothing.
+/// The result that a send would have had during an outage of writes. See [`ServiceOutage::hypothetical`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HypotheticalSend {
     /// The send would have waited until the outage ended.
@@ -109,7 +110,7 @@ pub(crate) fn longest(outages: &[ServiceOutage]) -> Option<&ServiceOutage> {
     outages.iter().rev().max_by_key(|outage| outage.length())
 }
 
-/// Whether a cause that applies at the end of the run will apply until an operator acts.
+/// Whether a cause that applies at the end will last until an operator acts. False if a simulation limit ended the run.
 fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     let (status, settings) = (facts.index.last(), facts.settings());
     let partition = &status.partition;

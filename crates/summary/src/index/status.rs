@@ -17,7 +17,7 @@ pub struct ClusterStatus {
     pub leaders: BrokerSet,
     /// The ISR as the elected leader knows it. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
-    /// The former leaders that do not know yet that the controller replaced them. A restart takes a broker out of this set.
+    /// The former leaders, running or down, that have not stepped down or restarted since the controller replaced them.
     pub replaced: BrokerSet,
     /// The brokers that are not running.
     pub down: BrokerSet,
@@ -50,9 +50,9 @@ pub enum ReplicaRole {
     Down,
     /// The broker leads, and the controller agrees.
     Leader,
-    /// The broker acts as leader, but the controller has replaced it.
+    /// The broker acts as leader, but the controller lists another leader or none.
     Deposed,
-    /// The broker follows, and is in the controller's ISR.
+    /// The broker is in the controller's ISR and does not act as leader. It may be elected but not know that yet.
     InSync,
     /// The broker follows, and is not in the controller's ISR.
     OutOfSync,
@@ -66,7 +66,7 @@ pub enum BrokerFault {
     Down,
     /// The broker process is suspended, as in a long GC pause.
     Frozen,
-    /// The broker can reach neither the other replicas nor the controller.
+    /// The broker is blackholed, or its links to the controller and to every other replica are cut.
     Isolated,
     /// The broker's link to the leader or to the controller is cut.
     CutFrom(Node),
@@ -88,7 +88,7 @@ impl ClusterStatus {
         }
     }
 
-    /// The most serious fault of a broker.
+    /// The broker's fault. If it has several, returns the one that [`BrokerFault`] declares first.
     pub fn fault_of(&self, broker: BrokerId) -> Option<BrokerFault> {
         if self.down.contains(broker) {
             return Some(BrokerFault::Down);
