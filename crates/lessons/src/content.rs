@@ -53,7 +53,7 @@ pub struct QuestionSolution {
     pub step: usize,
     /// The heading of the question's step, which may have `code` in backticks.
     pub heading: String,
-    /// The wording of the question.
+    /// The question as the reader sees it, without its choices.
     pub prompt: String,
     /// The indices of the correct choices: in the correct order if `ordered`, and otherwise ascending.
     pub picks: Vec<usize>,
@@ -102,7 +102,7 @@ pub struct Step {
     /// The time range of a run that the step plays, and the views that show it.
     pub clip: LessonClip,
     /// A sentence that lists the run's non-default Kafka settings. `None` if there are none, if the step compares two
-    /// runs, or if its narration is off.
+    /// runs, or if [`LessonClip::narrate`] is false.
     pub settings: Option<String>,
     /// The labels of runs A and B, if the step compares two runs.
     pub comparison: Option<[String; 2]>,
@@ -133,7 +133,7 @@ pub struct Prediction {
 pub struct TraceLine {
     /// The run, choice or time that it is about. May be empty.
     pub label: String,
-    /// The sentence, which describes an event and its cause or says why a choice is wrong.
+    /// The sentence. It describes an event and its cause, a difference between two runs, or why a choice is wrong.
     pub text: String,
     /// The rule in Kafka's source or in a KIP.
     pub sources: Vec<Link>,

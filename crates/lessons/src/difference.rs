@@ -5,7 +5,8 @@ use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
 /// Returns up to three parts to show. `Data` comes first if both runs have the same data loss. Next is the most serious
-/// part that differs. Last comes the trade-off, if any: a part in which the losing run is clearly better.
+/// part that differs, where `Data` counts only if a run has a loss or a warning. Last comes the trade-off, if any: a part
+/// that clearly favours the other run.
 pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
@@ -29,7 +30,7 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     parts.into_iter().flatten().collect()
 }
 
-/// Whether two outages differ clearly: exactly one is endless, or both end and one lasts over twice as long as the other.
+/// Whether exactly one outage is endless, or neither is and one [`Availability::delay`] is more than twice the other.
 fn are_outages_far_apart(a: Availability, b: Availability) -> bool {
     if a.endless || b.endless {
         return a.endless != b.endless;

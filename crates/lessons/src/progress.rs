@@ -74,7 +74,7 @@ impl Progress {
         }
     }
 
-    /// The number of a lesson's questions that are answered correctly.
+    /// The number of a lesson's questions that are answered correctly. Optional questions do not count.
     pub fn score(&self, entry: &Entry) -> usize {
         let questions = entry.questions.iter();
         questions
@@ -132,8 +132,8 @@ impl Progress {
         };
     }
 
-    /// Returns the unfinished lesson or challenge to resume, and its last opened step. Prefers the current one, then a
-    /// started one, then a core one. Returns `None` if all are finished.
+    /// Returns the unfinished lesson or challenge to resume, and its last opened step, or else step 1. Prefers the entry
+    /// that was visited last, then a started one, then a core one. Returns `None` if all are finished.
     pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
         let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
         let entry = unfinished.min_by_key(|entry| {

@@ -33,7 +33,7 @@ pub enum RasterError {
 /// A renderer that loads the system's fonts once.
 pub struct Rasterizer {
     fonts: Arc<Database>,
-    /// The sans-serif fonts, which are tried first for a missing character. They have the same ids as in `fonts`.
+    /// A copy of `fonts`, with the same ids, without "Serif" and "Mono" families. Font fallback searches it first.
     sans_serif: Arc<Database>,
 }
 
@@ -64,7 +64,7 @@ impl Rasterizer {
         Ok(pixmap.encode_png().map_err(std::io::Error::other)?)
     }
 
-    /// Parses an SVG. Fails if no font has one of its characters, because resvg would silently omit that character.
+    /// Parses an SVG. Fails if a visible character is missing from every font, because resvg would silently omit it.
     fn parse(&self, svg: &str) -> Result<Tree, RasterError> {
         let (report_missing, missing) = mpsc::channel();
         let select = FontResolver::default_fallback_selector();

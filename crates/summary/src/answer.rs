@@ -35,7 +35,7 @@ use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::outages::ServiceOutage;
 use crate::{NOTICEABLE, Summary};
 
-/// Whether an attempt to write failed without appending anything.
+/// Whether the outcome of a produce attempt proves that the attempt appended nothing.
 pub fn is_rejection(outcome: Outcome) -> bool {
     match outcome {
         Outcome::Refused(error) => error.excludes_append(),
@@ -48,33 +48,33 @@ pub fn is_rejection(outcome: Outcome) -> bool {
 pub struct Answer {
     /// The worst outcome for any record, such as a loss or a duplicate.
     pub data: Data,
-    /// The broker that leads at the end, if leadership moved during the run.
+    /// The acting leader at the end, if the leader changed during the run. It may be the original leader, elected again.
     pub new_leader: Option<BrokerId>,
     /// The number of copies that the least replicated record had at its ack. `None` if no record was acknowledged.
     pub copies: Option<Copies>,
-    /// The number and `acks` of the least replicated record. `None` unless its send overrode the `acks` setting.
+    /// The record number and `acks` of the record that `copies` describes, if that `acks` differs from the setting.
     pub acks_exception: Option<(u64, Acks)>,
-    /// The periods in which the producer could get no ack, and the longest delay from a send to its ack.
+    /// The longest period in which the producer could get no ack, and the longest wait from a send to its ack.
     pub writes: Availability,
-    /// The periods in which the consumer could receive no committed record, and the longest delay from append to receipt.
+    /// The longest period in which the consumer could get no committed record, and the longest wait from append to receipt.
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
-    /// Whether every failed send was [rejected](is_rejection), so that none has an unknown outcome.
+    /// Whether the last attempt of every failed send was [rejected](is_rejection). Also true if no send failed.
     pub all_rejected: bool,
-    /// The broker's error for the last failed send, if writes stay stopped because the ISR is below min ISR.
+    /// The broker's error for the last send that failed during an endless outage caused by an ISR below min ISR.
     pub rejection: Option<KafkaError>,
     /// The main blocker of the longest outage of writes. See [`ServiceOutage::blocker`].
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether the longest outage of writes blocked only `acks=all` sends. True if another send was acknowledged during it.
+    /// Whether a record was acknowledged during the longest outage of writes, which thus blocked only `acks=all` sends.
     pub only_acks_all: bool,
     /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
     pub cut_off: bool,
-    /// Whether a transaction is still open at the end and will time out later. That makes the records behind it readable.
+    /// Whether a transaction is open at the end and will time out later. Its abort will unblock `read_committed` consumers.
     pub(crate) awaits_transaction_timeout: bool,
-    /// The few findings that explain the worst problem. They also give the cause of an outage that outlasts the run.
+    /// The few findings that explain the worst problem and any outage that outlasts the run. Without either, at most a note.
     pub reasons: Vec<Finding>,
-    /// Every finding about the run.
+    /// The detailed findings: each problem with its causes, then notes.
     pub full: FullVerdict,
 }
 
@@ -93,7 +93,7 @@ impl Part {
 }
 
 /// The error with which the broker last rejected a send during the final partition outage. Returns `None` unless `outage` is
-/// permanent and is caused by an ISR below `min.insync.replicas`.
+/// endless and is caused by an ISR below `min.insync.replicas`.
 fn last_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError> {
     let is_below_min_isr = outage.causes.iter().any(|found| {
         matches!(
@@ -115,7 +115,7 @@ fn last_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError
     })
 }
 
-/// The broker that leads at the end, if leadership moved during the run.
+/// The acting leader at the end, if the leader changed during the run. A period without a leader counts as a change.
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
     let terms = facts.index.spans(|status| Some(status.partition.leader));
@@ -129,7 +129,7 @@ impl Answer {
         Answer::with_verdict(run, &sim::verdict(run))
     }
 
-    /// Like [`Answer::of`], for a caller that also needs the run's verdict.
+    /// Like [`Answer::of`], but reuses `verdict`, which must be the verdict of `run`.
     pub fn with_verdict(run: &Run, verdict: &Verdict) -> Answer {
         Summary::new(run, verdict, &Impact::new(run, verdict)).answer
     }

@@ -35,8 +35,8 @@ pub fn AgreementSummary<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     view! { <p class="evidence-answer">{sentence}</p> }
 }
 
-/// A table of a real cluster's logs beside the model's. It has a row for each step that changed a log, the leader or the
-/// set of running brokers.
+/// A table of a real cluster's logs beside the model's. It has a row for each [`Moment`] at which the real cluster's logs,
+/// leader or set of running brokers changed.
 #[component]
 pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();

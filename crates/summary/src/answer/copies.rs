@@ -12,9 +12,9 @@ use crate::facts::Facts;
 /// How well the run's least replicated record was replicated when the leader acknowledged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copies {
-    /// The number of replicas that had the record at its ack.
+    /// The number of brokers, running or stopped, whose log had the record when the leader sent the ack.
     pub fewest: usize,
-    /// The number of replicas that were assigned to the partition at that ack.
+    /// The number of replicas that were assigned to the partition at that ack, but at least `fewest`.
     pub replicas: usize,
 }
 
@@ -89,7 +89,7 @@ fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)
     counts.min_by_key(|(copies, ..)| *copies)
 }
 
-/// The event in which the leader sent the response that acknowledged a record.
+/// The event in which the leader sent a record's ack or, if that is not found, the event in which the producer received it.
 fn ack_response_event(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let received = record.acknowledged?.event;
     let response = || {
@@ -106,7 +106,7 @@ fn ack_response_event(run: &Run, record: &RecordVerdict) -> Option<EventId> {
 #[derive(Default)]
 struct ReplayedLog {
     batches: Vec<Batch>,
-    /// How often each record is in the log, by its number.
+    /// The number of times that each record occurs in the log, indexed by record number.
     occurrences: Vec<u32>,
 }
 

@@ -14,13 +14,14 @@ pub enum Data {
     Lost {
         /// The lost records that the script sent.
         records: Records,
-        /// The number of lost records that were committed before the first step.
+        /// The number of lost records that were already committed in the script's initial state.
         initial: u64,
         /// Whether all of `records` had been acknowledged.
         acknowledged: bool,
-        /// The brokers that still have lost records at the end. If they have different ones, only those that have the most.
+        /// The first broker that still has the most of `records` at the end, and any that has the same ones. If no broker
+        /// has any, the brokers that still have the first lost record of the initial state.
         kept_by: BrokerSet,
-        /// The lost records that every broker in `kept_by` still has.
+        /// Those of `records` that every broker in `kept_by` still has.
         kept: Records,
     },
     /// An election dropped a transaction's commit or abort marker, so the transaction never ends.
@@ -38,20 +39,21 @@ pub enum Data {
     Reordered(Records),
     /// The consumer passed these records without reading them.
     Skipped(Records),
-    /// The producer cannot tell whether these records were written. The number counts those that are in the log.
+    /// The producer cannot tell whether these records were written. Excludes `acks=0` records. The number counts those that
+    /// are in the final log or were deleted by retention.
     Unknown(Records, usize),
-    /// Nothing is lost so far, but the run ends without a leader, and the next election may lose records.
+    /// Nothing is lost so far, but the run ends without an acting leader, and the next election may lose records.
     NothingLostYet,
     /// Nothing is missing, but every record was sent with `acks=0`, so none was acknowledged.
     Unconfirmed,
     /// The leader has every acknowledged record.
     NothingLost,
-    /// The script sends no records.
+    /// The script sends no records and has no `start` section.
     NothingSent,
 }
 
 impl Data {
-    /// Classifies a run in which no record was lost, duplicated, reordered, skipped or left with an unknown outcome.
+    /// Classifies a run for which `record_problem::find_all` finds nothing. The result is `NothingLostYet` or better.
     pub(super) fn without_record_problems(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
         if facts.has_no_records() {
@@ -65,7 +67,7 @@ impl Data {
         }
     }
 
-    /// Describes the loss of `records`, together with any lost records that were committed before the first step.
+    /// Describes the loss of `records`, together with any lost records that were committed in the script's initial state.
     pub(super) fn from_lost_records(
         facts: Facts<'_>,
         records: Records,
