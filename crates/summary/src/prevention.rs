@@ -21,7 +21,7 @@ use candidates::{Candidate, candidates};
 
 /// The event limit for one run in the search for remedies. It is low because a run blocks the browser page.
 const MAX_RUN_EVENTS: u32 = 60_000;
-/// The event limit for all runs together in one search for remedies.
+/// The search for remedies starts no further run once its runs have produced this many events in total.
 const MAX_SEARCH_EVENTS: usize = 600_000;
 
 /// The changes of settings that prevent a run's worst lasting damage, such as lost records or a permanent outage.
@@ -31,7 +31,7 @@ pub struct Prevention {
     pub harm: Harm,
     /// The smallest changes of settings that prevent the damage. They are sorted by their side effects, the mildest first.
     pub remedies: Vec<Remedy>,
-    /// Whether every candidate change was run to its end. If an event limit prevented that, more remedies may exist.
+    /// False if an event limit cut off a rerun or ended the search early, in which case more remedies may exist.
     pub is_complete: bool,
 }
 
@@ -41,7 +41,7 @@ pub struct Remedy {
     pub change: SettingsChange,
     /// The answer of the script when it is rerun with the changed settings.
     pub answer: Answer,
-    /// The side effects: everything that the changed settings make worse.
+    /// The side effects of the change, compared with the original run.
     pub costs: Vec<ChangeCost>,
 }
 
@@ -97,8 +97,8 @@ impl PreventionSearch {
             return;
         };
         if let Some(remedy) = self.try_change(change) {
-            // Only the smallest remedies are wanted, so drop the larger candidates and those that change the same
-            // settings.
+            // Only the smallest remedies are wanted, so drop the larger candidates and those that change every setting
+            // that this remedy changes.
             (self.pending).retain(|next| {
                 next.size == size && !next.change.has_all_settings_of(&remedy.change)
             });

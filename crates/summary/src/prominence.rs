@@ -3,12 +3,12 @@
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{Event, EventKind};
 
-/// How noticeable an event is. A view shows the events from some level up.
+/// How noticeable an event is, from least to most. A view shows the events at or above a level of its choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Prominence {
     /// Polling, messages in transit and bookkeeping.
     Routine,
-    /// Explains why nothing changes, such as a HW that is held back.
+    /// A detail that explains the cluster's behaviour, such as a HW that is held back or a fetch that returns an error.
     Explanation,
     /// An action that may lead to a visible change, such as a request that the producer sends.
     Activity,

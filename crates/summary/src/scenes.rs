@@ -1,6 +1,6 @@
 //! Divides a run into scenes, which are groups of consecutive events.
 //!
-//! A scene begins at a script step other than a wait, where a timer changes the cluster, or where writes or reads
+//! A scene can begin at a script step, where a timer changes the cluster or a client times out, or where writes or reads
 //! resume after a long outage. The Story view has a row for each scene, and playback moves by scene.
 
 mod builder;
@@ -20,7 +20,8 @@ use crate::{Prominence, Service, Summary};
 /// A run with more sends than this counts as steady traffic, and its sends are merged into the surrounding scenes.
 const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
-/// Whether a run has so many sends that they are treated as steady traffic, and get no scenes of their own.
+/// Whether a run has so many sends that they count as steady traffic. A send then opens a scene only if no step, timer or
+/// recovery has opened one yet.
 pub fn has_steady_traffic(run: &Run) -> bool {
     let steps = run.scenario.steps.iter();
     let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
@@ -38,11 +39,10 @@ pub struct Scenes(Vec<Scene>);
 /// A group of consecutive events that the views show under one title.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
-    /// The reason that the scene begins.
     pub opening: Opening,
-    /// The indexes of the scene's script steps, without the steps that only wait.
+    /// The indexes of the scene's script steps. Steps that only wait are omitted, unless they belong to a [`ZoneChange`].
     pub steps: Vec<u32>,
-    /// The members of `steps` that the parser added because the controller quorum lost or regained its majority.
+    /// The members of `steps` that the parser added to reflect a change in the controller quorum (`StepOrigin::Quorum`).
     pub quorum_steps: Vec<u32>,
     /// The ids of the scene's events.
     pub events: Range<u32>,
@@ -50,12 +50,12 @@ pub struct Scene {
     pub start: Instant,
     /// The instant from which nothing visible changes until the next scene.
     pub end: Instant,
-    /// The time between the previous scene's last step and this scene's start. Without such a step, it counts from the
-    /// previous scene's start.
+    /// The time from the last of the previous scene's `steps` to this scene's start, ignoring sends under steady traffic.
+    /// Without such a step, it counts from the previous scene's start.
     pub pause: Millis,
     /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
-    /// The action and the zone's name, if the scene is a step on a whole zone.
+    /// The action and the zone's name, if a step of a [`ZoneChange`] opened the scene.
     pub zone: Option<(ZoneChange, String)>,
 }
 
@@ -73,14 +73,14 @@ pub enum ZoneChange {
 /// The reason that a scene begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Opening {
-    /// The run begins from the script's `start` section, or has no steps.
+    /// The initial state. Without a `start` section in the script, this scene exists only if the run has no other.
     Start,
     /// The script step with this index.
     Step(u32),
     /// A timer caused this event.
     Timer(EventId),
-    /// Writes or reads resume after a long outage, although no step or cluster change makes them resume. For example, a
-    /// client refreshes its metadata.
+    /// Writes or reads resume after a long outage, at least [`LONG_PAUSE`] after the last step or scene opening, ignoring
+    /// waits and steady traffic. For example, a client refreshes its metadata.
     Recovery(Service),
 }
 
@@ -154,7 +154,8 @@ impl Scenes {
         })
     }
 
-    /// Ends each scene's event range where the next one begins, and sets its `end` to just after its last visible change.
+    /// Ends each scene's event range where the next one begins, and sets its `end` to just after its last visible change or
+    /// its last step, whichever is later.
     fn set_ends(&mut self, run: &Run) {
         let mut next = run.events.len() as u32;
         for scene in self.0.iter_mut().rev() {
@@ -177,8 +178,8 @@ impl Scenes {
     }
 }
 
-/// Whether an event changes the cluster view. A failed attempt that will be repeated does not. Nor does an ISR
-/// proposal, because the view shows only the controller's decision.
+/// Whether an event changes the cluster as the UI draws it. A failed attempt that will be repeated does not. Nor does an ISR
+/// proposal, because the UI shows only the controller's decision.
 fn changes_cluster_view(event: &Event) -> bool {
     let is_attempt = matches!(
         event.kind,

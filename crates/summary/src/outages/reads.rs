@@ -75,7 +75,8 @@ fn hanging_transaction_outage(
     })
 }
 
-/// The periods in which the consumer's latest request went to a deposed leader, or was not answered.
+/// The periods in which the consumer's latest request went to a replaced leader or was not answered. They include the time
+/// in which the consumer sent no further request because it had stopped with an exception.
 fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
     let run = facts.run;
     let requests: Vec<(Millis, BrokerId)> = (run.messages.iter())
@@ -147,7 +148,8 @@ fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     has_stopped == Some(true) || facts.index.last().is_blocked(Node::Consumer, broker)
 }
 
-/// The replica that the script makes the consumer read from, if it is frozen or blackholed at the end of the run.
+/// The replica that the script makes the consumer read from, if the Kafka release allows follower reads and the replica is
+/// frozen or blackholed at the end of the run.
 fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     let (status, settings) = (facts.index.last(), facts.settings());
     let replica = settings
@@ -156,7 +158,8 @@ fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     replica.filter(|id| status.is_unresponsive(*id))
 }
 
-/// When the first fault occurred that could keep broker `target` from answering the consumer's `request`.
+/// The time of the first event during `request` that stops the consumer, stops, freezes or blackholes broker `target`, or
+/// cuts or holds the link between them.
 fn first_fault_time(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
     let link = [Node::Consumer, Node::Broker(target)];
     let is_fault = |event: &&Event| match event.kind {

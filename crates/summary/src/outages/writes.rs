@@ -50,8 +50,8 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         .collect()
 }
 
-/// Finds the periods without an ack, and keeps those that count as outages of writes. A short period counts only if a
-/// partition outage or a fault explains it.
+/// Finds the periods without an ack that count as outages of writes. A period needs a partition outage or a fault to explain
+/// it, unless it lasts at least `LONG_WAIT` and does not end with an ack. Periods shorter than `NOTICEABLE` never count.
 fn gaps_counting_as_outages(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
@@ -61,7 +61,7 @@ fn gaps_counting_as_outages(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
     acks.sort();
 
-    // Waits in the producer's queue or on the network explain little, so a simultaneous fault takes precedence.
+    // Waits in the producer's queue or on the network name no cause, so any simultaneous blocker takes precedence.
     let waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
@@ -103,7 +103,7 @@ fn gaps_counting_as_outages(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     gaps
 }
 
-/// The periods in which the producer's link to the leader delivers nothing.
+/// The periods in which the producer's link to the leader is cut, or is held in either direction.
 fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     facts.blocked_intervals(&|status| {
         let leader = status.partition.leader?;
@@ -111,8 +111,8 @@ fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The periods after a failed `acks=all` send in which followers still kept its record uncommitted. The next send would
-/// have waited behind that record, so the failure does not end the outage. Empty with manual fetching.
+/// The periods in which followers kept the record of an unacknowledged send uncommitted. The next send would have waited
+/// behind that record, so a failed send does not end the outage. Empty unless [`waits_for_followers`] is true.
 fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
@@ -131,7 +131,8 @@ fn waits_for_followers(facts: Facts<'_>) -> bool {
     facts.uses_acks_all() && facts.settings().fetch_mode != FetchMode::Manual
 }
 
-/// The periods in which a follower in the ISR cannot fetch from the leader. Empty unless the run uses `acks=all`.
+/// The periods in which a follower in the leader's ISR cannot fetch from it. Empty unless the run uses `acks=all`. With
+/// manual fetching, a follower whose fetching is paused does not count.
 fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.uses_acks_all() {
         return Vec::new();
@@ -150,12 +151,12 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
 /// The periods in which a follower's fault would have held up an `acks=all` send, even if the script sent nothing.
 fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
     // Without writes, a stalled follower can stay in the ISR indefinitely. With a write, the leader would have removed
-    // it within `longest`, so a longer stall does not count as an outage.
+    // it within `longest`, so a longer stall is ignored, except during a KRaft controller outage.
     let settings = facts.settings();
     let longest = (settings.replica_lag_time_max)
         .plus(settings.lag_check_period())
         .plus(NOTICEABLE);
-    // Under KRaft, only the controller can shrink the ISR.
+    // Under KRaft, the ISR cannot shrink while the controller is down, so a stall blocks sends for that whole time.
     let outages = (facts.index.controller_outages.iter()).filter(|_| !facts.uses_zookeeper());
     let stalls = faults.iter().flat_map(|fault| {
         let whole = Some(fault.clone()).filter(|_| fault.length() <= longest);

@@ -12,15 +12,15 @@ const IDEMPOTENCE_SETTING: &str = "enable.idempotence";
 /// A change of settings to rerun the script with.
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
-    /// The number of settings that the change combines. A setting's prerequisites are not counted.
+    /// The number of settings that the change combines. Idempotence and its prerequisites count as one.
     pub size: usize,
     pub change: SettingsChange,
 }
 
 /// The changes of settings to try, smallest first. For each setting, the values closest to the current one come first.
 ///
-/// Every change is tried alone, but only the promising ones are combined. Against a lasting outage, those are the changes
-/// that favour availability, and otherwise those that favour durability. The newest Kafka release always counts as one.
+/// Every change is tried alone. Combinations use only the newest Kafka release and the changes that are likely to help.
+/// Those favour availability for a [`Harm::Stall`] and durability otherwise, and can enable ELR or reset to `earliest`.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     let (mut helpful, mut opposite) =
         (durability_changes(settings), availability_changes(settings));
@@ -105,8 +105,8 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     changes
 }
 
-/// The change that enables idempotence and sets any missing prerequisites. `None` if there is nothing to change:
-/// either idempotence is already in force, or the Kafka release does not support it.
+/// The change that enables idempotence and sets any missing prerequisites. `None` if they are all set already, or if
+/// `enable.idempotence=true` is rejected.
 fn idempotence_change(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {

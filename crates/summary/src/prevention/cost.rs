@@ -22,13 +22,13 @@ pub enum ChangeCost {
     Data(Data),
     /// Writes, reads or both are delayed or stopped for longer.
     Slower(Traffic, Slowdown),
-    /// A record in the log never becomes readable.
+    /// A record in the log is still unreadable when the run ends. Not reported if the outage of reads is endless.
     Hidden,
     /// The number of additional records whose sends fail. Records in `Refused` and `Unacknowledged` are not counted again.
     FailedSends(u64),
-    /// The least replicated record has fewer copies at its ack than in the original run.
+    /// The least replicated record has fewer copies at its ack than in the original run, or only one if that run had no ack.
     FewerCopies(Copies),
-    /// The new settings weaken durability, for example by a lower `acks`, although this run shows no effect of that.
+    /// The new settings weaken durability, for example by a lower `acks`. Reported only without `Data` and `FewerCopies`.
     Risk,
 }
 

@@ -26,7 +26,7 @@ pub enum Harm {
 }
 
 impl Harm {
-    /// The worst damage that remains when a run ends, if there is any.
+    /// The worst damage that remains when a run ends, if any. Reordering is not a `Harm`, and a cut-off run has no `Stall`.
     pub fn of(answer: &Answer) -> Option<Harm> {
         match &answer.data {
             Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
@@ -54,8 +54,8 @@ impl Harm {
         }
     }
 
-    /// Whether this damage is certainly absent from the run of `other`. [`Answer::data`] has only the worst outcome, so the
-    /// result is false if a worse outcome could conceal this damage.
+    /// Whether this damage is certainly absent from the run of `other`. False if that run was cut off, or if a worse outcome
+    /// could conceal this damage, because [`Answer::data`] has only the worst one.
     pub fn is_absent_from(&self, other: &Answer) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,

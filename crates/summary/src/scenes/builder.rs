@@ -113,12 +113,12 @@ struct SceneBuilder<'a> {
     script: &'a Script,
     has_steady_traffic: bool,
     scenes: Vec<Scene>,
-    /// The time of the current scene's latest step, or of its opening if that is later.
+    /// When the current scene opened, or the time of its latest step. Waits and sends under steady traffic do not update it.
     last_action: Millis,
-    /// Whether the partition or a log has changed since `last_action`, which puts the next step in a new scene.
+    /// Whether the partition state changed or a log was truncated in this scene. If so, a similar step opens a new one.
     has_changed: bool,
-    /// Whether the producer (index 0) and the consumer (1) have timed out already. Only a client's first timeout opens a
-    /// scene. A scene resets both flags, unless a send or a client timeout opened it.
+    /// Whether a timeout of the producer (index 0) or the consumer (1) has opened a scene, so that its request timeouts open
+    /// no more. Both flags are reset when another kind of timer, or a step other than a send, opens a scene.
     has_timed_out: [bool; 2],
 }
 
@@ -139,7 +139,7 @@ impl<'a> SceneBuilder<'a> {
         &self.run.scenario.steps[step as usize].action
     }
 
-    /// The script statement that a step was expanded from. `None` for the steps that set up the controller quorum.
+    /// The script statement that a step was expanded from. `None` for the steps that are added for voters that start down.
     fn statement(&self, step: u32) -> Option<&'a Statement> {
         let statement = &self.script.statements()[self.script.statement_of(step as usize)?];
         statement
@@ -171,7 +171,7 @@ impl<'a> SceneBuilder<'a> {
     /// last event of the millisecond in which they resume.
     fn open_recovery_scene(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
-        // The requests that ended the outage belong to the new scene.
+        // The new scene takes the events of the last `NOTICEABLE`, so that it includes the requests that ended the outage.
         let requests = earlier.take_while(|event| {
             last.at.since(event.at) < NOTICEABLE && !matches!(event.kind, EventKind::Step { .. })
         });
@@ -229,7 +229,8 @@ impl<'a> SceneBuilder<'a> {
         }
     }
 
-    /// Whether a timer caused this event, and its effect is significant enough to open a new scene.
+    /// Whether this event opens an [`Opening::Timer`] scene: a session, transaction or client timeout, or a change of leader
+    /// or ISR that is too late to be the direct result of the last step.
     fn opens_timer_scene(&self, event: &Event) -> bool {
         let since = event.at.since(self.last_action);
         let last = &self.scenes[self.scenes.len() - 1];
@@ -267,7 +268,7 @@ impl<'a> SceneBuilder<'a> {
     }
 
     fn open_scene(&mut self, opening: Opening, mut first: EventId, event: &Event) {
-        // An empty cluster needs no scene of its own.
+        // Without a `start` section there is no initial state to show, so the new scene replaces the `Start` scene.
         let starts_empty = self.run.scenario.start.is_none();
         if self
             .scenes
