@@ -42,9 +42,9 @@ pub enum Cause {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
     },
-    /// Unclean election was on, but no replica was running.
+    /// Unclean election was on, but every replica was unregistered, fenced or in controlled shutdown.
     NoReplicaUp,
-    /// The only electable replica restarted with a new disk, so the controller did not elect it (KIP-858).
+    /// This replica would have been elected, but it restarted with a new disk (KIP-858).
     NewDisk(BrokerId),
     /// An unclean election waited for the controller's periodic check.
     UncleanTimer,
@@ -72,7 +72,7 @@ pub enum Cause {
     },
     /// The HW waited for these ISR members until they exceeded `replica.lag.max.messages` (before Kafka 0.9).
     TooFarBehind(BrokerSet),
-    /// The HW waited for replicas outside the ISR that count as caught up.
+    /// The HW waited for these replicas although they were outside the controller's ISR, for example while joining it.
     JoiningFollowers(BrokerSet),
     /// The HW waited for these ISR members, which could not be removed while the controller was down.
     RemovalNeededController(BrokerSet),
@@ -104,7 +104,7 @@ pub enum Cause {
     Unreachable(BrokerId),
     /// The producer was connecting to this former leader, which did not answer connection attempts.
     Connecting(BrokerId),
-    /// The consumer was connecting to this former leader, which did not answer connection attempts.
+    /// The consumer was connecting to this broker, which did not answer connection attempts.
     ConsumerConnecting(BrokerId),
     /// The producer waited before a retry.
     RetryBackoff,
@@ -129,14 +129,14 @@ pub enum Cause {
     ProducerQueue,
 }
 
-/// The reason that a follower held the HW back.
+/// The reason that one or more followers held the HW back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FollowerFault {
-    /// The follower was reachable, but fetched late or had its fetching paused.
+    /// At least one of the followers could reach the leader, but fetched late or had its fetching paused.
     Slow,
-    /// The follower was not running.
+    /// None of the followers was running.
     Down,
-    /// The follower was frozen, not yet registered, or cut off from the leader.
+    /// Each follower was down, frozen, blackholed, not yet registered or cut off from the leader, and not all were down.
     Unreachable,
 }
 
@@ -161,7 +161,7 @@ impl Cause {
 }
 
 impl WaitCause {
-    /// The timeout after which a client gives up on a former leader, if this cause has one.
+    /// This cause's timeout, if it is the one after which a client gives up on a former leader or an unresponsive broker.
     fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
@@ -181,7 +181,7 @@ impl From<Cause> for WaitCause {
     }
 }
 
-/// Explains an interval in which the partition was unavailable, or in which a record waited.
+/// Explains an interval in which the partition was unavailable or a record waited. `None` if no [`Cause`] fits its blocker.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
         &Blocker::LeaderDown(broker) => {
@@ -234,9 +234,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// Returns the causes of a wait, the most important first: the longest cause, and others that pass [`is_major_share`].
-/// A client timeout that ranks first and is about as long as the wait is returned alone. If the wait outlasts the run,
-/// only the cause that applies at the end is returned.
+/// Returns the causes of a wait, the most important first: that of the longest interval, and those that pass
+/// [`is_major_share`]. The first is returned alone if it has a client timeout within 25 % of the wait's length. If the wait
+/// outlasts the run, only the cause that applies at the end is returned.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -252,8 +252,8 @@ pub(crate) fn causes_of(
         let (by, mut time) = (span.by.clone(), Millis(0));
         for part in intervals.extract_if(.., |part| part.by == by) {
             time = time.plus(part.length());
-            // Retries split one wait into many intervals. Join them, because the event that explains the wait comes at the
-            // end of the last one.
+            // Retries split one wait into many intervals. Extend the longest over those that follow with gaps under 1 s,
+            // because the event that explains the wait is at the end of the last one.
             if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start)
             {
                 span.end = part.end;
@@ -289,16 +289,16 @@ pub(crate) fn causes_of(
     causes
 }
 
-/// Whether a cause that took `time` of a wait of `total` is worth reporting. It needs a second or a quarter of the wait.
+/// Whether a cause that took `time` of a wait of `total` is worth reporting: it took at least 1 s or at least 25 % of it.
 pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }
 
 /// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
 ///
-/// The wait for a dead leader's session counts as a wait for a candidate if no other replica could replace it, because
-/// a shorter session timeout would not have helped. A new controller restarts a follower's session, so the time before
-/// its election counts as a wait for the controller.
+/// The wait for a dead leader's session to expire counts as `NoEligibleLeader` if no replica could then replace the leader,
+/// because a shorter session timeout would not have helped. In a wait for a follower's session to expire, the time before a
+/// controller election counts as `ControllerDown`, because the new controller restarts the session.
 fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {

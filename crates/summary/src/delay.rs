@@ -19,7 +19,7 @@ pub struct RecordWait<'a> {
     wait: &'a Wait,
 }
 
-/// The waits for the acks of sends that did not fail.
+/// One wait for an ack per send, including pending sends. Omits those that failed, timed out or used `acks=0`.
 pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let wait = |write: &'a Write| {
         let has_failed = matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut);
@@ -33,7 +33,8 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     facts.impact.writes.iter().filter_map(wait).collect()
 }
 
-/// Each record's wait for the consumer. It starts at the append, and ends at the first read once the record is readable.
+/// One wait for the consumer per appended send, unless its records were discarded or skipped. It lasts from the first append
+/// to the first read once the records are readable, or only until they are readable if no read follows.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();

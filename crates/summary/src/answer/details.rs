@@ -19,7 +19,8 @@ const MAX_LISTED_OUTAGES: usize = 8;
 /// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FullVerdict {
-    /// The headline's findings: whether records were lost and, if none were, the worst other problem.
+    /// The headline: that nothing was lost, if the run shows that, then the worst problem. A run without problems gets
+    /// [`Finding::NoOutage`] instead of a problem if it had partition outages and all were planned leader changes.
     pub title: Vec<Finding>,
     /// The causes of the problem in the title, then other problems with their causes, then notes.
     pub details: Vec<Finding>,
@@ -69,8 +70,8 @@ impl FullVerdict {
     }
 }
 
-/// Chooses the strongest true way to say that nothing was lost. Returns `None` after a loss or in an incomplete run.
-/// `uneventful` means that the run has no other problem.
+/// Chooses the strongest true way to say that nothing was lost. Returns `None` if a record or a transaction marker was lost,
+/// or if the run is incomplete. `uneventful` means that the run has no problem to report.
 fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
     let records = &facts.verdict.records;
     let dropped_some =
@@ -88,8 +89,8 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     })
 }
 
-/// Reports the longest outage, then the others of a second or more. `reported` holds outages that are already reported.
-/// An outage is omitted if it overlaps some of those and adds no new cause.
+/// Reports the longest outage, then those of a second or more, up to [`MAX_LISTED_OUTAGES`] in all. An outage is omitted
+/// unless it has a cause that no overlapping outage in `reported` has.
 fn service_outage_findings(
     service: &ServiceDelays<'_>,
     reported: &[ServiceOutage],
@@ -123,8 +124,8 @@ fn service_outage_findings(
         .collect()
 }
 
-/// Reports the longest wait for an ack and the longest wait for the consumer. Ignores waits that lie mostly within
-/// outages, because outages are reported separately.
+/// Reports the longest wait for an ack and the longest wait for the consumer. Ignores short waits and those that lie mostly
+/// within outages, which are reported separately. Omits the consumer's wait if the ack's wait covers most of it.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,

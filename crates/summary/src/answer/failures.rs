@@ -16,7 +16,7 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
 }
 
-/// Reports the failed sends. Records whose sends failed in the same way share one group of findings.
+/// Reports the failed sends, with one group of findings per kind of failure. Each group is explained by its first send.
 pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
@@ -77,8 +77,8 @@ fn explain_failure(
         }
         _ => return None,
     }
-    // Say why the send waited, with two exceptions. A broken connection is not the result of the wait, and an outage of
-    // writes has its causes reported separately.
+    // Say why the send waited, unless its connection broke or the wait overlaps an outage of writes. The wait does not
+    // explain a broken connection, and an outage's causes are reported separately.
     let is_connection_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)

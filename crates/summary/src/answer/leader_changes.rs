@@ -9,7 +9,7 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 use crate::limit::Limit;
 
-/// Whether an outage is only the brief gap while brokers learn of a leader change.
+/// Whether an outage is shorter than [`NOTICEABLE`] and is only the wait for the new leader to learn of its election.
 fn is_brief_leader_change(outage: &Outage) -> bool {
     matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
 }
@@ -36,7 +36,7 @@ fn leader_with_expired_session(facts: Facts<'_>, outage: &Outage) -> Option<Brok
         .then_some(leader)
 }
 
-/// Whether an outage is a planned leader change, and so neither a failover nor an unclean election.
+/// Whether an outage counts as a planned leader change: a brief one, with no expired leader session or unclean election.
 pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
     let is_unclean = |event: &Event| {
         matches!(
@@ -52,8 +52,8 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
         && !events_at_outage_start(facts, outage).iter().any(is_unclean)
 }
 
-/// Reports a leader whose session expired while clients could still reach it. The leader kept responding, so clients
-/// saw only the brief gap of a leader change.
+/// Reports the first leader whose session expired while clients could still reach it, so that they saw only a brief leader
+/// change. Also reports the ISR members that it was cut off from.
 pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut brief = facts
         .impact

@@ -10,7 +10,7 @@ use highwater_core::sim::impact::Blocker;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
-/// Explains all losses. `vanished` lists the `acks=0` records that went missing before they became readable.
+/// Explains the run's losses. `vanished` is the sorted list of `acks=0` records that went missing before becoming readable.
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let mut causes = Vec::from_iter(explain_uncommitted_loss(facts));
     causes.extend(explain_committed_loss(facts).into_iter().flatten());
@@ -65,7 +65,7 @@ fn explain_uncommitted_loss(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
         .chain(deposed)
 }
 
-/// Whether the broker that appended a record crashed between the append and the loss.
+/// Whether the broker that last appended a record stopped uncleanly between that append and the record's loss.
 fn has_leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
     let (Some(append), Some(lost)) = (record.appended.last(), record.lost) else {
         return false;
@@ -76,7 +76,7 @@ fn has_leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
     })
 }
 
-/// Explains the first loss of a committed record.
+/// Explains the loss of the first committed record that was sent and lost, or else of the first lost initial record.
 fn explain_committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let events = &facts.run.events;
     if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
@@ -148,7 +148,7 @@ fn explain_loss_at_offset(
     Some(causes)
 }
 
-/// Each election's winner, kind and event.
+/// The winner, kind and event of each election that changed the leader.
 fn elections(events: &[Event]) -> impl DoubleEndedIterator<Item = (BrokerId, Election, EventId)> {
     events.iter().filter_map(|event| match &event.kind {
         EventKind::PartitionChanged {

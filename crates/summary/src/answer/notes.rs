@@ -35,7 +35,7 @@ pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterat
     notes.into_iter().flatten()
 }
 
-/// Reports the records of aborted transactions that are still in the log.
+/// Reports the records that are in the final log although their transaction was aborted.
 pub fn aborted_records_finding(facts: Facts<'_>) -> Option<Finding> {
     let records = facts.records(&|r| facts.is_aborted(r) && r.in_final_log)?;
     Some(Finding::Aborted(records))
@@ -85,7 +85,7 @@ pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     )
 }
 
-/// Finds the `acks=all` write that was committed with the smallest ISR, and reports the replicas outside that ISR.
+/// Reports the replicas, if any, outside the smallest maximal ISR with which an `acks=all` write was committed.
 pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
     let writes = facts
         .verdict
@@ -159,7 +159,7 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
     None
 }
 
-/// Reports an ISR below `min.insync.replicas` that did not stop writes, because no write used `acks=all`.
+/// Reports an ISR that stayed below `min.insync.replicas` for at least [`NOTICEABLE`] in a run that never uses `acks=all`.
 pub fn unenforced_min_isr_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut outages = facts.impact.outages.iter();
     outages

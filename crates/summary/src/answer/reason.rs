@@ -18,8 +18,8 @@ use crate::interval::Period;
 /// The maximum number of causes that the answer gives for one problem. The full verdict has the others.
 const MAX_CAUSES: usize = 2;
 
-/// Chooses the findings that explain `problem`, the worst problem with records, or else the longest outage or wait.
-/// An outage that outlasts the run is explained in either case.
+/// Returns the first causes of `problem`, the worst problem with records, plus the cause of an outage that outlasts the run.
+/// If there is no such problem or it has no causes, explains the worst delay, or else falls back to [`fallback_reason`].
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
@@ -58,7 +58,7 @@ fn explain_ongoing_outage(service: &ServiceDelays<'_>) -> Option<Finding> {
     Some(Finding::OngoingOutageCause(service.part, cause))
 }
 
-/// Explains the longest outage or record wait of either writes or reads, with at most `max_causes` causes.
+/// Explains the worst delay (`ServiceDelays::worst`) of either writes or reads, with at most `max_causes` causes.
 fn explain_delay(
     facts: Facts<'_>,
     [writes, reads]: &[ServiceDelays<'_>; 2],
@@ -77,8 +77,8 @@ fn explain_delay(
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    // Report the main cause alone if it took at least three quarters of the time. The exception is a second cause that is
-    // a timeout: it stays if it took at least a second and a tenth of the time.
+    // Report the main cause alone if it took at least three quarters of the delay. The exception is a next cause that has a
+    // timeout and took both at least 1 s and at least 10 % of the delay.
     let is_timeout = |cause: &WaitCause| {
         cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
     };
@@ -95,8 +95,8 @@ fn explain_delay(
     if let [only] = &causes[..]
         && max_causes > 1
     {
-        // If there is only one cause, a second sentence names the timeout that held up the other client. Without such a
-        // timeout, a failover is compared with a planned leader change in the same run.
+        // Add the main cause of the other client's delay, if that delay is at least 1 s and is due to a different timeout.
+        // Otherwise, after a failover, add the run's planned leader changes for comparison.
         let other = (second.worst.iter()).filter(|(period, _)| period.length() >= LONG_WAIT);
         let other = other.filter_map(|(_, causes)| causes.first());
         let mut own_limit =
@@ -113,7 +113,7 @@ fn explain_delay(
     reasons
 }
 
-/// Turns the causes of a period into findings. A final finding reports any remaining time, so that the times add up.
+/// Turns the causes of a period into findings. A last finding reports the remaining time if it is at least [`NOTICEABLE`].
 pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Finding> {
     // Durations are shown to a tenth of a second.
     let shown = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);

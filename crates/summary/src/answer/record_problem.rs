@@ -127,8 +127,8 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     Some(RecordProblem::new(Data::Skipped(records), [cause]))
 }
 
-/// Finds the records whose outcome the producer cannot know. No cause is given, because the service outage or the error
-/// that affected them is reported separately.
+/// Finds the records whose outcome the producer cannot know, except those sent with `acks=0`. No cause is given, because
+/// the service outage or the error that affected them is reported separately.
 fn find_unknown_outcomes(facts: Facts<'_>) -> Option<RecordProblem> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;

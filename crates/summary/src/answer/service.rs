@@ -23,9 +23,9 @@ pub struct Availability {
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of outages of a second or more.
     pub count: usize,
-    /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
+    /// The longest wait of a record: from send to ack (failed sends excluded), or from append to receipt by the consumer.
     pub longest_wait: Option<Period>,
-    /// The timeout that decided how long the longest outage lasted. If there was no outage, it is the timeout behind
+    /// The timeout, if any, of the longest outage's main cause. If there was no outage, that of the main cause of
     /// [`Availability::wait_longer_than_outage`].
     pub limit: Option<Limit>,
 }
@@ -37,7 +37,7 @@ impl Availability {
             .is_some_and(|outage| outage.end.is_none())
     }
 
-    /// The longest wait of a record, if it takes at least 200 ms and is over 10 % longer than the longest outage.
+    /// The longest wait of a record, if it takes at least 200 ms and any outage is more than 10 % shorter.
     pub fn wait_longer_than_outage(self) -> Option<Period> {
         let outage = self.longest_outage.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {

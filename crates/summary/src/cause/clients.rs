@@ -1,4 +1,4 @@
-//! Explains the time that the producer and the consumer lose to their own timeouts and back-off.
+//! Explains outages of reads, and the time that the producer and the consumer lose to their own timeouts and back-off.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind};

@@ -62,7 +62,8 @@ pub fn explain_stale_follower_hw(
     Cause::FollowerHw(broker).limited_by(timeout_that_delayed_fetch(facts, interval, broker))
 }
 
-/// The leader, if its own session expired during the interval. In that case the leader was cut off, not its followers.
+/// The leader, if its session timed out during the interval, which means that it was cut off rather than its followers.
+/// An expiry that the script forced does not count.
 fn leader_with_expired_session(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
     let leader = facts.index.at(interval.middle()).partition.leader?;
     let expired = EventKind::BrokerFenced {
@@ -74,7 +75,7 @@ fn leader_with_expired_session(facts: Facts<'_>, interval: &Interval) -> Option<
     has_expired.then_some(leader)
 }
 
-/// The fault that all of `brokers` had in the middle of the interval. `Slow` if any of them could reach the leader.
+/// Classifies why `brokers` held the HW back, from their status in the middle of the interval.
 fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> FollowerFault {
     let status = facts.index.at(interval.middle());
     if brokers.minus(&status.down).is_empty() {
@@ -86,7 +87,7 @@ fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Follo
     }
 }
 
-/// If the leader itself proposed to remove one of `brokers` from the ISR during the interval, returns the rule it applied.
+/// The rule of the leader's first proposal in the interval to remove any of `brokers` from the ISR. Ignores scripted ones.
 fn applied_isr_shrink_rule(
     facts: Facts<'_>,
     interval: &Interval,
@@ -108,7 +109,7 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
 }
 
 /// Returns `replica.fetch.wait.max.ms` or `replica.fetch.backoff.ms` if that timeout delayed the follower's fetch. It must
-/// have expired in the second half of the interval.
+/// be at least half as long as the interval, and have expired in the interval's second half.
 fn timeout_that_delayed_fetch(
     facts: Facts<'_>,
     interval: &Interval,

@@ -34,7 +34,7 @@ pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
     }
 }
 
-/// The time at which the voters elected a new active controller, if they did during the interval.
+/// The time of the last election of an active KRaft controller during the interval, if there was one.
 pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
     let mut events = facts.events_during(interval).iter();
     Some(events.rfind(|event| event.elects_controller())?.at)
@@ -50,8 +50,8 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
     Cause::NoController { quorum }.into()
 }
 
-/// Whether an interval lasted until the session of the broker that caused it expired. This includes a quickly restarted
-/// broker, which cannot register until its old session expires.
+/// Whether the interval has ended and, during it, the session of a broker that it waits for timed out. An expiry that the
+/// script forced does not count. A refused registration does, because a restarted broker waits for its old session to end.
 pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let is_expiry = |event: &Event| {

@@ -92,7 +92,7 @@ pub fn explain_held_lso(
     cause.limited_by(limit)
 }
 
-/// Finds the last election that dropped a transaction's marker, up to time `until`. `offset` is the transaction's start.
+/// Finds the last [`LostMarker`] of a transaction up to time `until`. `offset` is the offset of its first record.
 fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
     let (mut producer, mut marker, mut is_committed, mut lost) = (None, None, false, None);
     for event in run.events.iter().take_while(|event| event.at <= until) {
