@@ -56,9 +56,7 @@ pub fn severity_class(severity: Severity) -> &'static str {
 /// Shows the data, copies, writes or reads result of run A. During a comparison it adds run B's result, if that is better
 /// or worse.
 #[component]
-pub fn AnswerTile(
-    part: Part,
-) -> impl IntoView {
+pub fn AnswerTile(part: Part) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let a = Memo::new(move |_| answer::format_part(text, lab.run.read().answer(), part));
     let b = Memo::new(move |_| {

@@ -21,7 +21,7 @@ pub enum Blocker {
     BelowMinIsr {
         /// The leader's committed ISR.
         isr: BrokerSet,
-        /// The effective `min.insync.replicas`, which is capped at the number of replicas.
+        /// The effective `min.insync.replicas`. From Kafka 3.7, it is capped at the number of replicas.
         min: u32,
         /// The replicas outside the ISR.
         missing: BrokerSet,

@@ -1,6 +1,6 @@
 //! Indexes a run's state: the faults, the replica roles and the ISR after each event, and the outages of writes and reads.
 //!
-//! The index is built in one pass. The answer and every view read it, so that they agree with each other.
+//! The index is built once per run. The run's [`Answer`](crate::Answer) and every view read it, so they agree.
 
 mod status;
 #[cfg(test)]

@@ -165,7 +165,7 @@ impl Scenes {
             let last = events
                 .iter()
                 .rposition(|e| changes_cluster_view(e) || is_own_step(e));
-            // The events of one millisecond are shown together.
+            // Extend the scene to its last event in the same millisecond, because the views show those together.
             let settled = last.and_then(|last| {
                 let same_time = events[last..]
                     .iter()

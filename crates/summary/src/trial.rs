@@ -61,11 +61,9 @@ impl SettingsChange {
 /// How one result of a run, such as a delay, compares with the same result of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RelativeOutcome {
-    /// The result has improved, for example by fewer lost records or a shorter wait.
     Better,
     /// The result is unchanged. Two durations count as equal if they differ by at most 10 % of the longer.
     Same,
-    /// The result has got worse, for example by more lost records or a longer wait.
     Worse,
 }
 

@@ -17,8 +17,8 @@ pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] = [
 
 /// Returns the cluster that the What if table describes, as a script without steps.
 ///
-/// If `query` has `defaults`, this is just [`Query::cluster`]. Otherwise `acks`, min ISR, the replication factor, unclean
-/// election and ELR keep their values from that method, and the rest default to those of the Kafka release and the client.
+/// Settings in `query` always apply. With a `defaults` parameter, the result equals [`Query::cluster`]. Otherwise unset
+/// settings take the defaults of the Kafka release and the client, except the [`PRESET_DURABILITY_SETTINGS`].
 pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     let given = query.cluster()?;
     if query.has("defaults") {

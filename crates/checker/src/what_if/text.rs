@@ -32,7 +32,6 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
     }
 }
 
-/// The translated help text that defines a failure.
 pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_TIME)),

@@ -24,8 +24,8 @@ pub struct Zone {
 pub struct Zones {
     /// The zones in display order.
     pub all: Vec<Zone>,
-    /// Each controller quorum voter, and whether it is available. An available voter is running, responds and can reach
-    /// the majority.
+    /// Each controller quorum voter, and whether it is available. A voter is unavailable if it is down, frozen or
+    /// blackholed, or is cut off from a majority that the other voters still form.
     pub voters: Vec<(Voter, bool)>,
     /// The voter that is active or being elected. `None` if the script names none, the controller is down, or without KRaft.
     pub active: Option<Voter>,

@@ -82,7 +82,7 @@ impl StepsState {
                 (from + passed.count() + rows_in(view.top() - bottom)).min(count - 1),
             );
         }
-        // A spacer is shorter than the rows that it replaces, so the new rows move up and may leave a gap.
+        // Check again in the next frame: a spacer can be shorter than the rows that it replaces, and leave a gap.
         if self.window.get_untracked() != (from, to) {
             request_animation_frame(move || {
                 self.fill_viewport();
