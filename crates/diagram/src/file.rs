@@ -9,7 +9,7 @@ use crate::svg::escape;
 /// The space around the figure, in pixels.
 pub const MARGIN: u32 = 16;
 
-/// The content of an SVG file. An empty title, description or link is left out of it.
+/// A figure and its metadata, to be written as a standalone SVG file. An empty `title`, `about` or `link` is omitted.
 #[derive(Clone, Debug, Default)]
 pub struct SvgFile<'a> {
     /// The visible content, which the file surrounds with [`MARGIN`].
@@ -22,7 +22,6 @@ pub struct SvgFile<'a> {
     pub link: &'a str,
     /// The language tag of the picture's text, such as `ko`.
     pub language: &'a str,
-    /// Selects the light or dark style sheet, or includes both.
     pub theme: Theme,
 }
 

@@ -45,8 +45,7 @@ impl RecordMark {
         }
     }
 
-    /// Returns `Aborted` if `log` lists the records of `batch` as aborted. Turns `Committed` and `CommittedElsewhere` into
-    /// `Undecided` if the batch's transaction is open. Otherwise, and always for `Offline`, returns `self`.
+    /// Refines the result of [`RecordMark::of`], which ignores transactions, to `Aborted` or `Undecided` where they apply.
     pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
         match self {
@@ -108,8 +107,8 @@ pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
     ends.max().unwrap_or_default()
 }
 
-/// The first offset at which the two logs hold different records. If there is none, returns `other`'s LEO, even if
-/// `broker`'s log is shorter.
+/// The offset at which `broker`'s log diverges from `other`'s. A log that is only shorter does not diverge: without a
+/// conflicting record, the result is `other`'s LEO.
 pub(crate) fn common_prefix_end(broker: &Broker, other: &Broker) -> Offset {
     let difference = broker.log.first_difference(&other.log);
     difference.unwrap_or(other.leo())
@@ -125,7 +124,7 @@ pub enum LegendSample {
     Fill(Fill),
     /// The bar of a follower's HW lag.
     LagBar,
-    /// The highlighted scene number with which the Story view marks a cause of the run's result.
+    /// The highlighted number of a Story view row that is a cause of the run's result.
     Cause,
     /// The entry has no symbol, because it explains an abbreviation or a notation.
     Notation,
@@ -134,7 +133,6 @@ pub enum LegendSample {
 /// A symbol that a view draws, with its explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendEntry {
-    /// The symbol shown before the explanation.
     pub sample: LegendSample,
     pub meaning: String,
     /// The id of the glossary term whose tooltip the entry opens.
@@ -142,7 +140,7 @@ pub struct LegendEntry {
 }
 
 impl LegendEntry {
-    /// Builds an entry for each `(is_drawn, sample, meaning)` whose `is_drawn` is true. The entries have no glossary term.
+    /// Builds a view's legend from `(is_drawn, sample, meaning)` tuples, leaving out the symbols that the view did not draw.
     pub(crate) fn for_drawn_samples(
         text: &Text,
         candidates: &[(bool, LegendSample, Key)],
@@ -151,7 +149,6 @@ impl LegendEntry {
         Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
     }
 
-    /// Creates an entry that opens no glossary tooltip.
     pub fn new(sample: LegendSample, meaning: String) -> LegendEntry {
         LegendEntry {
             sample,

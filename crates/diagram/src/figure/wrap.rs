@@ -2,7 +2,7 @@
 
 use crate::steps::labels::is_space_in_duration;
 
-/// A sequence of at most this many Chinese characters is treated as one word when breaking lines.
+/// Chinese has no spaces, so line breaking treats up to this many characters between non-Chinese ones as a word: 已确认.
 const MAX_CHINESE_WORD_LENGTH: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,15 +52,15 @@ pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str
     lines
 }
 
-/// The length in bytes of the first line. If not even one word fits, returns 0 unless `may_split_word` is set, in which
-/// case the word is split, after punctuation if possible.
+/// The length in bytes of the first line. A first word wider than `width` is split, preferably after punctuation
+/// (`NOT_ENOUGH_|REPLICAS`). Without `may_split_word`, the result is 0, which moves the whole word to the next line.
 fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     let (mut word, mut punctuation, mut previous) = (None, None, None);
     for (index, c) in text.char_indices() {
         match previous {
             Some(' ') if !is_space_in_duration(text, index - 1) => word = Some(index),
             Some(previous) if can_break_chinese_line(previous, c) => {
-                match is_in_chinese_word(text, index) {
+                match splits_chinese_word(text, index) {
                     true => punctuation = Some(index),
                     false => word = Some(index),
                 }
@@ -78,16 +78,14 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// Whether Chinese typography allows a line break between two adjacent characters. False if neither is Chinese, after an
-/// opening （ or “, and before closing punctuation such as ， or 。.
+/// Whether a line may break between two characters without a space, as Chinese text can. Punctuation stays with its text.
 fn can_break_chinese_line(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);
     (chinese(before) || chinese(after)) && !attached
 }
 
-/// Whether a break at byte `index` would split a sequence of at most [`MAX_CHINESE_WORD_LENGTH`] Chinese characters.
-fn is_in_chinese_word(text: &str, index: usize) -> bool {
+fn splits_chinese_word(text: &str, index: usize) -> bool {
     let is_han = |c: &char| matches!(c, '\u{4e00}'..='\u{9fff}');
     let before = text[..index].chars().rev().take_while(is_han).count();
     let after = text[index..].chars().take_while(is_han).count();

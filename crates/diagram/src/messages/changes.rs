@@ -30,7 +30,7 @@ impl From<&ClusterStatus> for BrokerRoles {
 pub struct NoteWriter {
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
     follower_leos: Map<(BrokerId, BrokerId), Offset>,
-    /// The LEO before a fetch appended its first batch. It is kept until the last batch, so that all share one note.
+    /// The old LEO in a pending "LEO 3 → 5" note, saved while a broker appends several batches that share the note.
     append_start: Option<Offset>,
 }
 

@@ -24,7 +24,6 @@ pub struct MessageIndex {
 }
 
 impl MessageIndex {
-    /// Classifies every message of a run as significant or idle.
     pub fn new(run: &Run) -> MessageIndex {
         let mut index = MessageIndex {
             is_significant: run
@@ -50,7 +49,6 @@ impl MessageIndex {
         self.is_significant.get(id.0 as usize) == Some(&false)
     }
 
-    /// The number of messages that are idle polling, heartbeats or repeated failures.
     pub fn idle_count(&self) -> usize {
         self.is_significant
             .iter()
@@ -98,8 +96,8 @@ impl MessageIndex {
         }
     }
 
-    /// Decides which lost messages are significant: those that the script drops, and the first in a series of similar
-    /// losses on a link, except for heartbeats.
+    /// Hides the repeated losses on a broken link by marking only the first as significant, and no lost heartbeat. A message
+    /// that the script drops is always significant.
     fn classify_lost_messages(&mut self, run: &Run) {
         let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
         for message in &run.messages {
@@ -113,8 +111,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a request and its response as significant if either is, unless the response was lost. The response to a fetch
-    /// that waited at the broker does not inherit its request's significance.
+    /// Makes a request and its delivered response both significant if either is, so that the diagram shows the pair. A parked
+    /// fetch's response must be significant by itself, because it may only report that the wait timed out.
     fn share_significance_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
@@ -131,8 +129,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a request and its response as idle if the response has the same [`rejection_error`] as the last delivered
-    /// response with the same sender, receiver and [`message_category`]. Produce responses must also share a `SendId`.
+    /// Marks a retry and its response as idle if the retry is rejected with the same error as the previous attempt, so that
+    /// the diagram shows a retry loop once. Separate produce calls do not count as retries of each other.
     fn mark_repeated_errors_idle(&mut self, run: &Run) {
         let mut last = Map::default();
         for record in &run.messages {
@@ -153,7 +151,8 @@ impl MessageIndex {
     }
 }
 
-/// Returns a response's error. Returns `None` for a heartbeat, and for a produce error that does not rule out an append.
+/// The error with which a response rejects its request. Ignores heartbeats, and produce errors after which the records may
+/// still be in the log, such as a timeout.
 fn rejection_error(body: &Body) -> Option<KafkaError> {
     match body {
         Body::ProduceResponse(response) => response
@@ -169,8 +168,7 @@ fn rejection_error(body: &Body) -> Option<KafkaError> {
     }
 }
 
-/// Whether the event is a fetch served with an error or a diverging epoch. Such an event ranks below
-/// [`Prominence::Activity`], but still makes the message that caused it significant.
+/// Fetch errors and diverging epochs rank below [`Prominence::Activity`], so they need this separate check to be significant.
 fn is_failed_or_diverging_fetch(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error, diverging, .. } if error.is_some() || diverging)
 }

@@ -32,7 +32,7 @@ const MAX_DESCRIBED_MESSAGES: usize = 20;
 pub struct Layout {
     /// The diagram's width in px, which is clamped to the range from 240 to 10,000.
     pub width: u32,
-    /// Whether to draw all polling, heartbeats and repeated failures. If not, only expanded [`Clock`] periods show them.
+    /// Whether to draw all polling, heartbeats and repeated failures, not just those in periods that the user has expanded.
     pub idle: bool,
     /// The selected record. Messages that carry it are emphasized.
     pub record: Option<u64>,
@@ -55,18 +55,17 @@ pub(super) struct Lifeline {
 /// The laid-out sequence diagram of a run's messages.
 #[derive(Clone, Debug)]
 pub struct Diagram {
-    /// The rows, from top to bottom.
     pub rows: Vec<MessageRow>,
     /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
-    /// Whether [idle messages](MessageIndex::is_idle) are left out before a row or in a final [`RowKind::Pause`] row.
+    /// Whether the diagram hides any [idle messages](MessageIndex::is_idle). Those just after the last row may not count.
     pub omits_idle: bool,
     pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.
     pub(super) lane_spacing: u32,
     /// The width of the column of times.
     pub(super) time_width: u32,
-    /// The brokers' roles before the first row, and their labels. A follower has no label if it is down or there is no room.
+    /// The brokers' roles before the first row, and the role labels to draw there, such as "leader" on broker 1's line.
     pub(super) start: (BrokerRoles, Vec<(BrokerId, String)>),
 }
 
@@ -147,7 +146,7 @@ impl Diagram {
         &rest[..rest.partition_point(|row| row.top < bottom)]
     }
 
-    /// The y at which the playhead is drawn once `events` events have happened.
+    /// The playhead's y after the run's first `events` events: the top of the first row that is still in the future.
     pub fn y_after_events(&self, events: usize) -> u32 {
         let past = self
             .rows
@@ -155,12 +154,10 @@ impl Diagram {
         self.rows.get(past).map_or(self.height(), |row| row.top)
     }
 
-    /// The arrows, from top to bottom.
     pub fn arrows(&self) -> impl DoubleEndedIterator<Item = &Arrow> + Clone {
         self.rows.iter().filter_map(MessageRow::arrow)
     }
 
-    /// The row of a message, if it is drawn.
     pub fn row_of_message(&self, id: MessageId) -> Option<&MessageRow> {
         self.rows
             .iter()

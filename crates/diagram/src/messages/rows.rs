@@ -20,8 +20,8 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// A message that takes longer than this is labelled with its send time. A longer gap between two rows gets a
-/// [`RowKind::Pause`] row if it contains idle messages. Also the tolerance of `RowCollector::is_expanded`.
+/// The longest delay that the diagram treats as ordinary latency. A slower message is labelled with its send time, and a
+/// longer stretch of idle messages gets a [`RowKind::Pause`] row.
 const MAX_UNLABELLED_DELAY: Millis = Millis(20);
 /// A gap between two rows that is longer than this gets a [`RowKind::Pause`] row even if it contains no idle messages.
 const LONG_PAUSE: Millis = Millis(300);
@@ -35,7 +35,7 @@ pub struct MessageRow {
     pub top: u32,
     /// The row's bottom, which is also the top of the next row.
     pub bottom: u32,
-    /// The first event that the row shows. For a [`RowKind::Pause`], the next row's event, or else the last event in range.
+    /// The first event that the row shows. A [`RowKind::Pause`] has none, so it uses the event at which the pause ends.
     pub event: EventId,
     /// The brokers' roles at this row, which decide how their vertical lines are drawn.
     pub roles: BrokerRoles,
@@ -48,10 +48,10 @@ pub enum RowKind {
     Message(Arrow),
     /// A note on a broker's line: a change to its log, HW or role, a follower's reported LEO, or a fetch that waits there.
     Note(BrokerId),
-    /// An event of [`Lane::Story`], such as a script step, an election, an ISR change or a broker's exit.
+    /// A full-width banner for a script step or a cluster-wide event, such as an election, an ISR change or a broker's exit.
     Step,
-    /// A gap in time between rows. If the gap contains [idle messages](MessageIndex::is_idle), holds the [`Clock`]'s idle
-    /// period at its midpoint, if there is one. A click on the row expands or collapses that period.
+    /// A gap in time between rows. Holds the period of [idle messages](MessageIndex::is_idle) that a click on the row expands
+    /// or collapses, if there is one.
     Pause(Option<Segment>),
 }
 
@@ -132,7 +132,7 @@ pub fn build_rows(
         idle: Vec::new(),
         omits_idle: false,
     };
-    // Whether the last message was idle or involved a hidden node. If so, a `FetchParked` event gets no note.
+    // Remember whether the last message was idle or hidden, because an idle or hidden fetch gets no note when it is parked.
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
@@ -147,7 +147,7 @@ pub fn build_rows(
                 continue;
             }
             is_idle_or_hidden = index.is_idle(record.id);
-            if is_idle_or_hidden && !layout.idle && !list.is_expanded(event.at) {
+            if is_idle_or_hidden && !layout.idle && !list.is_near_expanded_period(event.at) {
                 list.idle.push(None);
                 continue;
             }
@@ -200,7 +200,7 @@ pub fn build_rows(
         .last()
         .filter(|last| last.at.since(list.latest) > LONG_PAUSE && !list.idle.is_empty())
     {
-        list.add_pause_before(&MessageRow::new(
+        list.fill_gap_before(&MessageRow::new(
             RowKind::Pause(None),
             String::new(),
             last,
@@ -268,8 +268,7 @@ struct RowCollector<'a> {
     rows: Vec<MessageRow>,
     /// The time of the last row, or the start of the layout's range if there is no row yet.
     latest: Millis,
-    /// One entry for each idle message since the last row: its row if [`Self::is_expanded`] holds at its time, and otherwise
-    /// `None`, which is only counted.
+    /// The idle messages since the last row. Those outside an expanded period are only counted, so they are `None`.
     idle: Vec<Option<MessageRow>>,
     omits_idle: bool,
 }
@@ -282,9 +281,9 @@ impl RowCollector<'_> {
         (fold.from <= at).then_some(fold)
     }
 
-    /// Whether one of the [`Clock`]'s expanded idle periods contains `at`, or the time [`MAX_UNLABELLED_DELAY`] before or
-    /// after it. The tolerance is needed because those periods exclude a few ms next to the events that bound them.
-    fn is_expanded(&self, at: Millis) -> bool {
+    /// Whether `at` is in or near an idle period that the user has expanded. A period stops a few ms short of the events on
+    /// either side, so an exact test would leave the idle messages in those few ms hidden.
+    fn is_near_expanded_period(&self, at: Millis) -> bool {
         let near = [
             at.since(MAX_UNLABELLED_DELAY),
             at,
@@ -295,7 +294,7 @@ impl RowCollector<'_> {
     }
 
     /// Adds a pause row before `next` if the gap is long enough, and the gap's idle messages if the user has expanded them.
-    fn add_pause_before(&mut self, next: &MessageRow) {
+    fn fill_gap_before(&mut self, next: &MessageRow) {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));
         let fold = self.idle_period_at(middle).copied().filter(|_| n > 0);
@@ -307,7 +306,7 @@ impl RowCollector<'_> {
                 self.push_pause(fold, say!(self.text, FoldOpened, n), first);
             }
             shown.into_iter().for_each(|row| self.push(row));
-            return self.add_pause_before(next);
+            return self.fill_gap_before(next);
         }
         if wait > LONG_PAUSE || (wait > MAX_UNLABELLED_DELAY && n > 0) {
             let text = self.text;
@@ -326,7 +325,7 @@ impl RowCollector<'_> {
     }
 
     fn push(&mut self, row: MessageRow) {
-        self.add_pause_before(&row);
+        self.fill_gap_before(&row);
         match (self.rows.last_mut(), row.kind) {
             (Some(last), RowKind::Note(_)) if (last.kind, last.at) == (row.kind, row.at) => {
                 last.label = format!("{} · {}", last.label, row.label);
