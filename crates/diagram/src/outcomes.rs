@@ -5,12 +5,10 @@ use highwater_i18n::answer::Severity;
 /// A table that compares the results of a few runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutcomeTable {
-    /// Whether each cell shows a different run. If not, each row shows one run, with columns for aspects of its result,
-    /// such as data and writes.
+    /// True if each cell is a separate run. False if each row is one run, with columns such as data, writes and reads.
     pub is_grid: bool,
     /// Each column's heading and relative width.
     pub columns: Vec<(OutcomeHeading, u32)>,
-    /// Each row's heading and cells.
     pub rows: Vec<(OutcomeHeading, Vec<OutcomeCell>)>,
     /// A sentence below the table with the results that all runs share. Empty if they share none, or if no result differs.
     pub common: String,
@@ -20,9 +18,10 @@ pub struct OutcomeTable {
 pub struct OutcomeHeading {
     /// The author's label, or a description of the run or of the column's content.
     pub label: String,
-    /// The settings that the row or column changes. Empty unless the table is a grid and `label` is the author's.
+    /// The settings that a grid's row or column changes, shown when the author's own `label` replaces their description.
     pub settings: String,
-    /// The ISR history of the row's or column's runs, such as "ISR {1, 2} → {1}". Empty if other headings or cells show it.
+    /// The ISR history, such as "ISR {1, 2} → {1}". A table shows it in only one place: the row headings, the column
+    /// headings or the cells. It is empty elsewhere.
     pub isr: String,
 }
 
@@ -35,6 +34,6 @@ pub struct OutcomeCell {
     pub value: String,
     /// Smaller lines of text below the value.
     pub notes: Vec<String>,
-    /// The severity that colours the cell.
+    /// Determines the cell's colour.
     pub severity: Severity,
 }

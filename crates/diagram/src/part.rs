@@ -15,7 +15,7 @@ pub enum PartView {
     Diagrams,
     /// The producer, consumer and controller, which both the cluster view and the sequence diagram draw.
     Nodes,
-    /// The details of the cluster view, such as followers and the HW. The leader's log is always drawn.
+    /// The optional details of the cluster view, such as followers and the HW. The leader's log cannot be hidden.
     Cluster,
     /// The optional details of the Story view: HW lag, causes and offsets.
     Story,
@@ -36,7 +36,6 @@ impl PartView {
         Self::Table,
         Self::Heading,
     ];
-    /// The two groups of parts that make up the cluster view: its nodes and its details.
     pub const IN_CLUSTER_VIEW: &[Self] = &[Self::Nodes, Self::Cluster];
 }
 
@@ -80,7 +79,7 @@ figure_parts! {
     Legend: Cluster, "legend", Key::PartLegend;
     /// The bars that show how long each follower's HW lagged the leader's.
     Lateness: Story, "lateness", Key::PartLateness;
-    /// The highlight on the scenes that cause the run's result.
+    /// The highlight on the Story rows that led to the run's data loss or delay.
     Causes: Story, "causes", Key::PartCauses;
     /// Each broker's LEO and HW in the Story view. Drawn only if the HW lag bars (`lateness`) are hidden.
     Offsets: Story, "offsets", Key::PartOffsets;
@@ -157,12 +156,11 @@ impl Parts {
         self.hidden & (1 << part.into() as u32) == 0
     }
 
-    /// Whether any part that belongs to `views` is drawn.
     pub fn has_any(self, views: &[PartView]) -> bool {
         FigurePart::of(views).any(|part| self.has(part))
     }
 
-    /// Whether a node is drawn. Brokers always are, because any of them may be the leader.
+    /// Whether `node` is drawn. Returns true for every broker even if followers are hidden, because any broker may lead.
     pub fn has_node(self, node: Node) -> bool {
         match node {
             Node::Producer => self.has(FigurePart::Producer),
@@ -192,8 +190,8 @@ impl Parts {
         self
     }
 
-    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. With more than three replicas it uses rows and
-    /// hides nothing more, because the followers would not fit side by side on a phone.
+    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. Falls back to rows for more than three replicas,
+    /// because the followers would not fit side by side on a phone.
     pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
         let crowded_out = HIDDEN_IN_TREE.into_iter().filter(|_| tree);

@@ -12,8 +12,8 @@ use crate::steps::labels::duration;
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
 const MAX_TRIGGER_LOOKBACK: Millis = Millis(100);
 
-/// Describes the timer that ended the gap from time `from` to `event`. Searches `event` and its chain of triggers, back
-/// to `MAX_TRIGGER_LOOKBACK` before it, and returns `None` if it finds no timer that it can describe.
+/// Explains what ended the idle period from time `from` to `event`, such as "broker 1's session expires". Returns `None`
+/// if neither `event` nor the recent events that triggered it came from a timer that has a description.
 pub fn describe_timer_that_ended_pause(
     text: &Text,
     run: &Run,
@@ -46,8 +46,8 @@ pub fn describe_timer_that_ended_pause(
         })
 }
 
-/// If `last` serves a fetch whose maximum wait expired, describes how many of that node's fetches expired after `from`,
-/// including this one. Returns `None` for any other event, or if only one expired.
+/// Summarizes one node's fetches that timed out between `from` and the event `last`, such as "3 empty fetches, 500 ms
+/// each". Returns `None` unless `last` is the second or a later one of those timeouts.
 fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {

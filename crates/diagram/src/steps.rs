@@ -43,7 +43,6 @@ pub struct StepsHeading {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PanelHeading {
-    /// The timeline whose columns the heading spans.
     pub panel: Panel,
     /// The text above the timeline's columns, such as "Producer acks".
     pub title: String,
@@ -120,7 +119,7 @@ pub enum Tone {
     Wait,
     /// Amber text on its own line, for the name of a Kafka error.
     Error,
-    /// Red text, for harm that lasts: readable records that are then lost, or an outage that never ends.
+    /// Red text, for a permanent failure: the loss of records that were readable, or an outage that never ends.
     Severe,
     /// An outlined box, for records in a log.
     Record,
@@ -169,7 +168,7 @@ pub enum Line {
     Wait,
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
-    /// An amber line in the Story view, which marks the scenes during a long write or read outage.
+    /// An amber line beside the Story view's rows during a long write or read outage.
     Outage,
 }
 
@@ -212,7 +211,7 @@ impl Fill {
 }
 
 impl Steps {
-    /// Returns legend entries for the role lines, wait bars and lag background in use, and a note that time is not to scale.
+    /// Returns the legend entries for the lines and the lag background that the table uses, and a "not to scale" note.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
         let cells = || (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
         let has = |line| cells().any(|cell| cell.line == Some(line));
@@ -258,7 +257,6 @@ impl StepsRow {
 }
 
 impl RunCells {
-    /// Iterates over the "What happens" labels, then over those of each cell.
     pub fn labels(&self) -> impl Iterator<Item = &Label> {
         let cells = self.cells.iter().flat_map(|cell| &cell.labels);
         self.story.iter().chain(cells)

@@ -1,4 +1,5 @@
-//! The Story view as a table of text: a row for each scene, with the three timelines side by side.
+//! The Story view as a table of text. Each row shows one scene (a group of related events), with the producer's
+//! writes, the brokers' logs and the consumer's reads side by side.
 //!
 //! The table has no positions or sizes. The page lays it out with CSS, and export writes it as SVG.
 
@@ -70,17 +71,16 @@ pub struct Story {
 /// A row of the story, which shows one scene. Compared runs share a row if the scene looks the same in both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryRow {
-    /// The row's first cell, with the scene's number and title.
     pub heading: SceneHeading,
-    /// The writes that were acknowledged, failed, were lost, needed no ack or still wait, and any long write outage.
+    /// The state of the writes in this scene, such as acknowledged or still waiting, and any long write outage.
     pub producer: ClientCell,
     /// Each broker's log at the end of the scene, in the order of [`Story::brokers`].
     pub replicas: Vec<ReplicaCell>,
-    /// The records that became readable, were read, duplicated or lost, or are not yet readable, and any long read outage.
+    /// The records' visibility in this scene, such as readable or lost, and any long read outage.
     pub consumer: ClientCell,
     /// The instant just after the event that opens the scene.
     pub start: Instant,
-    /// The instant whose state the cells show: the end of the scene, or of the story's range if that is earlier.
+    /// The cells show the state at this instant. It is the end of the scene, unless the story is cut off earlier.
     pub end: Instant,
     /// The number of scenes left out just before this row because the story exceeds its row limit.
     pub omitted: usize,
@@ -89,25 +89,25 @@ pub struct StoryRow {
 /// The first cell of a row, which describes the scene's events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SceneHeading {
-    /// The scene's number, from 1. Scenes of compared runs share a number if they have the same position in the script.
+    /// The scene's number, from 1. In a comparison, the scenes of A and B at the same point in the script share a number.
     pub number: usize,
     /// "A" or "B" if the row belongs to only one run of a comparison, and otherwise empty.
     pub run: &'static str,
-    /// The scene's `Scene::pause` as text, such as "10.1 s later". Empty for the first scene, or if it is under 2 s.
+    /// The idle time before the scene, such as "10.1 s later". Empty for the first scene and for a pause under 2 s.
     pub pause: String,
-    /// The event or step that opens the scene.
+    /// Describes the event or script step that starts the scene, such as "Broker 1 crashes".
     pub title: String,
     /// The effects of the opening event, such as an election or a truncation. May be empty.
     pub consequences: String,
-    /// The ISR change, such as "ISR {1, 2} → {1}", or the first row's ISR. Empty if unchanged or LEO and HW are hidden.
+    /// The ISR change, such as "ISR {1, 2} → {1}", or the ISR itself in the first row. Empty if the ISR is unchanged.
+    /// Only stories that show each broker's LEO and HW include it.
     pub isr: String,
     /// The abbreviations that the heading uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
-    /// The scene's part in the run's result, such as a cause or the loss itself.
+    /// How the scene contributed to the run's data loss or delay.
     pub role: Role,
-    /// Whether the scene is highlighted as a cause of the run's result.
     pub is_cause: bool,
-    /// Whether the scene shows data loss: either the loss itself, or a cause of it in which a broker drops records.
+    /// Whether records are lost in this scene, or a broker drops records here and so contributes to a loss.
     pub shows_data_loss: bool,
 }
 
@@ -131,13 +131,11 @@ pub struct ReplicaCell {
     pub fill: Option<Fill>,
     /// The broker's log, followed by the records that it dropped in this scene and has not fetched again.
     pub blocks: Vec<LogBlock>,
-    /// The broker's role or fault as text. Empty if it is unchanged since the previous row, or is "in sync" in the first
-    /// row. However, the last row always names the leader, and if LEO and HW are shown, only "in sync" is ever left out.
+    /// The broker's role or fault, such as "down". Often empty, because most rows name only the roles that changed.
     pub role: String,
-    /// The broker's LEO and HW as text. Empty if it is down, `FigurePart::Offsets` is hidden, or HW lag bars are enabled.
+    /// Text such as "LEO 3, HW 2". Empty if the broker is down or the story does not show `FigurePart::Offsets`.
     pub offsets: String,
-    /// A bar that shows how long the follower's HW lagged behind the leader's. `None` if no lag began in this scene or lag
-    /// bars are hidden.
+    /// `None` if no HW lag began in this scene, or if lag bars are hidden.
     pub lag: Option<HwLagBar>,
 }
 
@@ -149,7 +147,7 @@ pub struct HwLagBar {
     pub text: String,
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,
-    /// Whether a lag that began in this scene contributes to a loss, because the follower then truncates to its stale HW.
+    /// Whether the follower later truncates its log to the stale HW, and so contributes to data loss.
     pub matters: bool,
 }
 
@@ -158,7 +156,7 @@ pub struct HwLagBar {
 pub struct LogBlock {
     /// The text in the block, such as "m2" or "m1–4".
     pub name: String,
-    /// The state of the entries, or `None` for the "…" that replaces earlier entries.
+    /// The entries' state, such as committed or dropped. `None` for the "…" block that replaces earlier entries.
     pub mark: Option<RecordMark>,
     /// Whether the entries were in the log before the script's first step. Such entries are named by their offsets.
     pub is_initial: bool,
@@ -199,7 +197,7 @@ impl Story {
                 Key::StoryKeyLeo,
             ),
         ];
-        // Offline records need no entry, because their broker's cell is labelled "down".
+        // The legend skips `RecordMark::Offline`, because the cell of a stopped broker already says "down".
         let marks = blocks()
             .filter_map(|block| block.mark)
             .filter(|mark| *mark != RecordMark::Offline);
@@ -230,7 +228,7 @@ impl Story {
                 {
                     3
                 }
-                // A cause after the first loss ranks low, because it adds little to the explanation.
+                // Rank a cause higher if it precedes the first loss, because later causes add little to the explanation.
                 Role::Cause if is_before_loss && row.heading.is_cause => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,
@@ -253,7 +251,6 @@ impl SceneHeading {
 }
 
 impl ClientCell {
-    /// The cell's background, which is grey while no leader serves clients.
     pub fn fill(&self) -> Option<Fill> {
         self.is_offline.then_some(Fill::Down)
     }

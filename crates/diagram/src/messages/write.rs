@@ -16,8 +16,7 @@ use crate::svg::escape;
 const BASELINE: u32 = 12;
 
 impl Diagram {
-    /// Draws the nodes' names above their vertical lines. A name that would overlap names already placed goes one line of
-    /// text above the highest of them. Brokers' names are placed first.
+    /// Draws each node's name above its lifeline. Names that would overlap are stacked, with the brokers' names lowest.
     pub fn draw_heading(&self) -> Figure {
         let mut names: Vec<(&str, u32, u32, u32)> = Vec::new();
         for brokers in [true, false] {
@@ -53,7 +52,8 @@ impl Diagram {
         }
     }
 
-    /// Returns the SVG of the initial roles, and the lifelines and [rows between](Diagram::rows_between) `top` and `bottom`.
+    /// Returns the SVG of the rows that overlap the y range from `top` to `bottom`, with their lifelines. The strip that
+    /// shows the brokers' initial roles is always included.
     pub fn markup(&self, top: u32, bottom: u32) -> String {
         let (mut out, rows) = (String::new(), self.rows_between(top, bottom));
         let (roles, words) = &self.start;
@@ -111,7 +111,7 @@ impl Diagram {
         }
     }
 
-    /// Writes a row's SVG, except its time and the nodes' lines. Returns the y of the top of its first line of text.
+    /// Writes a row's arrow or box and its label. Returns the label's top y, so that the caller can align the row's time.
     fn write_row(&self, out: &mut String, row: &MessageRow) -> u32 {
         let lines = self.label_lines(row);
         let (class, x, y) = match row.kind {
@@ -200,7 +200,8 @@ impl Diagram {
         );
     }
 
-    /// Writes `lines` from `y` down, in a box centred on `x`. The box shifts to stay between the time column and right edge.
+    /// Writes `lines` in a box centred on `x`, starting at `y`. Shifts the box sideways if it would cover the time column
+    /// or cross the right edge.
     fn write_label(
         &self,
         out: &mut String,

@@ -156,13 +156,13 @@ fn build_run_cells(
             .iter_mut()
             .map(|side| &mut side.cells[column])
             .collect();
-        apply_spans(&mut cells, times, spans, labeller);
+        apply_spans_to_column(&mut cells, times, spans, labeller);
     }
     sides
 }
 
 /// Sets the lines, backgrounds and labels of one column's cells from `spans`, the states that last over an interval.
-fn apply_spans<'a>(
+fn apply_spans_to_column<'a>(
     cells: &mut [&mut StepsCell],
     times: &[Millis],
     spans: impl Iterator<Item = &'a Span>,

@@ -12,7 +12,7 @@ use crate::view::{Source, TimelineOptions};
 /// An idle period between rows that is shorter than this gets no label, unless the user has expanded it.
 const MIN_LABELLED_GAP: Millis = Millis(300);
 /// An idle period shorter than this gets a label only if a timer (not a script step) ended it, or it is expanded.
-const MIN_ALWAYS_LABELLED_GAP: Millis = Millis(2_000);
+const MIN_GAP_WITHOUT_TIMER: Millis = Millis(2_000);
 
 pub(super) fn between(
     from: Millis,
@@ -31,7 +31,7 @@ pub(super) fn between(
             .filter_map(|mark| mark.event)
             .find_map(|event| pause::describe_timer_that_ended_pause(text, source.run, from, event))
     });
-    if reason.is_none() && to.since(from) < MIN_ALWAYS_LABELLED_GAP && !open {
+    if reason.is_none() && to.since(from) < MIN_GAP_WITHOUT_TIMER && !open {
         return None;
     }
     let mut label = say!(text, TimelineLater, wait = duration(to.since(from)));

@@ -32,7 +32,7 @@ pub fn duration(time: Millis) -> String {
     highwater_i18n::impact::duration(time).replace(' ', "\u{a0}")
 }
 
-/// Replaces the space in each duration of a sentence with a non-breaking one.
+/// Makes the space in each duration, such as "500 ms", non-breaking, so that the number and unit wrap together.
 pub fn with_non_breaking_durations(sentence: &str) -> String {
     let keep = |(index, c): (usize, char)| match c {
         ' ' if is_space_in_duration(sentence, index) => '\u{a0}',
@@ -68,7 +68,7 @@ pub fn of_broker(text: &Text, broker: BrokerId, phrase: &str) -> String {
     )
 }
 
-/// Names a broker fault, a shutdown, a held-back HW, a missing leader or an ISR below the minimum. Otherwise returns `None`.
+/// Returns the label for a period of degraded service, such as "down" or "no leader". Other kinds of span give `None`.
 pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     Some(match kind {
         SpanKind::NoLeader => say!(text, TimelineNoLeader),
@@ -84,8 +84,8 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     })
 }
 
-/// Describes `by`, the reason why consumers cannot read a record. If `by` is a transaction that has ended by time `at`,
-/// names its commit or abort marker as what still holds back the LSO.
+/// Explains why consumers cannot read a record at time `at`. A transaction blocks reads even after it ends, because the
+/// LSO waits for its marker. The text is then like "transaction 1 is committed, but waits for its COMMIT marker".
 pub fn explain_unreadable_record(
     text: &Text,
     index: &RunIndex,
@@ -111,7 +111,6 @@ pub fn unnamed_loss_label(text: &Text, loss: UnnamedLoss) -> Label {
     strong_label(Tone::Lost, say!(text, TimelineLost, records = name))
 }
 
-/// The name of a transaction marker in a log: "COMMIT" or "ABORT".
 pub fn marker_name(commit: bool) -> String {
     if commit { "COMMIT" } else { "ABORT" }.to_owned()
 }
@@ -285,7 +284,7 @@ impl<'a> Labeller<'a> {
         Some(marker_name(commit))
     }
 
-    /// Labels the error of a failed produce attempt, or a delivery timeout. Returns `None` for any other mark.
+    /// Labels why a write failed or was retried: a Kafka error, a missing response, a delivery timeout and so on.
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {
