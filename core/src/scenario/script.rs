@@ -28,7 +28,7 @@ use crate::kafka::settings::Settings;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Script {
-    /// The script's text, in the exact syntax. `setup` takes precedence over its `set` lines.
+    /// The script's text, with any informal input rewritten. Its `set` lines may be outdated: `setup` has the current values.
     pub(super) source: Arc<str>,
     pub(super) setup: Setup,
     pub(super) parsed: Parsed,
@@ -50,7 +50,7 @@ pub struct Statement {
     pub steps: Range<usize>,
     pub(super) failed_voters: u16,
     pub(super) active_voter: Option<usize>,
-    /// The statement's action, if its first target is a zone. The action's broker id is a placeholder.
+    /// For a statement such as `kill zone:a`, the action on the zone, with a placeholder broker id.
     pub(super) on_zone: Option<Action>,
     /// Whether the action as written targets the controller or a link to it.
     pub(super) targets_controller: bool,
@@ -60,9 +60,9 @@ pub struct Statement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StepOrigin<'a> {
-    /// The step comes from a statement that does not act on one whole zone. It may be expanded from `restart` or a list.
+    /// The step comes from an ordinary statement, such as `kill 1`, `restart 1` or `kill 1,zone:b`.
     Written,
-    /// The step is part of a statement that acts on one whole zone.
+    /// The step comes from a statement that acts on one whole zone, such as `kill zone:a`.
     #[non_exhaustive]
     Zone {
         /// The zone's name, without the `zone:` prefix.
@@ -88,8 +88,8 @@ pub(super) fn is_controller_action(action: &Action) -> bool {
 }
 
 impl Statement {
-    /// Whether the voter with index `place` is down, frozen or blackholed after this statement, or is cut off from a
-    /// majority that the other voters still form.
+    /// Whether the voter at index `place` is out of the quorum after this statement: down, frozen, blackholed, or cut off
+    /// while the other voters still form a majority.
     pub fn leaves_voter_failed(&self, place: usize) -> bool {
         place < u16::BITS as usize && self.failed_voters >> place & 1 == 1
     }
@@ -149,8 +149,8 @@ impl Script {
         &self.statements
     }
 
-    /// Returns the index of the statement that a scenario step comes from, or `None` if there is no such step. Steps that
-    /// are added for voters that start down count towards the first statement.
+    /// Returns the index of the statement that a scenario step comes from, or `None` if there is no such step. If voters
+    /// are down in the initial state, the steps added to reflect this belong to the first statement.
     pub fn statement_of(&self, step: usize) -> Option<usize> {
         let index = self
             .statements

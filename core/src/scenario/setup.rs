@@ -88,8 +88,8 @@ impl Setup {
         }
     }
 
-    /// Returns the settings that differ from the defaults, including `voters` and `client`. If a list with `self.client`
-    /// would not parse back to the same [`Settings`], uses [`names::entries`] instead.
+    /// Returns the `(name, value)` pairs to print: the settings that differ from the defaults, including `voters` and
+    /// `client`. The chosen client library is left out if naming it would make the pairs parse to different [`Settings`].
     pub fn entries(&self) -> Vec<(&'static str, String)> {
         let reproduces = |entries: &Vec<(&str, String)>| {
             let pairs = Vec::from_iter(entries.iter().map(|(name, value)| (*name, value.as_str())));

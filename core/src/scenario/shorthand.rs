@@ -64,7 +64,7 @@ pub(super) fn read_broker_list<'a>(
     Ok(Some(first.value.split(',').map(item).collect()))
 }
 
-/// Replaces each zone with its brokers. Applies only to arguments that take a broker list, as in `await-isr zone:a`.
+/// Expands zones in arguments that take a broker list: `await-isr zone:a` becomes `await-isr 1,2` if zone a holds 1 and 2.
 pub(super) fn expand_zones_in_lists<'a>(
     verb: &Verb,
     arguments: &[Token<'a>],
@@ -89,7 +89,6 @@ pub(super) fn expand_zones_in_lists<'a>(
     arguments.iter().map(expand_zones).collect()
 }
 
-/// Converts an error to a script error that is positioned at the offending list item.
 fn error_at_list_item(list: &Token<'_>, error: SettingError) -> ScriptError {
     ScriptError {
         instead: error.instead,

@@ -22,7 +22,7 @@ pub(super) struct StepLine {
     pub when: When,
     /// The action and its arguments as written.
     pub text: Arc<str>,
-    /// One target for each broker or zone that the step lists, or a single target if the step has no list.
+    /// One target for each listed broker or zone. A step without a list has one [`Target::Single`].
     pub targets: Vec<Target>,
     /// Whether the verb is `restart`. If so, `targets` holds only the `start` actions.
     pub restarts: bool,
@@ -30,8 +30,7 @@ pub(super) struct StepLine {
     pub marks: Vec<(&'static str, Mark)>,
 }
 
-/// What a step acts on. `Single` holds the action for one listed broker, or the only action of a step that has no broker
-/// list. `Zone` holds the actions for one `zone:NAME` item of the list.
+/// One broker or zone that a step lists, with its actions. `kill 1,zone:b` has a `Single` and a `Zone` target.
 pub(super) enum Target {
     Single(Action),
     Zone {
@@ -69,7 +68,7 @@ impl StepLine {
         let name = if restarts { "start" } else { verb.word };
         let mut tokens = shorthand::expand_zones_in_lists(verb, rest, placement)?;
         let mut marks = Vec::new();
-        // Parses the action. A given `broker` replaces the broker list in the first argument.
+        // Parses the action for one broker of a list, so `kill 1,2` with broker 2 is read as `kill 2`. `None` means no list.
         let mut action = |broker: Option<BrokerId>| {
             if let Some(broker) = broker {
                 tokens[0].value = broker.to_string().into();

@@ -29,7 +29,7 @@ pub enum Due {
         /// Whether a response was sent and then lost.
         response_lost: bool,
     },
-    /// The deadlines of transactions and of a pending controller election are checked.
+    /// A transaction's deadline or the end of a controller election may have been reached.
     Coordinator(Coordinated),
     /// A timer fires.
     Timer {

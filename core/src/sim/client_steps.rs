@@ -50,8 +50,8 @@ impl Simulation {
                     stamp,
                     own_sequence: true,
                 };
-                // If the producer's id has changed since the first attempt, the retry does not affect the new id's
-                // sequence numbers.
+                // Link the retry to its producer only if the producer id is unchanged, because a retry under an old id
+                // must not affect the new id's sequence numbers.
                 let identities = &self.cluster.producer.identities;
                 let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
                 (spec, first.identity.filter(owns))

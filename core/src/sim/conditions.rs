@@ -70,8 +70,8 @@ pub(super) struct ReadReplica {
     pub broker: BrokerId,
     /// The offset up to which the consumer may read from this follower: its HW, or its LSO under `read_committed`.
     pub readable: Offset,
-    /// The offset of the consumer's waiting fetch. Set only in releases where a follower's new HW does not complete
-    /// that fetch (KAFKA-14334).
+    /// The offset at which the consumer's fetch is waiting. Set only before Kafka 3.3.2, where the fetch keeps waiting even
+    /// after the follower's HW advances (KAFKA-14334).
     pub waiting_at: Option<Offset>,
 }
 
@@ -185,7 +185,7 @@ pub(super) fn open_transaction<'a>(
         all, active_from, ..
     } = &simulation.transactions;
     let batch = leader.log.batch_at(offset);
-    let owner = batch.and_then(|batch| all.get(simulation.transaction_of(batch)?));
+    let owner = batch.and_then(|batch| all.get(simulation.transaction_index_of(batch)?));
     // Retention may have deleted the transaction's first batch.
     Some((owner.or(all.get(*active_from)).or(all.last())?, offset))
 }
@@ -217,8 +217,8 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
 pub(super) enum HwLimit {
     /// The HW cannot advance, because the ISR is smaller than this effective `min.insync.replicas`.
     MinIsr(u32),
-    /// The HW can rise to `candidate`, the lowest LEO among the replicas that count towards it, or `None` if the leader
-    /// does not know one of those LEOs yet. `holders` are the followers that set this limit and are behind the leader.
+    /// The slowest followers, `holders`, keep the HW from passing their LEO, `candidate` (`None` if the leader does not know
+    /// it yet). If no follower holds the HW back, `candidate` is the leader's LEO.
     Followers {
         candidate: Option<Offset>,
         holders: BrokerSet,

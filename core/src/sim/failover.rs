@@ -19,7 +19,7 @@ const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
 /// A pending election of the active controller.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Failover {
+pub(crate) struct PendingFailover {
     pub ends: Millis,
     /// Whether `Action::CONTROLLER_RETURN` can cancel the election. False once another failover begins during it.
     pub is_reversible: bool,
@@ -54,7 +54,7 @@ impl Simulation {
         if self.cluster.controller.running {
             let trigger = self.stop_controller(recorder);
             let ends = self.now.plus(QUORUM_FETCH_TIMEOUT);
-            self.failover = Some(Failover {
+            self.failover = Some(PendingFailover {
                 ends,
                 is_reversible: true,
                 trigger,
@@ -87,8 +87,7 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Activates the elected controller if the election is due.
-    pub(super) fn finish_failover(&mut self, recorder: &mut Recorder) {
+    pub(super) fn finish_failover_if_due(&mut self, recorder: &mut Recorder) {
         let Some(failover) = self.failover.filter(|failover| failover.ends <= self.now) else {
             return;
         };

@@ -229,7 +229,7 @@ impl Run {
     /// state after all of them.
     pub fn at(&self, instant: Instant) -> State {
         let wanted = self.events_before(instant);
-        // Replaying the millisecond in which the run was cut off might never end, so the stored last state is returned.
+        // Return the stored last state, because a run that was cut off may loop forever within its last millisecond.
         if self.cut_off && wanted == self.events.len() && instant.at >= self.end {
             return self.last.clone();
         }

@@ -29,8 +29,8 @@ impl Simulation {
             When::Settled => {
                 let quiet_since = self.progress.done_at.max(last_significant);
                 let settled = quiet_since.plus(self.cluster.settings.settle);
-                // The wait is limited, in case the cluster never settles. The extra millisecond lets events that are
-                // due at the limit happen first, such as the expiry of a send with the default `delivery.timeout.ms`.
+                // Limit the wait, because the cluster may never settle. The extra millisecond lets events at the limit
+                // happen before the step: a send with the default `delivery.timeout.ms` expires exactly then.
                 let limit = self.progress.done_at.plus(AWAIT_LIMIT).plus(Millis(1));
                 Some(settled.min(limit).max(self.now))
             }

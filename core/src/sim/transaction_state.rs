@@ -48,7 +48,7 @@ pub(super) struct Transaction {
     pub timed_out: bool,
     /// The event in which the transaction was decided as committed or aborted.
     pub decided_by: Option<EventId>,
-    /// The index of the same producer's previous transaction, which must end first. Cleared once it has.
+    /// The index of the same producer's previous transaction, while this transaction waits for it to end.
     pub follows: Option<usize>,
 }
 

@@ -111,7 +111,7 @@ impl Simulation {
 
     /// The index of the transaction in which a batch was produced. For a marker or a batch from the initial logs, it is
     /// the first transaction that has the batch's producer id.
-    pub(super) fn transaction_of(&self, batch: &Batch) -> Option<usize> {
+    pub(super) fn transaction_index_of(&self, batch: &Batch) -> Option<usize> {
         let (id, identities) = (batch.producer?.id, &self.cluster.producer.identities);
         let is_own = |transaction: &Transaction| identities[transaction.identity].id == id;
         let mut all = self.transactions.all.iter();
@@ -133,7 +133,7 @@ impl Simulation {
         let Some(stamp) = request.batch.producer.filter(|stamp| stamp.transactional) else {
             return true;
         };
-        let index = self.transaction_of(&request.batch);
+        let index = self.transaction_index_of(&request.batch);
         let leader = self
             .cluster
             .broker(broker)
@@ -193,7 +193,7 @@ impl Simulation {
             previous.ending.is_some() || !matches!(previous.phase, Phase::Empty | Phase::Complete)
         });
         if !blocked {
-            self.reuse_previous_producer_id(index);
+            self.take_over_from_predecessor(index);
         }
         let producer = &mut self.cluster.producer;
         let released = producer.set_blocked(identity, blocked) && !blocked;
@@ -223,9 +223,8 @@ impl Simulation {
         }
     }
 
-    /// Clears `follows` of the transaction at `index`. If the transaction that it followed is complete, passes that one's
-    /// producer id on, subject to the exception in `Producer::inherit_producer_id`.
-    fn reuse_previous_producer_id(&mut self, index: usize) {
+    /// Ends the wait of the transaction at `index` for its predecessor, and takes over a completed predecessor's producer id.
+    fn take_over_from_predecessor(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {
             return;

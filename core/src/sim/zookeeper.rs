@@ -75,8 +75,8 @@ impl Simulation {
         Some(StepOutcome::Done)
     }
 
-    /// Once a broker can act as the controller again, removes from the ISR the brokers whose ZooKeeper sessions ended
-    /// while there was none. Before Kafka 2.3, it removes them only if some replica can be elected.
+    /// Catches up once a broker is the controller again: brokers whose ZooKeeper sessions ended in the meantime leave the
+    /// ISR. Before Kafka 2.3, they leave only if some replica can be elected.
     pub(super) fn handle_ended_sessions(&mut self, recorder: &mut Recorder) {
         if self.has_unhandled_session_ends
             && self.cluster.controller.running

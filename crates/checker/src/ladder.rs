@@ -13,8 +13,8 @@ use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::{fix, unacknowledged};
 
-/// The limits on records and epochs in each of the ladder's searches. Two records are needed, because the second lets the
-/// ISR shrink after the first was acknowledged.
+/// The limits on records and epochs in each search. One record is too few: after it is acknowledged, a follower must fall
+/// behind on a second record for the ISR to shrink.
 pub const BOUNDS: Bounds = Bounds {
     records: 2,
     epochs: 6,
@@ -25,10 +25,10 @@ pub const BOUNDS: Bounds = Bounds {
 pub struct LadderReport {
     /// The search for each failure, in the order of [`Failure::ALL`].
     pub rungs: [SearchReport; Failure::ALL.len()],
-    /// The first candidate change of settings that was proved to prevent the loss in [`LadderReport::first_loss`].
-    /// Candidates are tried smallest first, except that those that upgrade Kafka come last.
+    /// A change of settings that was proved to prevent [`LadderReport::first_loss`]. Smaller changes are preferred, and
+    /// upgrading Kafka is the last resort.
     pub fix: Option<Query>,
-    /// Whether the check of some candidate fix gave up at the limit on states. It is not suggested, but may help.
+    /// Whether a candidate fix was left unproved because its search hit the state limit. A fix may exist even if `fix` is `None`.
     pub fix_unfinished: bool,
     /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of an acknowledged one.
     pub unacknowledged: bool,
@@ -39,7 +39,6 @@ pub struct LadderReport {
 }
 
 impl LadderReport {
-    /// The progress or result of the search for `failure`.
     pub fn search_report(&self, failure: Failure) -> &SearchReport {
         &self.rungs[failure as usize]
     }
@@ -57,11 +56,11 @@ pub struct Ladder {
     settings: Settings,
     max_states: u64,
     report: LadderReport,
-    /// The changes of settings that are left to try as fixes, each with the settings that result from it.
+    /// The untried candidate fixes. Each pair is a change and the settings after that change.
     candidates: std::vec::IntoIter<(Query, Settings)>,
     /// The changes that turn `settings` into the most durable plausible ones. See [`Ladder::with_most_durable_changes`].
     most_durable_changes: Query,
-    /// A loss that awaits confirmation. It is reported only if the most durable settings lose a record too.
+    /// A loss found with `settings`. It is reported only if the most durable plausible settings lose a record too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
@@ -74,10 +73,10 @@ struct Task {
 }
 
 impl Task {
-    /// The maximum counterexample length. Set only for [`TaskPurpose::Confirm`] with a failure that consists of one fault.
+    /// Limits the length of the counterexample that a [`TaskPurpose::Confirm`] search looks for after a single fault.
     ///
-    /// If the most durable settings lose a record too, their counterexample is about as short as the first one. A longer
-    /// search would rarely matter: the result is [`Outcome::DependsOn`] whether it gives up or proves them safe.
+    /// A loss with the most durable settings takes about as many events as the loss being confirmed. Searching deeper would
+    /// rarely matter, because giving up and proving the settings safe both result in [`Outcome::DependsOn`].
     fn max_events(&self) -> Option<u32> {
         let TaskPurpose::Confirm(loss) = &self.purpose else {
             return None;
@@ -137,7 +136,7 @@ impl Ladder {
         }
     }
 
-    /// Replaces the changes of settings to try as fixes. Each comes with the settings that result from it.
+    /// Replaces the default candidate fixes. Each pair is a change and the settings after that change.
     pub(crate) fn with_fix_candidates(self, candidates: Vec<(Query, Settings)>) -> Ladder {
         Ladder {
             candidates: candidates.into_iter(),
@@ -157,7 +156,7 @@ impl Ladder {
                     search()
                 })
                 .clone();
-            // A shared counterexample may use another ladder's broker ids, so this ladder repeats the search with its own.
+            // Search again, because a counterexample from another ladder may name brokers that this cluster does not have.
             if !searched_here && task.purpose == TaskPurpose::UserSettings && result.is_violated() {
                 result = search();
             }

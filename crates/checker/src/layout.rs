@@ -12,8 +12,8 @@ use crate::query::Query;
 pub const RACKS: &str = "broker.rack";
 const ZONE_NAMES: [&str; 3] = ["a", "b", "c"];
 
-/// Returns a `broker.rack` value that spreads the replicas evenly over `zones` zones, and separately the other brokers.
-/// The earlier zones get the larger shares. `zones` must be 1, 2 or 3.
+/// Returns a `broker.rack` value that spreads the replicas over `zones` zones (1 to 3), such as `1:a,2:a,3:b` for two.
+/// Brokers without a replica are assigned to the zones in turn.
 fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
@@ -30,7 +30,6 @@ fn format_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
     Vec::from_iter(racks.iter().map(|(id, zone)| format!("{id}:{zone}"))).join(",")
 }
 
-/// Joins broker ids with commas, as scripts write them.
 pub(crate) fn format_ids(brokers: &[BrokerId]) -> String {
     Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
 }
@@ -52,7 +51,7 @@ fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     zones
 }
 
-/// The brokers that have no `broker.rack`. Empty if no broker has one.
+/// The brokers that lack a `broker.rack`. Empty if the cluster does not use racks at all.
 pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let lacks_rack = |broker: &BrokerId| {
@@ -61,8 +60,8 @@ pub(crate) fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
 }
 
-/// The `broker.rack` values that the settings form offers, each paired with a label that counts the replicas per zone,
-/// such as "2 + 1". If every broker has a rack, the current value replaces the choice that has the same label.
+/// The settings form's choices for `broker.rack`, as `(value, replicas per zone)`, such as `("1:a,2:a,3:b", "2 + 1")`.
+/// If every broker has a rack, the current value replaces the generated one with the same replica counts.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
         let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
@@ -87,7 +86,6 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     (1..=most).rev().filter_map(evenly_spread).collect()
 }
 
-/// The zones that hold a replica, each with its replicas.
 pub(crate) fn replicas_by_zone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     let with_replicas = |zone| {
         let mut brokers = cluster.placement().brokers_in(zone);
@@ -120,8 +118,8 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
 /// Returns the change of settings that gives the partition `factor` replicas. If `spread`, they are spread evenly over
 /// [`at_least_three_zones`].
 ///
-/// It keeps current replicas where it can. For each other replica it prefers an existing broker in that broker's zone, then
-/// an existing broker moved to another zone, then a new broker.
+/// Current replicas are kept where possible. A new replica goes to an existing broker, which changes zone only if its own
+/// zone is full. Brokers are added as a last resort.
 pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Query {
     let settings = cluster.settings();
     let (zones, per_zone) = match spread {
@@ -175,8 +173,8 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
     change
 }
 
-/// Sets the replication factor, resets `brokers` to its default, and spreads the replicas over as many zones as held one
-/// before (at most three). If any voter was a broker, replaces all voters by [`voters_on_brokers`].
+/// Sets the replication factor and rebuilds the settings that name brokers: `brokers` is reset, the replicas are spread over
+/// the same number of zones (at most three), and a quorum that included a broker becomes [`voters_on_brokers`].
 pub fn set_replication_factor(query: &mut Query, factor: &str) {
     let (before, _) = query.resolve();
     let zones = replicas_by_zone(&before).len();

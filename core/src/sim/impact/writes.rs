@@ -217,8 +217,8 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     writes
 }
 
-/// Returns the time of the abort decision that applies to the record, if any. If the marker of the record's own
-/// transaction was lost, the same producer's next marker decides whether the record is aborted.
+/// Returns when the coordinator decided the abort that covers the record, if any. The abort can belong to a later
+/// transaction: if a transaction's marker is lost, the producer's next marker commits or aborts its records.
 fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let simulation = &run.last().simulation;
     let producer = &simulation.cluster.producer;
@@ -240,8 +240,7 @@ fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     run.events.get(index).map(|event| event.at)
 }
 
-/// Returns whether the record is aborted in the final leader's log, or `None` if that log does not hold it below
-/// the LSO.
+/// Whether the final leader's log marks the record as aborted. `None` if the record is missing or not yet below the LSO.
 fn is_aborted_in_log(run: &Run, record: &RecordVerdict) -> Option<bool> {
     let (log, append) = (
         &run.last().cluster().acting_leader()?.log,

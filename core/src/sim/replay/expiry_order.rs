@@ -7,11 +7,11 @@ use crate::kafka::event::EventKind;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::sim::{Run, Simulation};
 
-/// The maximum number of session expiry orders that a replay tries: all permutations of four brokers.
-const MAX_ORDERS: usize = 24;
+/// Enough for a replay to try every order of four brokers (4! = 24).
+const MAX_EXPIRY_ORDERS: usize = 24;
 
-/// Finds the brokers whose sessions expire at the same time in `run`, and returns other orders in which to fence them.
-/// The default order, lowest id first, is left out but counts towards [`MAX_ORDERS`].
+/// Returns the other orders in which to fence brokers whose sessions expire together in `run`. If brokers 1 and 2 tie,
+/// the result is `[[2, 1]]`: the default order, lowest id first, is left out.
 pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
         EventKind::BrokerFenced {
@@ -29,7 +29,7 @@ pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     permutations(&tied).split_off(1)
 }
 
-/// The first [`MAX_ORDERS`] permutations, starting with the ascending one.
+/// The first [`MAX_EXPIRY_ORDERS`] permutations, starting with the ascending one.
 fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
     if brokers.is_empty() {
         return vec![Vec::new()];
@@ -41,12 +41,12 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
     brokers
         .iter()
         .flat_map(starting_with)
-        .take(MAX_ORDERS)
+        .take(MAX_EXPIRY_ORDERS)
         .collect()
 }
 
-/// Makes tied sessions expire in `order`. If two brokers' last heartbeats have the same time and are more than one
-/// heartbeat interval old, backdates by 1 ms the heartbeat of the broker that comes first in `order`.
+/// Makes tied sessions expire in `order`, by moving the last heartbeat of the broker that should go first back by 1 ms.
+/// Only overdue heartbeats are moved.
 pub(super) fn backdate_heartbeats(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now

@@ -9,8 +9,7 @@ use crate::scenario::Scenario;
 use crate::scenario::trace::{Known, Trace};
 use crate::sim::{Run, run};
 
-/// Replays a recorded script. If several sessions expire together, also returns the fencing order that best fits the
-/// recording. That list is empty if the simulator's default order fits best.
+/// Returns the step reports, and the order of fencing tied sessions that best fits the recording (empty for the default).
 pub(super) fn replay(
     trace: &Trace,
     scenario: &Scenario,
