@@ -37,7 +37,7 @@ pub struct Args {
     #[arg(value_parser = value_parser!(u8).range(1..=i64::from(Bounds::MOST_EPOCHS)))]
     epochs: u8,
     #[arg(long = "property", value_name = "NAME", value_parser = parse_property)]
-    #[arg(help = format!("Check only this property; may be repeated. One of: {}", property_names()))]
+    #[arg(help = format!("Check only this property; may be repeated. One of: {}", joined_property_names()))]
     properties: Vec<Property>,
     /// Give up after this many states
     #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(1..u64::from(u32::MAX)))]
@@ -88,8 +88,7 @@ impl Args {
         })
     }
 
-    /// Returns the counterexamples to print, one for each violated `--property`. Without that option, only a
-    /// counterexample that loses an acknowledged record is printed.
+    /// Returns one counterexample for each violated `--property`. Without that option, only `AckedDurable` gets one.
     fn reported_violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
         let question = checker.question();
         checker
@@ -158,11 +157,11 @@ fn parse_faults(list: &str) -> Result<Budget> {
     })
 }
 
-fn property_names() -> String {
+fn joined_property_names() -> String {
     Property::ALL.map(Property::name).join(", ")
 }
 
 fn parse_property(name: &str) -> Result<Property> {
     Property::from_name(name)
-        .ok_or_else(|| Error::expected(&format!("one of {}", property_names())))
+        .ok_or_else(|| Error::expected(&format!("one of {}", joined_property_names())))
 }

@@ -1,4 +1,4 @@
-//! Runs a failure's scripts and finds the worst.
+//! Simulates the scripts for one row of the What if table, and picks the script with the worst outcome.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
@@ -44,15 +44,15 @@ impl Simulated {
         })
     }
 
-    /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. The result is longer than any run if they
-    /// never resume or, for reads, if [`Simulated::leaves_records_unreadable`].
+    /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. An outage that never ends, or a record that
+    /// never becomes readable, counts as a huge delay so that the run ranks among the worst.
     pub fn delay(&self, part: Part) -> Millis {
         let reads = self.answer.reads;
         let stop = reads.longest_outage.map_or(Millis(0), |stop| stop.length());
         match part {
             Part::Writes => self.answer.writes.delay(),
             _ if self.leaves_records_unreadable() => stop.max(UNREADABLE_RECORDS_DELAY),
-            // While writes stay stopped, the unacknowledged record is unreadable too, which is not a delay of reads.
+            // Count only the read outage, because waiting for a record that was never acknowledged is not a read delay.
             _ if self.has_ongoing_write_outage() => stop,
             _ => reads.delay(),
         }
@@ -66,19 +66,18 @@ impl Simulated {
             && late.is_some_and(|wait| wait.end.is_none())
     }
 
-    /// Whether writes are still stopped at the end of the run.
     pub fn has_ongoing_write_outage(&self) -> bool {
         self.answer.writes.has_ongoing_outage()
     }
 
-    /// Whether the controller is stopped at the end. In the What if scripts, that means that the voters have no majority.
+    /// Whether the controller quorum has no majority at the end. The What if scripts model this by stopping the controller.
     pub fn lacks_voter_majority(&self) -> bool {
         !self.run.last().cluster().controller.running
     }
 }
 
-/// Returns the script with the worst run, ranked by loss, then by write delay, then by read delay. The array holds the worst
-/// script for writes and for reads, each only if its delay is over 10 % longer. `None` if no script is valid.
+/// Returns `(worst, [worst_writes, worst_reads])`, or `None` if no script is valid. `worst` is ranked by loss, then write delay,
+/// then read delay. The other two have the longest write and read delay, and are set only if over 10 % worse than `worst`.
 pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
     let measure = |script: &String| {
         let run = Simulated::of(script)?;

@@ -50,8 +50,8 @@ pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> Strin
     }
 }
 
-/// Lists the new value of each setting in `names` that differs between the two clusters, then describes `effects`, which
-/// must be sorted by kind. `None` if no setting differs.
+/// Describes an edit to the settings in `names` and its `effects` on the table: "You changed to acks=all. That prevents the loss
+/// after ...". `effects` must be sorted by [`RowChange`]. Returns `None` if no setting differs.
 pub fn describe_settings_change<'a>(
     text: &Text,
     names: impl Iterator<Item = &'a str>,
@@ -65,7 +65,7 @@ pub fn describe_settings_change<'a>(
             .then(|| format_setting(text, name, value.as_deref().unwrap_or("java")))
     }));
     (!changed.is_empty()).then_some(())?;
-    let mut sentences = effect_sentences(text, effects);
+    let mut sentences = describe_row_changes(text, effects);
     if sentences.is_empty() {
         sentences.push(say!(text, WhatIfNoEffect));
     }
@@ -73,7 +73,7 @@ pub fn describe_settings_change<'a>(
     Some(text.sentences(sentences))
 }
 
-/// Formats a setting with Kafka's name for it. For ELR, the text has both "ELR" and the feature flag.
+/// Formats a setting as Kafka spells it. ELR's feature flag is also explained: "ELR on (eligible.leader.replicas.version=1)".
 fn format_setting(text: &Text, name: &str, value: &str) -> String {
     let words = kafka_names::setting(text, name, value);
     match (name, value) {
@@ -84,7 +84,7 @@ fn format_setting(text: &Text, name: &str, value: &str) -> String {
 }
 
 /// One sentence for each kind of [`RowChange`], listing the affected rows. `effects` must be sorted by kind.
-fn effect_sentences(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
+fn describe_row_changes(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
     let sentence = |rows: &[(RowChange, Incident)]| {
         let quoted = |(_, row): &(RowChange, Incident)| {
             say!(text, WhatIfQuoted, name = incident_name(text, *row))

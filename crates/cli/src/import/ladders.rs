@@ -10,10 +10,10 @@ use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
 
-/// The state limit of each search with four or more replicas, which keeps the import fast. Fewer replicas have no limit.
+/// Keeps the import fast by limiting each search with four or more replicas. Searches with fewer replicas are unlimited.
 const MAX_STATES: u64 = 80_000;
-/// Under `ulimit -v`, one thread runs per this many bytes of address space. glibc reserves up to 128 MB for a thread's
-/// heap, and the rest leaves room for the import report.
+/// The address space to allow per thread when `ulimit -v` is set. glibc reserves up to 128 MB for a thread's heap, and the rest
+/// leaves room for the import report.
 const BYTES_PER_THREAD: usize = 400_000_000;
 
 /// Returns one report per profile, or `None` where it has no ladder.

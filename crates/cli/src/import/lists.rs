@@ -10,10 +10,10 @@ use super::writer::ReportWriter;
 
 pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
-    summary::print_answer(writer, results, true);
+    summary::print_assessment(writer, results, true);
     if let Some(stop) = &results.stop {
         writer.print_heading(summary::stopped_brokers_heading(text, stop));
-        writer.print_impacts(Outage::Stop, &stop.brokers, &stop.impacts);
+        writer.print_outage_impacts(Outage::Stop, &stop.brokers, &stop.impacts);
         writer.print_line(
             1,
             summary::describe_stopped_voters(results).unwrap_or_default(),
@@ -38,7 +38,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
         writer.print_heading(summary::record_loss_question(text, results));
     }
     for (profile, ladder) in durability {
-        writer.print_durability(profile, ladder);
+        writer.print_loss_searches(profile, ladder);
     }
     writer.print_settings();
 }
@@ -68,14 +68,14 @@ impl ReportWriter<'_> {
                 self.print_heading(format!("If broker {id} is stopped or crashes"));
             } else {
                 self.print_heading(format!("If broker {id} is stopped"));
-                self.print_impacts(Outage::Stop, &[id], &broker.stop);
+                self.print_outage_impacts(Outage::Stop, &[id], &broker.stop);
                 self.print_line(0, format!("If broker {id} crashes"));
             }
-            self.print_impacts(Outage::Crash, &[id], &broker.crash);
+            self.print_outage_impacts(Outage::Crash, &[id], &broker.crash);
         }
     }
 
-    fn print_impacts(&mut self, outage: Outage, brokers: &[u32], impacts: &[OutageImpact]) {
+    fn print_outage_impacts(&mut self, outage: Outage, brokers: &[u32], impacts: &[OutageImpact]) {
         let (report, text) = (self.report, self.text);
         for OutageImpact { effect, partitions } in impacts {
             let names = words::some_names(text, report.names(partitions));
@@ -87,7 +87,7 @@ impl ReportWriter<'_> {
         }
     }
 
-    fn print_durability(&mut self, profile: &Profile, ladder: Option<&LadderReport>) {
+    fn print_loss_searches(&mut self, profile: &Profile, ladder: Option<&LadderReport>) {
         let text = self.text;
         self.print_line(1, words::some_names(text, profile.topics.iter().cloned()));
         self.print_line(1, words::describe_profile(text, profile));

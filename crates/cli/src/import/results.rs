@@ -63,8 +63,8 @@ impl ImportResults {
         })
     }
 
-    /// Pairs each profile of topic settings with its search results, sorted by the first failure in [`Failure::ALL`] that
-    /// loses a record. Profiles without a known loss come last. Empty with `--no-ladders`.
+    /// Pairs each profile of topic settings with its search results. The milder the failure that loses a record, the earlier the
+    /// profile comes, and those without a known loss come last. Empty with `--no-ladders`.
     pub fn profiles_most_fragile_first(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
         let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));

@@ -9,12 +9,12 @@ use highwater_import::{
 use super::results::ImportResults;
 use super::writer::ReportWriter;
 
-const MAX_OTHER_REASONS: usize = 2;
+const MAX_REASONS_AFTER_FIRST: usize = 2;
 const MAX_ADVICE_LINES: usize = 2;
 const MAX_WARNINGS: usize = 3;
 const MAX_ZONE_OUTAGES_SHOWN: usize = 2;
 
-/// Formats one reason for an "at risk" or "unknown" answer, followed by what the user can do about it, if anything.
+/// Explains why the result is "at risk" or "unknown", and adds any advice, such as "Use --ignore-topic to leave it out."
 pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
     let text = &Text::english();
     let sentence = words::describe_reason(text, report, reason);
@@ -39,7 +39,7 @@ fn advice_for_reason(report: &ImportReport, reason: &Reason) -> Option<String> {
 
 pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
-    let summary = print_answer(writer, results, false);
+    let summary = print_assessment(writer, results, false);
     if let Some(stop) = &results.stop {
         let effects = stop.impacts.iter().map(|impact| {
             let effect = words::describe_effect(text, impact.effect, impact.partitions.len());
@@ -74,9 +74,9 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     );
 }
 
-/// Prints the answer (safe, at risk or unknown), its reasons, their causes and the next steps. Unless `is_full`, only the
-/// first few reasons and steps are printed. Returns the summary that it built, so that the caller can reuse it.
-pub fn print_answer(
+/// Prints whether the cluster is safe, at risk or unknown, with the reasons, causes and next steps. `is_full` lifts the limits on
+/// how many are printed. Returns the summary so that the caller need not build it again.
+pub fn print_assessment(
     writer: &mut ReportWriter,
     results: &ImportResults,
     is_full: bool,
@@ -96,7 +96,7 @@ pub fn print_answer(
         }
     };
     writer.print_line(0, first_line);
-    for reason in reasons.by_ref().take(limit(MAX_OTHER_REASONS)) {
+    for reason in reasons.by_ref().take(limit(MAX_REASONS_AFTER_FIRST)) {
         writer.print_line(1, reason);
     }
     if reasons.len() > 0 {
@@ -169,8 +169,9 @@ pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     })
 }
 
-/// Prints the effect of losing each zone that may cause an outage, for up to `limit` zones, then which zones are safe to
-/// lose or that zones were not fully checked. If `--stop` names exactly one zone, that zone's effect is skipped.
+/// Prints the effect of losing a zone, for up to `limit` zones whose loss may cause an outage, then which zones are safe to lose
+/// or that zones were not fully checked. If `--stop` names exactly one zone, that zone is skipped, because the `--stop` section
+/// already covers it.
 pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
@@ -187,7 +188,7 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
     writer.print_line(0, more + &words::describe_zone_tolerance(text, report));
 }
 
-/// Returns the question that introduces the record loss results. If the answer is safe, it asks about worse failures.
+/// Returns "Can these settings lose a record?" or, after a "safe" result, "Can a worse failure lose a record?"
 pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),
@@ -195,8 +196,8 @@ pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     }
 }
 
-/// Prints the mildest failure that loses a record under any topic's settings, and its fix if one was found. Prints nothing
-/// if no loss was found, or if [`Reason::LosesRecord`] is already a reason for the answer.
+/// Prints the mildest failure that loses a record under any topic's settings, and its fix if one was found. Skipped if
+/// [`print_assessment`] already reports a loss as [`Reason::LosesRecord`].
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
     let durability = results.profiles_most_fragile_first();

@@ -31,7 +31,6 @@ impl<'a> ReportWriter<'a> {
         self.written
     }
 
-    /// Prints an empty line and then `heading`.
     pub fn print_heading(&mut self, heading: String) {
         self.print_line(0, format!("\n{heading}"));
     }
@@ -56,7 +55,6 @@ impl<'a> ReportWriter<'a> {
         }
     }
 
-    /// Prints a partition's name, its state and, if known, its location in the input.
     pub fn print_partition(&mut self, finding: &PartitionHealth) {
         let (report, text) = (self.report, self.text);
         let place = finding
@@ -70,7 +68,8 @@ impl<'a> ReportWriter<'a> {
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// With `--links`, prints a link to a scenario that crashes the partition's `weakest` broker, or no broker if `None`.
+    /// With `--links`, prints a link that crashes the ISR member whose crash harms the partition most. If `finding.weakest` names
+    /// no such broker, the link shows the partition without a crash.
     pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.print_link(|| report.script(finding, Outage::Crash, broker.as_slice()));

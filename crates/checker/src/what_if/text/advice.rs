@@ -6,7 +6,7 @@ use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::arg::list;
 use highwater_i18n::{Key, Text, kafka_names, say};
 
-use super::{effect_sentences, incident_name};
+use super::{describe_row_changes, incident_name};
 use crate::layout::broker_zones;
 use crate::query::Query;
 use crate::what_if::{Advice, AdviceGoal, Incident, WhatIfReport, cluster};
@@ -22,12 +22,11 @@ pub struct AdviceText {
     pub goal: String,
     /// The operator's steps, in the order in which to take them.
     pub steps: Vec<String>,
-    /// The sentences about the drawbacks of following the advice.
+    /// The drawbacks of following the advice, such as an extra replica or slower writes.
     pub costs: String,
 }
 
 impl AdviceText {
-    /// Joins the goal, the steps and the drawbacks into one paragraph.
     pub fn paragraph(self, text: &Text) -> String {
         text.sentences([vec![self.goal], self.steps, vec![self.costs]].concat())
     }
@@ -39,7 +38,7 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     let after = cluster(&query.with(&advice.change)).ok()?;
     let failure = incident_name(text, advice.incident);
     let mut costs = describe_unlisted_drawbacks(text, &advice.change, &before, &after);
-    costs.extend(effect_sentences(text, &advice.costs));
+    costs.extend(describe_row_changes(text, &advice.costs));
     if advice.costs.is_empty() {
         costs.push(say!(text, WhatIfCostNothing));
     }
@@ -54,8 +53,8 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     })
 }
 
-/// States that no candidate fix prevents the first loss. `None` if there is no loss, a fix was found, the searches are
-/// still running, or the search for some candidate gave up.
+/// Returns "None of the usual changes makes ... safe" for the mildest failure that loses a record. Returns `None` unless the
+/// searches have finished and ruled out every candidate fix.
 pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder
@@ -108,7 +107,8 @@ fn describe_operator_actions(
         steps.push(say!(text, WhatIfStepProducer, setting = setting("acks")));
     }
     if change.has(ELR) {
-        // Kafka's `ConfigurationControlManager` rewrites the cluster's min ISR when the feature is enabled.
+        // Set the cluster-wide min ISR first. If it is unset when ELR is enabled, Kafka's `ConfigurationControlManager` takes the
+        // active controller's value, which may be 1.
         steps.push(say!(
             text,
             WhatIfStepClusterMinIsr,

@@ -16,8 +16,8 @@ use crate::search::Outcome;
 use crate::text as ladder_text;
 use crate::what_if::{Incident, LaggingOutcome, Simulated, WhatIfRow};
 
-/// The timeouts that are specific to the Java client. Other client libraries handle these waits differently.
-const CLIENT_TIMEOUTS: [&str; 4] = [
+/// Other client libraries handle these waits differently, so a simulated delay that one of them causes holds only for Java.
+const JAVA_CLIENT_TIMEOUTS: [&str; 4] = [
     "request.timeout.ms",
     "consumer.request.timeout.ms",
     "metadata.max.age.ms",
@@ -34,7 +34,7 @@ pub struct CellText {
     pub severity: Option<Severity>,
     /// The untitled script that demonstrates a loss, or a worse delay than [`WhatIfRow::script`] shows.
     pub script: Option<String>,
-    /// Whether the duration is withheld. It would depend on how a non-Java client behaves, which is not simulated.
+    /// Whether `value` says "a time that depends on" the client library instead of a duration, because only Java's is simulated.
     pub depends_on_client: bool,
 }
 
@@ -113,8 +113,8 @@ impl RowText {
         })
     }
 
-    /// Returns the Data cell, which shows the current result of the search for [`Incident::failure_deciding_loss`]. It shows
-    /// the result of the simulated runs instead if that is `None`, or if this is a zone failure and a run lost a record.
+    /// Returns the Data cell, which says whether this row's failure can lose a record. The model checker's search decides if one
+    /// applies (see [`Incident::failure_deciding_loss`]), but a simulated loss in a zone failure takes precedence.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
         let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
         let Some(rung) = (self.incident.failure_deciding_loss(ladder)).filter(|_| !shows_zone_loss)
@@ -137,10 +137,10 @@ impl RowText {
         }
     }
 
-    /// Returns the notes under the row, except for `timeouts`. One note can appear only once a search has finished.
+    /// Returns the notes under the row, except for `timeouts`. A finished search in `ladder` can add a note.
     pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
-        // The note that every acknowledged record is in two zones is shown only once the search has proved that one broker's
-        // failure loses nothing. For a zone failure, `failure_deciding_loss` is `None` exactly then.
+        // "Every acknowledged record is in at least two zones" would mislead if one broker's failure could lose a record, so wait
+        // until the search rules that out. For a zone failure, `failure_deciding_loss` then returns `None`.
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && self.incident.failure_deciding_loss(ladder).is_none();
         let spread = has_copies_in_two_zones.then(|| NoteText {
@@ -151,7 +151,7 @@ impl RowText {
     }
 }
 
-/// Builds the Data cell from the simulated runs alone. It does not say which records are affected: the table lists none.
+/// Builds the Data cell from the simulated runs alone. The cell names no records, because the table never introduces them.
 fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
@@ -176,8 +176,7 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellTex
     }
 }
 
-/// Returns the Writes or Reads cell, and a description of the timeout that decides its duration. There is no description if
-/// no timeout applies, the delay never ends, or the timeout is one of the [`CLIENT_TIMEOUTS`] and the client is not Java.
+/// Returns the Writes or Reads cell and, if a known timeout explains the cell's duration, a description of that timeout.
 fn availability_cell(
     text: &Text,
     client: Option<Client>,
@@ -207,18 +206,16 @@ fn availability_cell(
         return (CellText::new(value, note, Severity::Loss), None);
     }
     let limit = of.limit;
-    let is_client_timeout = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
+    let is_client_timeout = limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
     if run.has_ongoing_write_outage() {
-        // While writes are stopped, the record that the consumer waits for was never acknowledged, so its wait is not
-        // reported as a delay of reads.
+        // Do not report the consumer's wait as a read delay, because it waits for a record that was never acknowledged.
         answer.reads.longest_wait = None;
     }
     let words = answer::format_part(text, &answer, part);
     let mut cell = CellText::new(words.value, words.note, words.severity);
     if is_writes && run.answer.failed > 0 {
-        // The number of failed sends is omitted, because it reflects the table's script and not an application's
-        // traffic.
+        // Omit the number of failed sends, because it reflects the table's script and not an application's traffic.
         cell.note = say!(text, WhatIfSendsFail);
     }
     if let Some(client) = client.filter(|client| *client != Client::Java)
@@ -231,8 +228,8 @@ fn availability_cell(
     (cell, limit.map(|limit| describe_timeout(text, run, limit)))
 }
 
-/// Describes the timeout that decides a duration. After a controller failover, the session timeout is described as following
-/// the election, because the new active controller restarts every session.
+/// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
+/// controller failover the text names the election as well as the session timeout.
 fn describe_timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     let words = headline::describe_limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();

@@ -34,7 +34,7 @@ pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String
     say!(text, WhatIfSettings, list = all.join(", "))
 }
 
-/// Names the source of the default values, and lists the release's defaults that the table overrides.
+/// Says whose defaults the remaining settings use (the lab's, or Kafka's and a client's), and which ones the table overrides.
 pub fn describe_defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     let version = cluster.settings().release_name();
     let others = match (cluster.settings().defaults, cluster.client()) {
@@ -61,7 +61,7 @@ pub fn describe_defaults(text: &Text, query: &Query, cluster: &Script) -> String
 
 /// Warns about an unknown release, settings that the release would reject or lacks, and racks on only some of the brokers.
 pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
-    // Leader rebalancing is on by default even in releases that ignore it. No row depends on it, so it gets no warning.
+    // Turn leader rebalancing off, because no row depends on it and its default (on) would warn on releases that ignore it.
     let mut scenario = cluster.scenario().clone();
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));
