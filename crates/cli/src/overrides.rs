@@ -20,7 +20,7 @@ impl Overrides {
         self.apply_pairs_with(|pairs| names::set_all(settings, pairs))
     }
 
-    /// Applies the `--set` pairs to a script and rebuilds its scenario. Fails if a pair or the new scenario is invalid.
+    /// Applies the `--set` pairs to `script` and validates the resulting scenario. `source` names the script in errors.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
         self.apply_pairs_with(|pairs| script.set_all(pairs))?;
         let scenario = script.scenario();

@@ -113,8 +113,8 @@ fn parse_theme(name: &str) -> Result<Theme> {
     Theme::of(name).ok_or_else(|| Error::expected("auto, light or dark"))
 }
 
-/// Returns the link without its widget options, and those options. Fails if one is invalid. In the returned link they are
-/// overwritten with `&` instead of removed, so that character positions in error messages stay correct.
+/// Separates the widget options, such as `theme=dark`, from the rest of a link. Fails if an option is invalid.
+/// Each option is overwritten with `&&&…` instead of removed, so that later errors report the right character position.
 fn split_widget_options(link: &str) -> Result<(String, Widget)> {
     let options = widget::read(link);
     check_widget_options(&options, link)?;
@@ -136,8 +136,8 @@ fn split_widget_options(link: &str) -> Result<(String, Widget)> {
 fn check_widget_options(options: &Widget, link: &str) -> Result {
     let parameters = query::parameters(link);
     let errors = options.mistakes.iter().map(|error| {
-        // Widget errors have no position, because options usually come from HTML attributes. The position of the
-        // matching parameter is used.
+        // Take the position from the matching link parameter, because widget errors have none: widget options usually
+        // come from HTML attributes.
         let own = parameters.iter().find(|p| {
             error
                 .part

@@ -101,8 +101,7 @@ impl Args {
         )
     }
 
-    /// Formats a run as text: the title, the events and verdict, the effect on data, writes and reads, and any warnings.
-    /// `--story` prints scenes instead of the events and verdict, and adds what would have prevented the harm.
+    /// Formats the plain-text report of a run, with or without `--story`.
     fn format_run(&self, script: &Script, run: &sim::Run) -> String {
         let text = Text::bundled(self.lang);
         let title = &run.scenario.title;
@@ -181,7 +180,8 @@ impl Args {
     }
 }
 
-/// Appends the `answer` key to `object`, a serialized JSON object that must end with its closing brace.
+/// Adds the key `answer`: the run's effect on data, writes and reads, and what would have prevented the harm.
+/// `object` is a serialized JSON object whose last character must be `}`.
 fn add_answer_to_json(mut object: String, script: &Script, run: &sim::Run) -> String {
     object.pop();
     let verdict = sim::verdict(run);

@@ -60,8 +60,8 @@ fn write_stderr(text: &str) {
     let _ = io::stderr().write_all(text.as_bytes());
 }
 
-/// Escapes bidirectional embeddings, overrides and isolates, and all control characters except newline and tab. It uses
-/// JSON's `\uXXXX` syntax, so that JSON output keeps its meaning.
+/// Escapes characters that could control the terminal or reorder its text: ESC becomes `\u001b`. This is JSON's syntax,
+/// so JSON output keeps its meaning.
 fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {

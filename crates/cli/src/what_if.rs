@@ -26,7 +26,7 @@ pub struct Args {
     json: bool,
 }
 
-/// The What if table once all its searches have finished, with everything needed to print it.
+/// The table of failures that the command prints, built after all model checker searches have finished.
 struct FinishedTable {
     text: Text,
     query: Query,
@@ -40,7 +40,7 @@ impl Args {
         // A later `--set` replaces an earlier one, so that the user can append a suggested setting to the same command.
         let query = Query::from_iter(self.overrides.pairs.iter().cloned());
         if query.is_custom() || query.cluster().is_err() {
-            // Called only to validate: its errors name every invalid pair as the user typed it.
+            // Apply the pairs to a throwaway script, because that reports every invalid pair as the user typed it.
             (self.overrides).apply_to_script(&mut Script::default(), &"what-if")?;
         }
         let invalid = |error: InvalidParameter| Error::Input(format!("--set {error}"));

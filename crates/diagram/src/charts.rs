@@ -87,7 +87,7 @@ impl Charts {
         at.min(to).since(from).0 as f64 / to.since(from).0 as f64
     }
 
-    /// The time at a position on the axis, from 0 (start) to 1 (end). The inverse of [`Charts::fraction`].
+    /// The inverse of [`Charts::fraction`].
     pub fn time(&self, fraction: f64) -> Millis {
         let (from, to) = self.range;
         from.plus(Millis(

@@ -32,7 +32,7 @@ const EXPANDED_IDLE_HEIGHT: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
-/// The kind of period that a [`Segment`] of the time axis covers, which decides its scale.
+/// Decides the scale at which a [`Segment`] is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentKind {
     /// A period with events, drawn at the normal scale of the time axis.

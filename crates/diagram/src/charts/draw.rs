@@ -24,14 +24,14 @@ const TITLE_FONT: Font = Font {
 /// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
 /// two runs, which has less room.
 const PLOT_HEIGHT_AND_MAX_Y_INTERVALS: [(i32, u64); 2] = [(88, 4), (54, 3)];
-/// The total height of a run's plots in compact mode. It is divided equally among them.
-const COMPACT_PLOTS_HEIGHT: i32 = 90;
-/// Replaces [`MAX_SENDS_DRAWN_AS_BARS`] in compact mode.
+/// In compact mode, a run's plots divide this height equally.
+const COMPACT_TOTAL_PLOT_HEIGHT: i32 = 90;
+/// The smaller limit that compact mode uses instead of [`MAX_SENDS_DRAWN_AS_BARS`].
 const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
-/// The radius of the dot that marks the start of a send's or a lag's bar if the bar is narrower than the dot.
+/// The radius of the dot that keeps a very short bar visible.
 const DOT_RADIUS: i32 = 4;
 /// The vertical offset between the followers' lines, so that equal values do not cover each other.
 const LINE_SHIFT: i32 = 2;
@@ -74,7 +74,7 @@ impl Charts {
         for (incident, (x, row)) in own
             .incidents
             .iter()
-            .zip(writer.place_incidents(&own.incidents))
+            .zip(writer.layout_incident_labels(&own.incidents))
         {
             let top = 2 + row * ROW_HEIGHT;
             writer.write_text("", x, top + 12, &incident.label);
@@ -84,7 +84,7 @@ impl Charts {
         let positions = self
             .sides
             .iter()
-            .flat_map(|side| writer.place_incidents(&side.incidents));
+            .flat_map(|side| writer.layout_incident_labels(&side.incidents));
         let mut y = 2 + positions.map(|(_, row)| row + 1).max().unwrap_or(0) * ROW_HEIGHT;
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
@@ -95,9 +95,9 @@ impl Charts {
                 MAX_SENDS_DRAWN_AS_BARS
             };
             y = if peers.iter().all(|peer| peer.send_count <= max_rows) {
-                writer.draw_rows(chart, &peers, &own.incidents, y + 4)
+                writer.draw_as_bars(chart, &peers, &own.incidents, y + 4)
             } else {
-                writer.draw_plot(chart, &peers, &own.incidents, y + 4)
+                writer.draw_as_plot(chart, &peers, &own.incidents, y + 4)
             };
         }
         ChartDrawing {
@@ -173,7 +173,7 @@ impl ChartWriter<'_> {
     }
 
     /// Places the incidents in rows so that their labels and bars do not overlap. Returns each label's x and row.
-    fn place_incidents(&self, incidents: &[LabelledBar]) -> Vec<(i32, i32)> {
+    fn layout_incident_labels(&self, incidents: &[LabelledBar]) -> Vec<(i32, i32)> {
         let mut placed: Vec<(i32, i32, i32)> = Vec::new();
         for LabelledBar {
             label, intervals, ..
@@ -199,7 +199,7 @@ impl ChartWriter<'_> {
     }
 
     /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of each compared run.
-    fn draw_rows(
+    fn draw_as_bars(
         &mut self,
         chart: &Chart,
         peers: &[&Chart],
@@ -212,7 +212,7 @@ impl ChartWriter<'_> {
         let top = top + (line + 1) * LINE_HEIGHT + 4;
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
         let bottom = top + count as i32 * ROW_HEIGHT + DOT_RADIUS + 2;
-        self.begin_plot(incidents, top..bottom);
+        self.register_and_shade_plot(incidents, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
             let start = row.intervals.first().map_or(LEFT, |(at, _)| self.x(*at));
             let x = (start + DOT_RADIUS + 3)
@@ -233,9 +233,9 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Records the plot's vertical range, and shades the time of each incident that has [`WARNING_CLASS`].
+    /// Adds `plot` to `self.plots` and shades the plot's background during each [`WARNING_CLASS`] incident, such as an outage.
     /// All shading is one SVG path, so that overlaps are not darker.
-    fn begin_plot(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
+    fn register_and_shade_plot(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
         let waits = incidents
             .iter()
             .filter(|incident| incident.class == WARNING_CLASS);
@@ -248,7 +248,7 @@ impl ChartWriter<'_> {
 
     /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
     /// they share the y scale.
-    fn draw_plot(
+    fn draw_as_plot(
         &mut self,
         chart: &Chart,
         peers: &[&Chart],
@@ -285,7 +285,7 @@ impl ChartWriter<'_> {
         let top = top + (last_line + 1) * LINE_HEIGHT + 4;
         let (height, intervals) = if self.charts.compact {
             (
-                COMPACT_PLOTS_HEIGHT / self.charts.sides[0].charts.len() as i32,
+                COMPACT_TOTAL_PLOT_HEIGHT / self.charts.sides[0].charts.len() as i32,
                 3,
             )
         } else {
@@ -293,7 +293,7 @@ impl ChartWriter<'_> {
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
-        self.begin_plot(incidents, top..bottom);
+        self.register_and_shade_plot(incidents, top..bottom);
 
         let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
         let y = move |value: u64| {

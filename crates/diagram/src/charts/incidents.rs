@@ -14,11 +14,11 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class of a follower that holds back the HW, an outage that is not brief, or a send without a measured latency.
+/// The CSS class of a bar that shows a problem for clients, such as a long outage or a rejected send.
 pub const WARNING_CLASS: &str = "chart-warning";
 
-/// A label and the time intervals that its bar covers, in order. A bar shows an incident (such as a crash), a send or a
-/// follower's lag.
+/// A horizontal bar on the time axis, with a label such as "no leader for 9 s". The bar has one piece for each of
+/// `intervals`, which are in time order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelledBar {
     pub label: String,
@@ -130,8 +130,8 @@ pub fn incident_bars(
         .collect()
 }
 
-/// Labels a duplicated record, or an ISR shrink or expansion that the leader requested with AlterPartition. Returns `None`
-/// for other events, including ISR changes that the controller makes on its own.
+/// Labels a duplicated record or an ISR change, such as "ISR shrinks to …". Only ISR changes that the leader requested
+/// (AlterPartition) get a label.
 fn point_event_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));

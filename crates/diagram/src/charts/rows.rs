@@ -10,8 +10,7 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
-/// Returns a labelled bar for each send, whose length is the send's `latency`. Bars get the CSS class `class`,
-/// unless the send was lost or has no latency.
+/// Returns a bar for each send, as long as its `latency` and labelled like "m1: 5 ms". `class` styles successful sends.
 pub fn send_rows(
     sends: &[&SendLatency],
     latency: fn(&SendLatency) -> Result<Millis, Missing>,
@@ -37,8 +36,8 @@ pub fn send_rows(
     sends.iter().map(row).collect()
 }
 
-/// Returns a row for each follower whose HW lagged the leader's between `from` and `to`. Its bar covers the periods of
-/// lag, and its label gives the peak lag and their total duration.
+/// Returns a bar for each follower, covering the periods in which its HW was behind the leader's. The label reads like
+/// "up to 3 behind, 40 ms in all". A follower that never lagged gets no bar.
 pub fn lag_rows(
     timeline: &Timeline,
     (from, to): (Millis, Millis),
@@ -69,7 +68,7 @@ pub fn lag_rows(
     timeline.brokers.iter().filter_map(row).collect()
 }
 
-/// Returns the placeholder row of a chart without data, such as "no record sent".
+/// Returns a label without a bar, such as "no record sent", for a chart that has no data.
 pub fn placeholder_row(panel: Panel, text: &Text) -> LabelledBar {
     LabelledBar {
         label: match panel {

@@ -13,7 +13,8 @@ use crate::view::Panel;
 const BROKER_COLOUR_COUNT: usize = 6;
 /// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
-/// A chart shows labelled bars instead of a plot if no compared run has more sends than this in the time range.
+/// Up to this many sends, a chart gives each send a labelled bar; with more, it is a plot. In a comparison, the run with
+/// more sends decides.
 pub const MAX_SENDS_DRAWN_AS_BARS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +27,6 @@ pub struct Chart {
     pub peaks: Vec<(Point, String)>,
     /// The chart's highest peak and failure counts as text, for screen readers.
     pub summary: String,
-    /// The number of sends in the chart's time range.
     pub send_count: usize,
     /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_DRAWN_AS_BARS`] sends.
     pub rows: Vec<LabelledBar>,

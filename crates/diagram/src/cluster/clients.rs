@@ -66,7 +66,6 @@ pub enum SendState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
     pub records: Records,
-    /// The produce call's result so far.
     pub state: SendState,
     may_be_appended: bool,
 }
@@ -165,7 +164,8 @@ pub struct Consumer {
     pub read: Vec<Records>,
     /// The records that the `source` broker holds but does not yet let the consumer read.
     pub hidden: Vec<Records>,
-    /// The offsets of `source`'s log that the consumer may read, then those not yet readable. Both are empty if it is down.
+    /// `source`'s log as `[readable, not yet readable]`, split at the HW (the LSO with `read_committed`). Both ranges are
+    /// empty while that broker is down.
     pub offsets: [Range<Offset>; 2],
 }
 

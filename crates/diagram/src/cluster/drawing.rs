@@ -21,18 +21,18 @@ const PADDING: i32 = 10;
 const LINE_HEIGHT: i32 = 22;
 const CELL_HEIGHT: i32 = 36;
 /// The line height of the "HW 2" and "LEO 3" labels beside a log.
-const MARK_LINE_HEIGHT: i32 = 14;
+const OFFSET_LABEL_HEIGHT: i32 = 14;
 /// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
 const GUTTER_WIDTH: i32 = 72;
 /// The maximum width of a log cell, including its margins.
 const MAX_CELL_PITCH: i32 = 58;
 /// The gap in px below each node's box, and between a zone's border and its brokers' boxes.
-const ZONE_INSET: i32 = 6;
+const BOX_GAP: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
 const CONNECTION_Y_OFFSET: i32 = 18;
 
-/// Draws the cluster at `instant`. Without `shows_messages`, only messages that a fault holds back are drawn. Returns the
-/// figure and its description for screen readers.
+/// Draws the cluster at `instant`, and returns the figure and its description for screen readers. If `shows_messages` is
+/// false, messages in transit are hidden, but messages that a fault holds back are still drawn.
 pub fn draw_cluster(
     text: &Text,
     script: &Script,
@@ -110,7 +110,7 @@ impl Canvas<'_> {
         let rows = snapshot.rows_grouped_by_zone(self.parts);
         for group in rows.chunk_by(|a, b| zone_of(a) == zone_of(b)) {
             let (start, top, is_zone) = (self.out.len(), y, zone_of(&group[0]).is_some());
-            let inset = if is_zone { ZONE_INSET } else { 0 };
+            let inset = if is_zone { BOX_GAP } else { 0 };
             (self.left, self.width) = (self.left + inset, self.width - inset);
             for row in group {
                 y = match *row {
@@ -119,14 +119,14 @@ impl Canvas<'_> {
                     }
                     Row::Node(node) => {
                         ports.push((node, y + CONNECTION_Y_OFFSET));
-                        self.draw_node_card(node, y) + ZONE_INSET
+                        self.draw_node_card(node, y) + BOX_GAP
                     }
                 };
             }
             (self.left, self.width) = (self.left - inset, self.width + inset);
             if is_zone {
                 self.insert_background(start, "cl-zone", top, y);
-                y += ZONE_INSET;
+                y += BOX_GAP;
             }
         }
         if self.parts.has(FigurePart::Messages) {
@@ -173,8 +173,8 @@ impl Canvas<'_> {
         bottom
     }
 
-    /// Inserts a background box before the markup at byte `start`. The box's height is known only after its content is
-    /// written.
+    /// Draws a box behind everything written to `self.out` since byte `start`. The box cannot be written first, because its
+    /// height depends on that content.
     fn insert_background(&mut self, start: usize, class: &str, top: i32, bottom: i32) {
         let content = self.out.split_off(start);
         self.rect(
@@ -185,7 +185,7 @@ impl Canvas<'_> {
         self.out.push_str(&content);
     }
 
-    /// Draws a log with the lines from [`labels::offset_marks`], and their values beside it. Returns its bottom edge.
+    /// Draws a replica's log cells and its LSO, HW and LEO lines, with their values beside the log. Returns the bottom edge.
     fn draw_log(&mut self, replica: &Replica, top: i32) -> i32 {
         let (left, marks) = (
             self.left + PADDING,
@@ -209,12 +209,12 @@ impl Canvas<'_> {
             self.write_text(&class("cl-offset"), middle, top + 31, detail.trim_end());
         }
         let names = left + columns * pitch + 5;
-        let first = top + (CELL_HEIGHT - marks.len() as i32 * MARK_LINE_HEIGHT) / 2;
+        let first = top + (CELL_HEIGHT - marks.len() as i32 * OFFSET_LABEL_HEIGHT) / 2;
         // Draw the LEO line first, so that the thicker HW and LSO lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
             let (class, y) = (
                 format!("cl-{}", mark.term),
-                first + row as i32 * MARK_LINE_HEIGHT,
+                first + row as i32 * OFFSET_LABEL_HEIGHT,
             );
             let thickness = if mark.term == "leo" { 1 } else { 3 };
             let x = left + mark.column as i32 * pitch - thickness / 2;

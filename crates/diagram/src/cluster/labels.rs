@@ -34,7 +34,7 @@ pub enum Tone {
     Offline,
     /// Amber, for a delay, failure or risk that affects the producer or the consumer.
     Warning,
-    /// Red, for a lost write. Also marks a message that reports a failure, which the views draw in amber or grey.
+    /// Red, for a lost write. A message that reports a failure also has this tone, but the views recolour it amber or grey.
     Bad,
 }
 
@@ -96,7 +96,7 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
-/// The label of a connection: write, read or fetch, prefixed with ✕ if it is broken. A paused one is labelled as paused.
+/// The label of a connection, such as "fetch", "✕ fetch" (broken) or "paused".
 pub fn link_label(text: &Text, link: &Link) -> String {
     let request = match link.from {
         Node::Producer => say!(text, ClusterWrite),
@@ -110,7 +110,7 @@ pub fn link_label(text: &Text, link: &Link) -> String {
     }
 }
 
-/// The countdown label of a timer at time `now`, to be drawn on `node`. On the controller, it also names the timer's broker.
+/// The countdown drawn on `node`, such as "session expires in 4.5 s". On the controller, the label also names the broker.
 pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
     // Always show one decimal, so that the label's width does not change on every tick of the countdown.
     let tenths = timer.deadline.since(now).0.div_ceil(100);
@@ -127,7 +127,6 @@ pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label 
     })
 }
 
-/// A node's [`status_labels`], followed by the countdown of its timer, if it has one.
 pub fn status_and_timer_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,

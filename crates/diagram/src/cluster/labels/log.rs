@@ -12,15 +12,15 @@ use crate::part::{FigurePart, Parts};
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The record's name (or its offset if names are hidden), or `C` or `A` for a commit or abort marker.
-    /// A cell of several offsets shows `⋯`, followed by its epoch if epochs are shown.
+    /// The cell's main text: "m3" for a record (its offset if names are hidden), "C" or "A" for a commit or abort marker,
+    /// and "⋯" or "⋯e2" (with the epoch) for several offsets.
     pub name: String,
-    /// The cell's offset or range of offsets, shortened to fit. Empty if `name` shows the offset instead.
+    /// The offsets, shortened to fit: "7", "3–9", or "…34" for 1234. Empty if `name` shows the offset instead.
     pub offset: String,
     /// The leader epoch of a single-offset cell, such as "e2". `None` if epochs are hidden or [not
     /// relevant](ClusterSnapshot::are_epochs_relevant).
     pub epoch: Option<String>,
-    /// The cell's offsets in words, with its leader epoch unless epochs are hidden.
+    /// For example, "offset 3, leader epoch 2".
     pub tooltip: String,
     pub class: &'static str,
     /// The number of the record in this cell (1 for m1), if it holds exactly one record sent during the run.
@@ -37,7 +37,7 @@ pub fn cell_labels(
     let epochs = parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant();
     let label = |cell: &Cell| CellLabel {
         name: match cell.epoch {
-            // A range of offsets leaves no room for the epoch beside it.
+            // Put the epoch in the name, because a range such as "3–9" fills the line where the epoch normally goes.
             Some(epoch) if epochs && cell.count() > 1 => format!("⋯e{epoch}"),
             _ => cell_name(cell),
         },
@@ -55,7 +55,7 @@ pub fn cell_labels(
             .filter(|_| epochs && cell.count() == 1)
             .map(|epoch| format!("e{epoch}")),
         tooltip: cell_tooltip(text, cell, parts),
-        class: match drawn_mark(cell, parts) {
+        class: match displayed_record_state(cell, parts) {
             Some(mark) => mark.class(),
             None if parts.has(FigurePart::Slots) => "cl-empty",
             None => "cl-empty cl-blank",
@@ -76,8 +76,9 @@ pub fn cell_labels(
     replica.cells.iter().map(label_or_offset).collect()
 }
 
-/// The state that a cell is drawn in, or `None` if it is empty. With the HW hidden, committed and uncommitted look alike.
-fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
+/// The record state to draw, or `None` for an empty cell. A figure that hides the HW must not show which records are
+/// committed, so it draws committed and uncommitted records as `Stored`.
+fn displayed_record_state(cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
     match cell.mark? {
         Committed | CommittedElsewhere | Uncommitted | Undecided if !parts.has(FigurePart::Hw) => {
@@ -111,9 +112,8 @@ fn cell_name(cell: &Cell) -> String {
 pub struct OffsetMark {
     /// The label: "LSO", "HW" or "LEO".
     pub name: &'static str,
-    /// The value of the LSO, HW or LEO, shown after its label.
     pub offset: Offset,
-    /// The id of the glossary entry for the LSO, HW or LEO, which is also the suffix of the line's CSS class.
+    /// "lso", "hw" or "leo": the id of the glossary entry, and the suffix of the line's CSS class.
     pub term: &'static str,
     /// The number of log cells to the left of the line.
     pub column: usize,
@@ -158,8 +158,10 @@ pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
         .filter(|_| parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant())
         .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
     let notations = cells.clone().filter_map(notation).chain(epoch);
-    let marks =
-        LegendEntry::for_record_marks(text, cells.filter_map(|cell| drawn_mark(cell, parts)));
+    let marks = LegendEntry::for_record_marks(
+        text,
+        cells.filter_map(|cell| displayed_record_state(cell, parts)),
+    );
     let notations = notations.map(|meaning| LegendEntry::new(LegendSample::Notation, meaning));
     LegendEntry::merge(marks.into_iter().chain(notations))
 }
@@ -178,8 +180,10 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
         .collect();
     let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
     let cells = Vec::from_iter(&replica.cells);
-    for group in cells.chunk_by(|a, b| drawn_mark(a, parts) == drawn_mark(b, parts)) {
-        if let Some(mark) = drawn_mark(group[0], parts) {
+    for group in
+        cells.chunk_by(|a, b| displayed_record_state(a, parts) == displayed_record_state(b, parts))
+    {
+        if let Some(mark) = displayed_record_state(group[0], parts) {
             let names = Vec::from_iter(
                 group
                     .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
