@@ -135,8 +135,8 @@ impl Client {
         }
     }
 
-    /// Returns the name and default of this client's separate response timeout, if it has one. In such a client,
-    /// [`ProducerDefaults::request_timeout`] limits only how long the broker waits for the replicas.
+    /// Returns the name and default of the setting that limits this client's wait for a response, such as `socket.timeout.ms`.
+    /// If the client has one, [`ProducerDefaults::request_timeout`] limits only how long the broker waits for the replicas.
     pub fn response_timeout(self) -> Option<(&'static str, Millis)> {
         match self {
             Client::Librdkafka => Some(("socket.timeout.ms", Millis(60_000))),

@@ -40,8 +40,8 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this event reports the election that ends a controller failover after the voters' fetch timeout. False if
-    /// a step restarts the controller, as after a clean stop of the active voter.
+    /// Whether this event reports that the voters elected a new controller after their fetch timeout expired. False for a
+    /// controller that a script step starts, which includes the immediate handover after the active controller stops cleanly.
     pub fn elects_controller(&self) -> bool {
         self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
     }

@@ -89,7 +89,7 @@ impl Producer {
         send
     }
 
-    /// Queues a batch without sending it. For an idempotent producer, `identity` is its index in `identities`.
+    /// Queues a batch without sending it. `identity` selects an idempotent batch's producer id and epoch from `identities`.
     pub(crate) fn enqueue<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -239,7 +239,7 @@ impl Producer {
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
             if !self.is_ready(index, context, accepts) {
-                // The refreshed metadata may name the same blackholed leader, which starts another connection attempt.
+                // Start the next connection attempt now, because the refreshed metadata may name a blackholed leader again.
                 self.reachability
                     .poll_connection_attempt(self.known_leader, context);
                 return None;

@@ -25,9 +25,9 @@ impl Reachability {
         !self.cut.contains(broker) && !self.silent.contains(broker)
     }
 
-    /// Starts or continues a connection attempt to `broker`, and returns whether it is still pending. The client refreshes
-    /// its metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`). Always false unless
-    /// `broker` is in `blackholed` and not in `cut`, and always false before Kafka 2.7, which has no such timeout.
+    /// Starts or continues a connection attempt to `broker`, and returns whether it hangs because the broker is blackholed.
+    /// The client refreshes its metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
+    /// Always false before Kafka 2.7, which has no connection setup timeout.
     pub fn poll_connection_attempt(
         &mut self,
         broker: Option<BrokerId>,

@@ -127,12 +127,12 @@ impl Release {
 
     /// Whether the ZooKeeper controller holds an election as soon as a topic enables unclean election
     /// (`KafkaController.processTopicUncleanLeaderElectionEnable`).
-    pub(crate) fn elects_when_unclean_is_enabled(self) -> bool {
+    pub(crate) fn elects_on_enabling_unclean(self) -> bool {
         self.version >= Version::V2_1
     }
 
-    /// Whether a follower's new HW completes a consumer's waiting fetch (KAFKA-14334,
-    /// `ReplicaFetcherThread.completeDelayedFetchRequests`). It shipped in the same releases as KAFKA-14372.
+    /// Whether a follower responds to a consumer's waiting fetch as soon as the follower's HW advances (KAFKA-14334,
+    /// `ReplicaFetcherThread.completeDelayedFetchRequests`). The fix shipped with `Feature::ReadReplicaInIsr` (KAFKA-14372).
     pub(crate) fn follower_hw_completes_consumer_fetch(self) -> bool {
         self.has(Feature::ReadReplicaInIsr)
     }

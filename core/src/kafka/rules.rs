@@ -252,8 +252,8 @@ impl Rules {
         self.unclean_election_config || self.controller == ControllerKind::ZooKeeper
     }
 
-    /// Whether a replica may join the ISR only with its current broker epoch. With ZooKeeper, neither the leader
-    /// (`Partition.isReplicaIsrEligible`) nor the controller (`KafkaController.tryProcessAlterPartition`) compares it.
+    /// Whether a replica needs its current broker epoch to join the ISR. With ZooKeeper, neither the leader
+    /// (`Partition.isReplicaIsrEligible`) nor the controller (`KafkaController.tryProcessAlterPartition`) checks the epoch.
     pub(crate) fn checks_broker_epoch(&self) -> bool {
         self.broker_epoch_check && self.controller == ControllerKind::KRaft
     }

@@ -316,8 +316,8 @@ impl Settings {
             .release_defaults()
     }
 
-    /// Returns Kafka's defaults for the chosen release. The result has no `rule.` overrides, but its session timeout and
-    /// heartbeat interval are those of `self.rules.controller`.
+    /// Returns Kafka's defaults for `self.release()`, without any `rule.` overrides. The defaults of the session timeout and the
+    /// heartbeat interval differ between ZooKeeper and KRaft, so these two follow `self.rules.controller`.
     pub(crate) fn release_defaults(&self) -> Settings {
         let release = self.release();
         let has = |feature| release.has(feature);

@@ -16,9 +16,9 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// How many times an [`Expander`] may simulate a script to learn the voters' state. After that, it assumes that every step
-/// succeeds, and that a failover is never cancelled.
-const MAX_TRIAL_RUNS: u32 = 32;
+/// Limits the cost of parsing: how often an [`Expander`] may simulate the script to learn the voters' state. Past the limit,
+/// the expander assumes that every step succeeds and that no failover is cancelled.
+const MAX_SIMULATIONS: u32 = 32;
 
 /// Expands a script's step lines in order, and tracks their effect on the controller quorum.
 #[derive(Default)]
@@ -29,20 +29,20 @@ pub(super) struct Expander {
     is_kraft: bool,
     /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller does not prevent them.
     writes_to_zookeeper: bool,
-    /// Whether the script itself, rather than a lost majority, has stopped the controller.
+    /// Whether a script step has killed the controller, which then stays down even if the voters have a majority.
     is_killed_by_script: bool,
-    /// The brokers that the script itself has cut off from the controller.
+    /// The brokers that a script step has cut off from the controller. They stay cut off even if they can reach the majority.
     cut_by_script: BrokerSet,
     /// Whether the actions so far leave the simulator's controller stopped.
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The brokers whose last `start` or `stop` may not have taken effect. `confirm_voter_states` removes only voters.
+    /// The brokers whose last `start` or `stop` may not have taken effect. Only voters are checked, by `confirm_voter_states`.
     unconfirmed: BrokerSet,
     /// The voter that was the active controller before a failover. It becomes active again if it rejoins the majority
     /// before the election ends, unless its process has stopped.
     previous_active: Option<Host>,
-    trial_run_count: u32,
+    simulation_count: u32,
     actions: Vec<Action>,
 }
 
@@ -57,7 +57,7 @@ impl Expander {
         let is_kraft = scenario.settings.rules.controller == ControllerKind::KRaft;
         if is_kraft {
             quorum.active = placement.active_voter().map(|place| quorum.voters()[place]);
-            // If the active voter starts down, its successor is already active.
+            // The voter marked `:active` may be down from the start. Pick its successor now, so that no failover is simulated.
             quorum.replace_active(&quorum.majority());
         }
         Expander {
@@ -75,8 +75,7 @@ impl Expander {
         std::mem::take(&mut self.actions)
     }
 
-    /// Returns a bit mask in which bit `i` is set if voter `i` is down, frozen or blackholed, or is outside the majority.
-    /// While there is no majority, cut links set no bit.
+    /// Returns a bit mask in which bit `i` is set if voter `i` is down, frozen, blackholed or cut off from an existing majority.
     pub fn failed_voters(&self) -> u16 {
         let majority = self.quorum.majority();
         let has_failed = |voter| {
@@ -148,8 +147,8 @@ impl Expander {
         }
     }
 
-    /// Applies `action` to a whole zone. `each` holds the same action for each of the zone's brokers. It is unused for
-    /// `isolate` and `heal`, which change only the links that leave the zone.
+    /// Applies `action` to a zone's brokers and dedicated controllers. `each` holds one action per broker, such as `kill 1` and
+    /// `kill 2` for `kill zone:a`. `isolate` and `heal` ignore `each`, because they change only the links that leave the zone.
     fn expand_zone_action(&mut self, zone: &str, action: &Action, each: &[Action]) {
         let is_inside = |host: &Host| match *host {
             Host::Broker(broker) => self.placement.zone_of(broker) == Some(zone),
@@ -167,7 +166,7 @@ impl Expander {
         match action {
             Action::Isolate(_) => self.isolate_zone(&inside, &outside),
             Action::Heal(_) => self.heal_zone(&inside, action),
-            // Brokers need the controllers in order to start, and to stop cleanly.
+            // Start the controllers first and stop them last, because brokers need them in order to start and to stop cleanly.
             Action::Start { .. } => {
                 controllers.for_each(|host| self.quorum.apply(action, *host));
                 each.iter()
@@ -234,7 +233,7 @@ impl Expander {
             return self.actions.push(action);
         }
         match &mut action {
-            // `sync_controller_with_quorum` adds the controller's kill or start later, depending on the voters' state.
+            // Only record the request, because `sync_controller_with_quorum` decides whether the controller runs.
             Action::KillController => return self.is_killed_by_script = true,
             Action::StartController => return self.is_killed_by_script = false,
             Action::CutController(broker)
@@ -270,7 +269,7 @@ impl Expander {
                 let host = Host::Broker(*broker);
                 let was_running =
                     self.unconfirmed.insert(*broker) && self.quorum.stopped_cleanly.contains(&host);
-                // A controlled shutdown cannot finish without a controller, so a restart's `start` will have no effect.
+                // Without a controller, the controlled shutdown hangs. Mark the voter as stopping, so that `start` has no effect.
                 if was_running
                     && self.controller_down
                     && self.is_kraft
@@ -286,8 +285,8 @@ impl Expander {
         self.actions.push(action);
     }
 
-    /// Forgets the script's cut between a broker and the controller, and the broker's cuts to dedicated controllers. Adds
-    /// no action: `sync_controller_with_quorum` does that if the broker now reaches the majority.
+    /// Records that a broker's links to the controller and to the dedicated voters are healed. `sync_controller_with_quorum` adds
+    /// the simulator's action later, if the broker can then reach the majority.
     fn heal_controller_link(&mut self, broker: BrokerId) {
         self.cut_by_script.remove(broker);
         for voter in self.quorum.voters().to_vec() {
@@ -332,7 +331,7 @@ impl Expander {
         }
     }
 
-    /// Reinstates `previous_active` if it is back in the majority and the failover can still be cancelled at `when`.
+    /// Cancels a failover if the former active controller rejoins the majority at `when`, before its successor is elected.
     fn reinstate_previous_controller(&mut self, when: When, scenario: &Scenario) {
         self.previous_active
             .take_if(|host| self.quorum.down.contains(host));
@@ -350,12 +349,12 @@ impl Expander {
     }
 
     /// Simulates the steps of `scenario` and returns the state at `when`. Returns `None` if the steps are invalid, the
-    /// run ends earlier, or [`MAX_TRIAL_RUNS`] is used up.
+    /// run ends earlier, or [`MAX_SIMULATIONS`] is used up.
     fn simulate_until(&mut self, when: When, scenario: &Scenario) -> Option<State> {
-        if self.trial_run_count == MAX_TRIAL_RUNS {
+        if self.simulation_count == MAX_SIMULATIONS {
             return None;
         }
-        self.trial_run_count += 1;
+        self.simulation_count += 1;
         let mut probe = scenario.clone();
         probe.steps.push(Step {
             when,
@@ -366,7 +365,7 @@ impl Expander {
         }
         let run = sim::run(&probe);
         let Some(at) = run.steps.last().and_then(|step| step.began) else {
-            self.trial_run_count = MAX_TRIAL_RUNS;
+            self.simulation_count = MAX_SIMULATIONS;
             return None;
         };
         Some(run.at(Instant::end_of(at)))

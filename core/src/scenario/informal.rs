@@ -225,8 +225,8 @@ fn merge(parts: Vec<Word>) -> Vec<Word> {
             part.text.starts_with(['=', ','])
                 || (before.ends_with('=') && !part.text.contains('='))
                 || (before.ends_with(',') && normalize_value(&part.text).starts_with(is_digit))
-                || (before.ends_with(',') && zone_name(&part.text).is_some())
-                || zone_name(before) == Some("")
+                || (before.ends_with(',') && strip_zone_prefix(&part.text).is_some())
+                || strip_zone_prefix(before) == Some("")
                 || (before.ends_with(is_digit)
                     && unit(part.text.trim_end_matches([',', ':'])).is_some())
         };
@@ -327,9 +327,9 @@ fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
 }
 
 fn normalize_value(value: &str) -> String {
-    if value.split(',').any(|item| zone_name(item).is_some()) {
+    if value.split(',').any(|item| strip_zone_prefix(item).is_some()) {
         let item = |item| {
-            zone_name(item).map_or_else(
+            strip_zone_prefix(item).map_or_else(
                 || normalize_value(item),
                 |name| format!("{ZONE_PREFIX}{name}"),
             )
@@ -353,8 +353,8 @@ fn without_broker_prefix(value: &str) -> &str {
         .unwrap_or(value)
 }
 
-/// Returns the text after the prefix `zone:`. The prefix may be in any letter case.
-fn zone_name(item: &str) -> Option<&str> {
+/// Ignores the prefix's letter case: both `zone:a` and `Zone:a` give `a`.
+fn strip_zone_prefix(item: &str) -> Option<&str> {
     let (prefix, name) = item.split_at_checked(ZONE_PREFIX.len())?;
     prefix.eq_ignore_ascii_case(ZONE_PREFIX).then_some(name)
 }

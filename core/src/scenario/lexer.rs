@@ -17,8 +17,8 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
-    /// Returns the position of `item` within the comma-separated `list` that this mark covers. Returns the mark unchanged
-    /// if the list lacks the item, or if the mark does not cover exactly the list.
+    /// Narrows this span from a comma-separated `list` to one `item`, so that an error points at just the `x` in `1,x,3`.
+    /// Returns the span unchanged if the list lacks the item, or if the span's length is not the list's.
     pub(crate) fn narrow_to_item(self, list: &str, item: &str) -> Mark {
         let mut column = self.column;
         for other in list.split(',') {

@@ -402,7 +402,7 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     entries_with_client_library(settings, client)
 }
 
-/// Like [`entries`], but if `client` is given, adds its entry and compares the producer's settings with its defaults.
+/// Like [`entries`], but writes the given client library as `client=NAME` and omits the settings that equal its defaults.
 pub(super) fn entries_with_client_library(
     settings: &Settings,
     client: Option<Client>,

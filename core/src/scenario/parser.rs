@@ -470,7 +470,7 @@ impl Parser {
         self.parsed.scenario.settings = self.setup.settings.clone();
     }
 
-    /// Validates the whole scenario, if every line parsed.
+    /// Runs [`check`] on the whole scenario. Skipped after a parse error, because the scenario is then incomplete.
     fn validate(&mut self) {
         if self.errors.is_empty() {
             let mut faults = check(&self.parsed.scenario);

@@ -66,8 +66,8 @@ impl Placement {
         &self.voters.all
     }
 
-    /// Returns the index of the voter that starts as KRaft's active controller. If the script names none, the active
-    /// controller is assumed to be a voter that survives.
+    /// Returns the index of the voter that starts as KRaft's active controller. `None` if the script marks no voter as `:active`;
+    /// the loss of a voter then never causes a failover.
     pub fn active_voter(&self) -> Option<usize> {
         self.voters.active
     }
@@ -232,15 +232,15 @@ fn suggest_voter(item: &str) -> Option<String> {
 }
 
 /// Leaks a zone's name, because [`Expected::Words`] holds static strings and that public enum cannot gain a variant.
-/// Used only to build errors. Returns a placeholder once `MAX_WORDS` names have been leaked.
+/// Used only to build errors. Returns a placeholder once `MAX_LEAKED_NAMES` names have been leaked.
 fn intern(word: String) -> &'static str {
-    const MAX_WORDS: usize = 4_096;
+    const MAX_LEAKED_NAMES: usize = 4_096;
     static WORDS: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
     let mut words = WORDS.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(known) = words.get(word.as_str()) {
         return known;
     }
-    if words.len() == MAX_WORDS {
+    if words.len() == MAX_LEAKED_NAMES {
         return "zone:NAME";
     }
     let word = &*word.leak();

@@ -60,7 +60,7 @@ impl Quorum {
         &self.voters
     }
 
-    /// Records the effect of a fault or repair. The action is applied to `host`, whichever broker it names.
+    /// Records the effect of a fault or repair on `host`. `host` replaces the action's target, which can only be a broker.
     pub fn apply(&mut self, action: &Action, host: Host) {
         match action {
             // A frozen process does not react to SIGTERM.
@@ -149,8 +149,8 @@ impl Quorum {
                 .any(|place| self.has_connected_group(peers[place], &peers[place + 1..], size - 1))
     }
 
-    /// If the active controller is not in `majority`, makes the next voter in `majority` active, wrapping around, and
-    /// returns the old one. Does nothing if `majority` is empty.
+    /// Replaces an active controller that has left `majority` with the next voter in `majority`, wrapping around. Returns the
+    /// replaced controller, or `None` if nothing changed.
     pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
@@ -169,8 +169,8 @@ impl Quorum {
     }
 }
 
-/// If an action changes one broker's process or its links to other brokers, returns that broker. For an action on a
-/// single link, returns the link's first broker.
+/// Returns the broker whose process or network an action changes: broker 2 for both `kill 2` and `cut 2 3`. `None` for an
+/// action on a link to the controller or to a client.
 pub(super) fn affected_broker(action: &Action) -> Option<BrokerId> {
     match *action {
         Action::Stop(broker)

@@ -7,7 +7,7 @@ use crate::kafka::ids::BrokerId;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Ends the expired ZooKeeper sessions without changing the leader or the ISR. Returns whether there were any.
+    /// Ends the expired ZooKeeper sessions without changing the leader or the ISR. Returns whether any session ended.
     pub(crate) fn expire_sessions_without_controller<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -65,15 +65,15 @@ impl Controller {
         );
     }
 
-    /// Removes the brokers that have no ZooKeeper session from the ISR and replaces such a leader, as a new controller does
-    /// (`ReplicaStateMachine.startup`). The last ISR member may stay. Before 2.3, acts only if a replica can be elected.
+    /// Handles each ISR member without a ZooKeeper session as a failed broker, as a new controller does
+    /// (`ReplicaStateMachine.startup`). Before Kafka 2.3, the partition is left unchanged if no replica can become leader.
     pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
         sink: &mut S,
     ) {
         let (rules, isr) = (context.rules(), self.partition.isr.clone());
-        let (_, winner, _) = self.elect_for_offline_partition(rules, isr.clone());
+        let (_, winner, _) = self.choose_offline_partition_leader(rules, isr.clone());
         if winner.is_none() && !context.settings.release().clears_absent_leader_at_startup() {
             return;
         }

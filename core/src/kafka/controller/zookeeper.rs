@@ -85,7 +85,7 @@ impl Controller {
         let built = match leader {
             Some(leader) if leader != broker => self.zookeeper_change(step.rules, isr, None),
             _ => {
-                let (isr, winner, how) = self.elect_for_offline_partition(step.rules, isr);
+                let (isr, winner, how) = self.choose_offline_partition_leader(step.rules, isr);
                 self.zookeeper_change(step.rules, isr, Some((winner, how)))
             }
         };
@@ -111,7 +111,7 @@ impl Controller {
             return;
         }
         let (isr, winner, how) =
-            self.elect_for_offline_partition(step.rules, self.partition.isr.clone());
+            self.choose_offline_partition_leader(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
             // No replica can be elected. In this release ZooKeeper keeps listing the dead leader, although clients see
             // no leader.
@@ -123,15 +123,14 @@ impl Controller {
         }
     }
 
-    /// Holds an election after the topic enables unclean election. Does nothing if the partition has a live leader, or
-    /// before Kafka 2.1.
+    /// Elects a leader for an offline partition as soon as its topic enables unclean election, as Kafka does from 2.1.
     pub(super) fn zookeeper_elect_after_enabling_unclean<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         trigger: Option<EventId>,
     ) {
         let is_online = self.partition.leader.is_some_and(|id| self.is_active(id));
-        if is_online || !step.settings.release().elects_when_unclean_is_enabled() {
+        if is_online || !step.settings.release().elects_on_enabling_unclean() {
             return;
         }
         if let Some(built) = self.zookeeper_election(step.rules, ElectionKind::Unclean) {
@@ -203,10 +202,9 @@ impl Controller {
         self.zookeeper_change(rules, isr, Some((Some(winner), Election::FromIsr)))
     }
 
-    /// Elects the first live ISR member in assignment order
-    /// (`OfflinePartitionLeaderElectionStrategy`). An unclean election falls back to the first live
-    /// replica, which becomes the whole ISR.
-    pub(super) fn elect_for_offline_partition(
+    /// Returns the new ISR, leader and election type without applying them. Picks the first live ISR member in assignment order
+    /// (`OfflinePartitionLeaderElectionStrategy`). An unclean election picks the first live replica, which becomes the whole ISR.
+    pub(super) fn choose_offline_partition_leader(
         &self,
         rules: &Rules,
         isr: BrokerSet,

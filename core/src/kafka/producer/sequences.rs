@@ -253,14 +253,15 @@ impl Producer {
         }
     }
 
-    /// Passes the producer id of transaction `previous` on to `next`; both index `identities`. Bumps the epoch if the
-    /// end marker of `previous` bumped it (`is_fenced`), or if a batch failed or is unacknowledged (KIP-360).
-    /// Does nothing if `next` has already sent a batch under its own id, as it can with `producer.metadata=fresh`.
+    /// Reuses the producer id of transaction `previous` for transaction `next`. Both arguments are indexes into `identities`.
+    /// `is_fenced` means that the end marker of `previous` bumped the epoch.
     pub(crate) fn inherit_producer_id(&mut self, previous: usize, next: usize, is_fenced: bool) {
+        // With `producer.metadata=fresh`, `next` may already have sent a batch under its own id, and must then keep that id.
         if self.identities[next].next_sequence != 0 {
             return;
         }
         let (mut identity, state) = (self.identities[previous], &self.sequences[previous]);
+        // A failed or unacknowledged batch may leave a gap in the sequence, so it also requires a new epoch (KIP-360).
         if is_fenced || state.failure.is_some() || state.acked_sequence != identity.next_sequence {
             (identity.epoch, identity.next_sequence) = (identity.epoch.saturating_add(1), 0);
         } else {
