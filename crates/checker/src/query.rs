@@ -21,7 +21,6 @@ const SEARCH_PARAMETERS: [(&str, &str); 4] = [
 #[error("{name}: {error}")]
 pub struct InvalidParameter {
     pub name: String,
-    /// The value that was found, and the values that were expected.
     pub error: SettingError,
 }
 
@@ -60,7 +59,7 @@ impl Query {
     }
 
     pub fn set(&mut self, name: &str, value: &str) {
-        // Zero means "no timeout" for librdkafka's `message.timeout.ms`, but not for the setting that it is an alias of.
+        // Store the longest duration instead, because 0 means "no timeout" only under this librdkafka alias.
         if (name, value) == ("message.timeout.ms", "0") {
             return self.set(name, &time::LONGEST.to_string());
         }
@@ -146,7 +145,7 @@ impl Query {
         })
     }
 
-    /// Like [`Query::cluster`], but skips invalid settings. Also returns the error for the first of them.
+    /// Like [`Query::cluster`], but skips invalid settings and returns the first one's error along with the cluster.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.cluster_from_valid_settings();
         match error

@@ -8,15 +8,15 @@ use highwater_core::kafka::settings::{FetchMode, Settings};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, parse, print};
 use highwater_core::sim;
 
-/// Simplifies `replay`, the exact script of a loss, into one that runs with `settings`. Returns `None` if `replay` is
-/// invalid or does not script its fetches, or if no simplified script loses an acknowledged record.
+/// Turns `replay`, a counterexample's script with a step for every fetch, into a script of sends and faults that runs with
+/// `settings`. Returns `None` if `replay` is not such a script, or if the result no longer loses an acknowledged record.
 pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
         return None;
     }
-    let loses = |retold: &Scenario| {
-        sim::verdict(&sim::run(retold))
+    let loses = |scenario: &Scenario| {
+        sim::verdict(&sim::run(scenario))
             .acknowledged_lost()
             .next()
             .is_some()
@@ -26,7 +26,7 @@ pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
         RestartStrategy::WithFetchPaused,
     ]
     .into_iter()
-    .map(|restarts| build_scenario(&replay, settings, restarts));
+    .map(|restarts| build_simplified_scenario(&replay, settings, restarts));
     candidates.find(loses).as_ref().map(print)
 }
 
@@ -38,9 +38,13 @@ enum RestartStrategy {
     WithFetchPaused,
 }
 
-fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrategy) -> Scenario {
+fn build_simplified_scenario(
+    replay: &Scenario,
+    settings: &Settings,
+    restarts: RestartStrategy,
+) -> Scenario {
     let mut postponed = Vec::new();
-    let mut retold = SimplifiedScript {
+    let mut simplified = SimplifiedScript {
         scenario: Scenario {
             settings: Settings {
                 replicas: replay.settings.replicas.clone(),
@@ -62,17 +66,17 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
                 let leader = call.to.or(partition.leader);
                 let mut behind = non_fetching_replicas(replay, index);
                 behind.retain(|broker| Some(*broker) != leader);
-                retold.send_record(&behind);
+                simplified.send_record(&behind);
             }
-            Action::ProposeIsr(isr) => retold.change_isr(&partition.isr, isr),
+            Action::ProposeIsr(isr) => simplified.change_isr(&partition.isr, isr),
             fault @ (Action::Kill(broker) | Action::PowerLoss { broker, .. }) => {
-                retold.down.insert(broker);
-                retold.fail_and_await_fencing(fault, broker);
+                simplified.down.insert(broker);
+                simplified.fail_and_await_fencing(fault, broker);
             }
-            Action::Fence(broker) if !retold.down.contains(broker) => {
-                retold.fail_and_await_fencing(Action::Isolate(broker), broker);
+            Action::Fence(broker) if !simplified.down.contains(broker) => {
+                simplified.fail_and_await_fencing(Action::Isolate(broker), broker);
             }
-            Action::Unfence(broker) => retold.add_when_settled(Action::Heal(broker)),
+            Action::Unfence(broker) => simplified.add_when_settled(Action::Heal(broker)),
             Action::Start { broker, .. } => {
                 let start = Action::Start {
                     broker,
@@ -83,22 +87,22 @@ fn build_scenario(replay: &Scenario, settings: &Settings, restarts: RestartStrat
                     postponed.push(start);
                     continue;
                 }
-                retold.down.remove(broker);
+                simplified.down.remove(broker);
                 if non_fetching_replicas(replay, index).contains(&broker) {
-                    retold.pause_fetching(&[broker]);
+                    simplified.pause_fetching(&[broker]);
                 }
-                retold.add_when_settled(start);
+                simplified.add_when_settled(start);
             }
             _ => {}
         }
     }
     postponed
         .into_iter()
-        .for_each(|start| retold.add_when_settled(start));
-    retold.scenario
+        .for_each(|start| simplified.add_when_settled(start));
+    simplified.scenario
 }
 
-/// The replicas, including the leader, that have no `fetch` step from `index` until the next kill, power loss or fence.
+/// The replicas that do not fetch between step `index` and the next fault. The leader never fetches, so it is included.
 fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     let mut idle = replay.settings.replicas.clone();
     for step in &replay.steps[index..] {
@@ -117,8 +121,8 @@ struct SimplifiedScript {
     scenario: Scenario,
     paused: BrokerSet,
     down: BrokerSet,
-    /// Whether any record has been sent. Until then, even paused followers are caught up and stay in the ISR.
-    is_behind: bool,
+    /// Until a record is sent, even paused followers are caught up and stay in the ISR.
+    has_sent_record: bool,
 }
 
 impl SimplifiedScript {
@@ -153,12 +157,12 @@ impl SimplifiedScript {
             records: 1,
             ..Produce::default()
         }));
-        self.is_behind = true;
+        self.has_sent_record = true;
     }
 
     fn change_isr(&mut self, before: &BrokerSet, isr: BrokerSet) {
         let leaving = Vec::from_iter(before.minus(&isr).iter());
-        let will_leave = |broker: &BrokerId| self.is_behind && self.paused.contains(*broker);
+        let will_leave = |broker: &BrokerId| self.has_sent_record && self.paused.contains(*broker);
         if !leaving.iter().all(will_leave) {
             self.send_record(&leaving);
         }
@@ -173,7 +177,7 @@ impl SimplifiedScript {
             Action::AwaitIsr(isr.minus(&self.paused)),
         );
         if !leaving.is_empty() {
-            // The send that waited for the shrink may have timed out, so another is needed for an ack.
+            // Send another record to get an ack, because the previous one may have timed out while waiting for the ISR to shrink.
             self.send_record(&[]);
         }
     }

@@ -27,8 +27,8 @@ pub enum Outcome {
     NothingAcknowledged,
     /// The checker cannot search with these settings. The string is the reason.
     Unsupported(String),
-    /// The result depends on the named settings, whose values are unknown. Their least durable plausible values lose a
-    /// record, and no loss was found with the most durable.
+    /// Whether a record can be lost depends on the named settings, whose values are unknown. A loss was found assuming their
+    /// least durable values, but not assuming their most durable.
     DependsOn(Vec<String>),
 }
 
@@ -69,7 +69,7 @@ impl LossCondition {
 pub struct SearchReport {
     /// Distinct states found.
     pub states: u64,
-    /// The search depth so far: the number of events in the sequences that are being explored.
+    /// The depth reached so far, in events from the initial state.
     pub depth: u32,
     /// States waiting to be expanded.
     pub queued: u64,
@@ -77,8 +77,7 @@ pub struct SearchReport {
     pub bytes: u64,
     /// The search's result. `None` until its last report.
     pub outcome: Option<Outcome>,
-    /// How the followers fell behind in the shortest counterexample. `None` if there is none, if no [`LossCondition`]
-    /// applies to it, or if the search was made with `Search::without_script`.
+    /// How the followers fell behind in the counterexample, if they did. Never set under `Search::without_script`.
     pub condition: Option<LossCondition>,
 }
 
@@ -163,7 +162,7 @@ impl Iterator for Search {
                 with_script,
                 max_depth,
             } => {
-                // A depth-limited search takes smaller slices, because a usual one would run far past its limit.
+                // Use smaller slices under a depth limit, because the depth is checked only between slices.
                 let progress =
                     checker.advance(max_depth.map_or(STATES_PER_SLICE, |_| STATES_PER_SLICE / 20));
                 let reached_max_depth = max_depth.is_some_and(|depth| progress.depth >= depth);

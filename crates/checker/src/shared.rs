@@ -19,8 +19,8 @@ type Slot = Arc<OnceLock<SearchReport>>;
 pub struct SharedSearches(Mutex<BTreeMap<SearchKey, Slot>>);
 
 impl SharedSearches {
-    /// Returns the slot for a search. The key ignores `brokers` and the ids in `replicas`, and uses the effective values
-    /// of `min.insync.replicas` and ELR.
+    /// Returns the cell that holds a search's result, creating it if needed. Equivalent settings share a cell, such as
+    /// `replicas=1,2,3` and `replicas=3,1,2`.
     pub(crate) fn slot(
         &self,
         failure: Failure,

@@ -78,8 +78,8 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
     text.sentences([answer].into_iter().chain(condition))
 }
 
-/// Describes the suggested change of settings, or states that none helps. `None` until the searches have finished with a
-/// loss, and also if no fix was found but the check of some candidate gave up.
+/// Describes the change of settings that prevents the first loss, or states that no change does. `None` if there is no loss,
+/// or if the search for a fix is still running or was inconclusive.
 pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {
@@ -92,8 +92,7 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     })
 }
 
-/// States the limits of the searches: their bounds, and whether they modelled ZooKeeper as KRaft. Under acks=0, states only
-/// that they check sent records instead of acknowledged ones.
+/// The caveats to show with the results, such as the search bounds or that ZooKeeper was modelled as KRaft.
 pub fn caveats(text: &Text, report: &LadderReport) -> String {
     if report.unacknowledged {
         return say!(text, LadderSentRecords);

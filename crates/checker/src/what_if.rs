@@ -33,9 +33,9 @@ pub struct WhatIfRow {
     pub incident: Incident,
     /// The untitled script of the failure's worst run, ranked by loss, then by write delay, then by read delay.
     pub script: String,
-    /// The script of the run that delays writes longest, if it is worse for writes than the run of `script`.
+    /// The script that delays writes longest. `None` if it is at most 10 % worse for writes than `script`.
     pub worst_writes: Option<String>,
-    /// The script of the run that delays reads longest, if it is worse for reads than the run of `script`.
+    /// The script that delays reads longest. `None` if it is at most 10 % worse for reads than `script`.
     pub worst_reads: Option<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
     pub silent: Option<String>,
@@ -62,7 +62,7 @@ impl WhatIfRow {
         })
     }
 
-    /// Returns `worst_writes` for [`Part::Writes`], `worst_reads` for [`Part::Reads`], and `None` for any other part.
+    /// The script that is worse for `part` than the row's main `script`, if there is one.
     pub fn worst_script_for(&self, part: Part) -> Option<&str> {
         match part {
             Part::Writes => self.worst_writes.as_deref(),
@@ -72,7 +72,7 @@ impl WhatIfRow {
     }
 }
 
-/// The results so far of the What if table: its rows, searches and advice.
+/// A snapshot of the What if table, which is incomplete until `done` is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfReport {
     /// The finished rows, in the order of [`Incident::ALL`].
@@ -85,7 +85,7 @@ pub struct WhatIfReport {
     pub done: bool,
 }
 
-/// Yields a [`WhatIfReport`] after each row, then after each slice of the searches, and finally with the advice.
+/// Computes the What if table in small steps (rows, then searches, then advice), and yields a [`WhatIfReport`] after each.
 pub struct WhatIf {
     query: Query,
     cluster: Script,
@@ -118,9 +118,9 @@ impl WhatIf {
                 script: Some(script),
                 ..
             }) = &mut new.outcome
-                && let Some(retold) = simplify_replay(script, self.cluster.settings())
+                && let Some(simplified) = simplify_replay(script, self.cluster.settings())
             {
-                *script = retold;
+                *script = simplified;
             }
         }
         self.report.ladder = ladder;

@@ -19,7 +19,7 @@ use crate::{fix, layout};
 pub enum AdviceGoal {
     /// The failure can lose a record.
     Loss,
-    /// Writes do not resume after the failure or, for [`Incident::Zone`], one zone can acknowledge a record alone.
+    /// Writes do not resume after the failure, or a failed zone can hold every copy of an acknowledged record.
     Outage,
 }
 
@@ -31,7 +31,7 @@ pub struct Advice {
     pub problem: AdviceGoal,
     /// The settings to change, with their new values. The advice was tested with exactly these.
     pub change: Query,
-    /// The rows that get worse if the advice is followed, and how. The searches for a lost record are not rerun for this.
+    /// The rows that the change makes worse, and how. This comes from simulated runs only, not from exhaustive searches.
     pub costs: Vec<(RowChange, Incident)>,
 }
 
@@ -40,7 +40,7 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
     let loss = loss.map(|(failure, change)| (failure.into(), AdviceGoal::Loss, change));
     let outage = [Incident::Zone, Incident::Crash]
         .into_iter()
-        // No advice about zones is given while some broker's zone is unknown.
+        // Skip zone advice if a broker has no rack, because that broker may be in any zone.
         .filter(|incident| {
             !incident.is_zone_failure() || layout::brokers_without_rack(cluster).is_empty()
         })
@@ -73,8 +73,8 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
         .collect()
 }
 
-/// Whether writes resume in every variant of the failure. For the loss of a zone, it also requires that no zone can
-/// acknowledge a record alone.
+/// Whether writes resume in every variant of the failure. To withstand the loss of a zone, the cluster must also keep every
+/// acknowledged record in at least two zones.
 fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
     let resumes =
         |script: &String| Simulated::of(script).is_some_and(|run| !run.has_ongoing_write_outage());
@@ -99,8 +99,7 @@ pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query
     candidates.filter_map(placed).collect()
 }
 
-/// Returns the valid combinations of the changes that may prevent the outage, each with the resulting cluster. Those that
-/// lower the replication factor come last. Otherwise, those that change fewer settings come first.
+/// The changes of settings to try against an outage, best first, each with the resulting cluster.
 fn outage_fix_candidates(
     query: &Query,
     cluster: &Script,
@@ -109,8 +108,7 @@ fn outage_fix_candidates(
     let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
     let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
     let mut all = vec![(Query::default(), cluster.clone())];
-    // Each call combines every candidate so far with each of the new options. The options depend on the cluster that
-    // the candidate produces.
+    // Adds to `all` each existing candidate combined with each option. `options` receives that candidate's cluster.
     let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
         for (change, new) in all.clone() {
             for option in options(&new) {
@@ -147,7 +145,7 @@ fn outage_fix_candidates(
             places.map(|voters| single_change(VOTERS, &voters)).into()
         });
     }
-    // Dropping replicas is the last resort.
+    // Prefer changing few settings, and drop replicas only as a last resort.
     all.sort_by_key(|(change, new)| {
         let has_fewer = new.settings().replicas.len() < settings.replicas.len();
         (has_fewer, change.pairs().count())
@@ -155,10 +153,8 @@ fn outage_fix_candidates(
     all.split_off(1)
 }
 
-/// Applies `change`, and returns a normalized copy of it with the resulting cluster. `None` if that cluster is invalid.
-///
-/// The copy omits `brokers` if the cluster is the same without it. It also sets each of the
-/// [`PRESET_DURABILITY_SETTINGS`] whose value changed as a side effect, except for `replication.factor`.
+/// Rewrites `change` for the user to read: drops a redundant `brokers`, and adds the durability settings that change as a side
+/// effect. Also returns the resulting cluster. `None` if that cluster is invalid.
 fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;
@@ -169,7 +165,7 @@ fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option
             change = shorter;
         }
     }
-    // Under `defaults=kafka` or a `client`, changing `kafka.version` can also change the defaults of these settings.
+    // List changed values explicitly, because a new `kafka.version` can bring new defaults under `defaults=kafka` or a `client`.
     for name in PRESET_DURABILITY_SETTINGS {
         let value = after.get(name)?;
         if name != "replication.factor" && before.get(name)? != value {

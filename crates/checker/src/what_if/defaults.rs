@@ -31,8 +31,8 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// Returns the release's default for each of the [`PRESET_DURABILITY_SETTINGS`] that the user left unset and that has a
-/// different value in `cluster`. Omits the replication factor, `acks` if a `client` is given, and ELR if it is off.
+/// Returns the Kafka defaults that the table replaced with [`PRESET_DURABILITY_SETTINGS`], so that the user can be told. For
+/// example, it includes `min.insync.replicas=1` if the user left that unset and the table assumes 2.
 pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());

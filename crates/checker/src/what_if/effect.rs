@@ -13,13 +13,13 @@ use crate::search::Outcome;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RowChange {
-    /// The failure could lose a record with the old settings, and no loss is found with the new ones.
+    /// The failure no longer loses a record.
     PreventsLoss,
-    /// The failure can lose a record with the new settings, and no loss was found with the old ones.
+    /// The failure can now lose a record.
     AllowsLoss,
-    /// Writes resume after the failure with the new settings, and did not with the old ones.
+    /// Writes now resume after the failure.
     WritesResume,
-    /// Writes stay stopped after the failure with the new settings, and resumed with the old ones.
+    /// Writes no longer resume after the failure.
     WritesStayStopped,
     /// Writes stop for less time.
     WritesFaster,
@@ -41,15 +41,18 @@ impl RowChange {
     }
 }
 
-/// Compares the rows that both tables have, and returns the changes sorted by [`RowChange`]. A change in whether a row can
-/// lose a record is reported only if both tables have a definite answer.
+/// Lists how each row differs between `before` and `after`, sorted by [`RowChange`]. Skips rows that only one table has, and
+/// ignores searches that are unfinished or inconclusive.
 pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
     for old in &before.rows {
         let Some(new) = after.rows.iter().find(|row| row.incident == old.incident) else {
             continue;
         };
-        let of_data = match (can_lose(old, &before.ladder), can_lose(new, &after.ladder)) {
+        let of_data = match (
+            can_lose_record(old, &before.ladder),
+            can_lose_record(new, &after.ladder),
+        ) {
             (Some(true), Some(false)) => Some(RowChange::PreventsLoss),
             (Some(false), Some(true)) => Some(RowChange::AllowsLoss),
             _ => None,
@@ -61,9 +64,8 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
     effects
 }
 
-/// Whether a row's failure can lose a record. `None` if its search is undecided or it has no search. A zone failure can lose
-/// one if the row has [`LaggingOutcome::Lost`]; otherwise the search for one broker's failure decides.
-fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
+/// Whether a row's failure can lose a record, or `None` if no search or simulation has decided that.
+fn can_lose_record(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(LaggingOutcome::Lost(_))) {
         return Some(true);
     }

@@ -11,7 +11,7 @@ use crate::search::Outcome;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Incident {
-    /// A rolling restart of the replicas, which waits for all of them to be in the ISR before it stops the next.
+    /// A rolling restart, which waits for a full ISR before it stops the next broker.
     Restart,
     /// A broker's process dies.
     Crash,
@@ -48,7 +48,7 @@ impl Incident {
         Incident::CrashesAndPowerLoss,
     ];
 
-    /// The failures that apply to `cluster`. `Hang` needs a follower, `Zone` needs racks, and `Split` racks and two zones.
+    /// The failures that can happen in `cluster`, in the order of the table.
     pub fn possible_in(cluster: &Script) -> Vec<Incident> {
         let settings = cluster.settings();
         let has_zones = !settings.broker_racks.is_empty();
@@ -65,11 +65,11 @@ impl Incident {
         matches!(self, Incident::Zone | Incident::Split)
     }
 
-    /// The [`Failure`] whose search decides whether this incident can lose a record. If several apply, it is the one with the
-    /// worst result. `None` if no search covers the incident.
+    /// Picks the search that tells whether this row can lose a record, such as [`Failure::OneCrash`] for [`Incident::Crash`].
+    /// If several searches apply, picks the one with the worst result.
     ///
-    /// A zone failure uses the search for one broker's failure, because a loss there is also possible for the whole zone. If
-    /// that search is [`Outcome::Safe`], it proves nothing about a whole zone, so the result is `None`.
+    /// Zones have no search of their own. If one broker's failure can lose a record, so can a zone's, but a safe result for
+    /// one broker proves nothing about a zone and gives `None`.
     pub fn failure_deciding_loss(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],

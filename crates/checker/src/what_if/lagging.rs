@@ -24,9 +24,8 @@ pub enum LaggingOutcome {
 }
 
 impl LaggingOutcome {
-    /// Simulates the failure of each zone that can acknowledge a record alone. Returns `None` if `incident` is not a zone
-    /// failure, if there is no such zone but some broker lacks a rack, if a script is invalid, or if every
-    /// [`Incident::Split`] run loses nothing and ends with the partition available.
+    /// Simulates the failure of each zone that can acknowledge a record alone, and returns the worst outcome. `None` if there
+    /// is nothing to report, as when `incident` is not a zone failure or a cut-off zone keeps serving.
     pub(super) fn new(incident: Incident, cluster: &Script) -> Option<LaggingOutcome> {
         let verb = match incident {
             Incident::Zone => "kill",
@@ -35,7 +34,7 @@ impl LaggingOutcome {
         };
         let zones = zones_that_can_ack_alone(cluster);
         if zones.is_empty() {
-            // A broker without a rack may be in any zone.
+            // Claim `Spread` only if every broker has a rack, because a broker without one may be in any zone.
             return brokers_without_rack(cluster)
                 .is_empty()
                 .then_some(LaggingOutcome::Spread);
@@ -46,7 +45,7 @@ impl LaggingOutcome {
             if !run.answer.data.lost_records().is_empty() {
                 return Some(LaggingOutcome::Lost(run.script));
             }
-            // A zone that is cut off together with a majority of the voters goes on serving.
+            // A split does not always take the record offline: a zone that holds a majority of the voters keeps serving.
             if incident == Incident::Zone || run.unavailable.is_some() {
                 offline.get_or_insert(LaggingOutcome::Offline(run.script));
             }

@@ -19,7 +19,7 @@ pub const RESTART_TIME: Millis = Millis(10_000);
 /// using an isolated leader, which does not know that it was replaced.
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 
-/// The scripts for the variants of a failure. The table shows the worst of them.
+/// One script for each way the failure can happen, such as a crash of the leader or of a follower. The table shows the worst.
 pub fn variant_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     let scripts = fault_scripts(incident, cluster).into_iter();
     scripts
@@ -35,8 +35,7 @@ pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
         .collect()
 }
 
-/// Under KRaft, finds the first voter that fails in the script and marks it as the active controller, because that case
-/// takes longest to recover from. Under ZooKeeper, or if no voter fails, the script is returned unchanged.
+/// Makes the first KRaft voter that fails in the script the active controller, because that case takes longest to recover from.
 fn with_failed_voter_as_active_controller(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
@@ -60,8 +59,8 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     match incident {
         Incident::Restart => vec![rolling_restart_script(cluster)],
         Incident::Crash => fail_each_broker("kill"),
-        // A machine without power does not respond. The loss of its unflushed records matters only after a restart,
-        // which the exhaustive searches cover.
+        // Simulate a power loss as a blackhole, because its lost records matter only after a restart, and these scripts have
+        // none. The exhaustive searches cover restarts.
         Incident::Silent | Incident::PowerLoss => fail_each_broker("blackhole"),
         Incident::Hang => {
             let mut followers = representative_brokers(cluster);
@@ -87,7 +86,7 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     }
 }
 
-/// Returns scripts that fail each zone with `verb`: where possible, both with the leader inside it and with it elsewhere.
+/// Returns scripts that fail each zone with the action `verb`, such as `kill`, with the leader inside the zone and outside it.
 ///
 /// A zone's failure may begin with any one of its brokers, so the failures of single brokers are included too.
 fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
@@ -126,7 +125,7 @@ pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     let replicas = format_ids(&replicas);
     let pairs = kept.iter().map(|(name, value)| (*name, value.as_str()));
     let mut moved = cluster.clone();
-    // Only the order of the replicas changes, which cannot be invalid.
+    // Ignore the result, because reordering valid replicas cannot fail.
     let _ = moved.set_all(&Vec::from_iter(pairs.chain([("replicas", &*replicas)])));
     moved
 }
@@ -157,8 +156,8 @@ pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> 
     )
 }
 
-/// Returns the scripts for `fault`, which fails `brokers`. Kafka expires sessions in no fixed order, so with several brokers
-/// there are two scripts: the lowest id expires first in one, and later in the other.
+/// Returns a script for `fault`, which fails `brokers`. Kafka expires sessions in no fixed order, so if several brokers fail,
+/// a second script delays the heartbeats of the lowest id, whose session would otherwise expire first.
 fn scripts_for_both_expiry_orders(
     cluster: &Script,
     brokers: &[BrokerId],
@@ -176,7 +175,7 @@ fn scripts_for_both_expiry_orders(
 fn extend_past_metadata_refresh(scripts: Vec<String>) -> Vec<String> {
     let extended = |script: String| {
         let longer = format!("{script}{METADATA_REFRESH_STEP}");
-        // With very long timeouts the script already lasts longer, which makes the added step invalid.
+        // Skip the step if it is invalid, which happens when long timeouts already take the script past the step's time.
         if Script::parse(&longer).is_ok() {
             longer
         } else {
@@ -213,7 +212,7 @@ fn role_flags(cluster: &Script, broker: BrokerId) -> [bool; 4] {
     ]
 }
 
-/// The replicas, then the other brokers that are voters or that the consumer reads from.
+/// The brokers whose failure matters: the replicas first, then any other broker that is a voter or serves the consumer.
 fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let spare = settings
