@@ -23,9 +23,7 @@ pub use wrap::{Font, wrap};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Figure {
     pub markup: String,
-    /// The width in px that the figure takes up in a layout.
     pub width: u32,
-    /// The height in px that the figure takes up in a layout.
     pub height: u32,
 }
 

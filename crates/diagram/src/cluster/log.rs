@@ -15,8 +15,8 @@ use crate::marks::{RecordMark, committed_end, is_in_open_transaction};
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
-/// Each leader epoch starts a new log column, up to this many columns in total. The oldest epochs then share a column.
-const MAX_EPOCH_COLUMNS: u64 = 10;
+/// The limit on the total number of columns when the logs are split at leader epoch changes, newest change first.
+const MAX_COLUMNS_FOR_EPOCHS: u64 = 10;
 
 /// One box in the drawing of a log. It represents one offset or a range of offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -140,7 +140,10 @@ pub(super) fn column_ranges(
         .windows(2)
         .filter_map(|pair| pair[0].0.log.first_difference(&pair[1].0.log));
     let newest = (start.0..end.0).rev().map(Offset);
-    split(MAX_EPOCH_COLUMNS, &mut epoch_starts.iter().rev().copied());
+    split(
+        MAX_COLUMNS_FOR_EPOCHS,
+        &mut epoch_starts.iter().rev().copied(),
+    );
     split(wanted, &mut divergences.chain(newest));
     bounds
         .iter()

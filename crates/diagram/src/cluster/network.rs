@@ -16,8 +16,7 @@ const UNANIMATED_MESSAGE_POSITION: f64 = 0.7;
 pub enum LinkState {
     /// Messages are delivered normally.
     Open,
-    /// The script has paused the follower's fetches. Not used with `fetch=manual`, where followers always wait for the
-    /// script.
+    /// The script has paused the follower's fetches. With `fetch=manual`, waiting is normal, so the link stays `Open`.
     Paused,
     /// The link is cut, or the other end is down or unresponsive.
     Broken,
@@ -75,7 +74,7 @@ pub struct Motion {
 }
 
 impl Motion {
-    /// The simulated ms by which the animation is ahead of the playhead at `now`.
+    /// The simulated ms that the animation has advanced past `now`: 5 if it is halfway from 100 ms to 110 ms.
     pub fn ms_ahead_of(self, now: Millis) -> f64 {
         self.until.since(now).0 as f64 * self.fraction
     }
@@ -106,7 +105,7 @@ pub struct Flight {
 }
 
 impl Flight {
-    /// Whether the cluster view draws this kind of message. It omits disconnects and heartbeats.
+    /// Whether the cluster view draws this kind of message.
     pub fn is_shown(body: &Body) -> bool {
         !matches!(
             body,
@@ -114,8 +113,8 @@ impl Flight {
         )
     }
 
-    /// The message's position, from 0 at the sender to 1 at the receiver, at `now` plus any `motion`. It exceeds 1 after
-    /// the arrival. A held or lost message has a fixed position.
+    /// The message's position on its link: 0 at the sender, 1 at the receiver, and above 1 once `motion` has carried the
+    /// animation past the arrival time. A held or lost message does not move.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
         // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {
@@ -170,7 +169,7 @@ pub(super) fn flights(
                     departure: arrival.since(latency),
                     arrival,
                 }),
-                None => is_still_pending(simulation, record).then_some(FlightState::Held),
+                None => should_draw_held_message(simulation, record).then_some(FlightState::Held),
             }
         } else if record.arrived_at.is_none() && !simulation.cluster.is_up(record.message.to) {
             let under_way = now <= arrival.unwrap_or(record.sent_at.plus(latency));
@@ -213,9 +212,8 @@ pub(super) fn flights(
     flights
 }
 
-/// Whether a held-back message should still be drawn. A follower's request is drawn until the follower abandons it, as
-/// on a leader change. Any other message is drawn while its sender is up.
-fn is_still_pending(simulation: &Simulation, record: &MessageRecord) -> bool {
+/// A held-back message is drawn until its sender goes down or, as a follower does on a leader change, abandons the request.
+fn should_draw_held_message(simulation: &Simulation, record: &MessageRecord) -> bool {
     let message = &record.message;
     match (message.from, message.to, message.reply_to) {
         (Node::Broker(id), Node::Broker(_), None) => {
@@ -229,8 +227,8 @@ fn is_still_pending(simulation: &Simulation, record: &MessageRecord) -> bool {
     }
 }
 
-/// Whether the message is a metadata update that the view omits. Every broker gets an update after every change, so
-/// only those that change the leader in a running broker's metadata are drawn.
+/// Whether the message is a metadata update that tells no running broker of a leader change. The view omits these
+/// updates, because every broker gets one after every change.
 fn is_routine_metadata(simulation: &Simulation, message: &Message) -> bool {
     let (Body::Metadata(image), Node::Broker(id)) = (&message.body, message.to) else {
         return false;

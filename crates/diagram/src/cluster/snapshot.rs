@@ -126,7 +126,7 @@ pub struct ClusterSnapshot {
     pub spare_brokers: Vec<BrokerId>,
     /// Whether followers fetch only when the script tells them to.
     pub manual_fetch: bool,
-    /// The session and replica lag timeouts that are half over or that a fault keeps from being reset, soonest first.
+    /// The session and replica lag countdowns to show, earliest deadline first.
     pub timers: Vec<Timer>,
     /// The kind of election at the last leader change. `None` while the run's first leader is in place.
     pub election: Option<Election>,
@@ -202,8 +202,9 @@ impl ClusterSnapshot {
                 columns.iter().cloned().map(cell).collect(),
             )
         }));
-        let running = |replica| timer::running_timers(simulation, replica, instant.at);
-        // In a comparison the playhead can pass the end of the shorter run, which has no heartbeats from then on.
+        let running = |replica| timer::timers_to_show(simulation, replica, instant.at);
+        // Show no timers after the end of the run, where heartbeats stop and every session would seem to expire. The
+        // playhead gets there when this run is compared with a longer one.
         let simulated = brokers.iter().filter(|_| instant.at <= run.end);
         let mut timers = Vec::from_iter(simulated.flat_map(running));
         timers.sort_by_key(|timer| timer.deadline);
@@ -275,7 +276,7 @@ impl ClusterSnapshot {
         }
     }
 
-    /// Removes the messages that are in transit or lost, and keeps those that a fault holds back.
+    /// Removes all of `flights` except the messages that an injected fault is delaying.
     pub fn keep_only_held_messages(&mut self) {
         self.flights
             .retain(|flight| flight.state == FlightState::Held);
@@ -293,9 +294,8 @@ impl ClusterSnapshot {
             })
     }
 
-    /// The timer to draw on a node. The controller, if drawn, shows the soonest session timer. A broker shows its soonest
-    /// timer, or none if that is a session timer and the controller is drawn. Lag timers are omitted in the tree layout or
-    /// if the ISR is hidden.
+    /// The countdown to draw on `node`, which has room for only the most urgent one. Session timers go on the controller,
+    /// or on their broker if `parts` hides the controller.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.tree;
         let all = self.timers.iter().copied();
@@ -348,8 +348,8 @@ impl ClusterSnapshot {
         rows
     }
 
-    /// Whether leader epochs are worth showing. The logs must hold more than one epoch. They must also have diverged,
-    /// have been truncated, or hold records from before the run.
+    /// Whether leader epochs help to explain the logs: the logs hold several epochs, and there is also a divergence, a
+    /// truncation or a record from before the run.
     pub fn are_epochs_relevant(&self) -> bool {
         let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);
         let differ = |a: &Cell, b: &Cell| a.epoch.zip(b.epoch).is_some_and(|(a, b)| a != b);

@@ -34,9 +34,9 @@ impl Timer {
     }
 }
 
-/// Returns the session timer of an unfenced broker and the lag timer of a follower in the ISR, if they are running. A
-/// timer is omitted until half of its timeout has passed, unless a fault may keep the broker from resetting it.
-pub(super) fn running_timers(
+/// The broker's session and replica lag countdowns that are worth showing. A healthy broker keeps resetting both timers,
+/// so a timer appears only once it is half over or the broker has a fault.
+pub(super) fn timers_to_show(
     simulation: &Simulation,
     replica: &Replica,
     now: Millis,
@@ -75,7 +75,7 @@ pub(super) fn running_timers(
         let leader = broker.leader()?;
         let follower = leader.followers.get(&replica.id)?;
         let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
-        // With `replica.lag.max.messages`, the follower can be removed before the deadline, so no countdown is shown.
+        // Show no countdown with `replica.lag.max.messages`, because that limit can remove the follower before the deadline.
         let is_running = leader.committed_isr.contains(replica.id)
             && !is_exempt
             && settings.rules.replica_lag_max_messages.is_none();

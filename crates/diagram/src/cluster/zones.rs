@@ -9,7 +9,6 @@ use highwater_core::sim::{Instant, Run};
 /// An availability zone's brokers and dedicated controllers at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Zone {
-    /// The name that the script gives the zone.
     pub name: String,
     /// The zone's brokers, including those that hold no replica.
     pub brokers: Vec<BrokerId>,
@@ -27,7 +26,8 @@ pub struct Zones {
     /// Each controller quorum voter, and whether it is available. A voter is unavailable if it is down, frozen or
     /// blackholed, or is cut off from a majority that the other voters still form.
     pub voters: Vec<(Voter, bool)>,
-    /// The voter that is active or being elected. `None` if the script names none, the controller is down, or without KRaft.
+    /// The voter that is the active KRaft controller or is being elected. `None` if the controller is down or is not a voter
+    /// that the script declares.
     pub active: Option<Voter>,
 }
 

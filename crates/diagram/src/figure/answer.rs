@@ -1,4 +1,4 @@
-//! Draws a run's answer (the four-part summary of its result) as tiles.
+//! Draws the summary of a run's result as four tiles: Data, Copies, Writes and Reads.
 
 use highwater_i18n::answer::{PartText, Severity};
 
@@ -6,10 +6,9 @@ use super::{Figure, TextStyle};
 
 const GAP: u32 = 6;
 const PADDING: u32 = 8;
-/// The minimum picture width in px at which the answer's four tiles fit in one row.
 const MIN_WIDTH_FOR_ONE_ROW: u32 = 560;
 
-/// Draws a run's four-part result summary as tiles: four in a row, or two if `width` is small.
+/// Draws a tile for each part, such as "Writes: stopped for 10.1 s". A row has four tiles, or two if `width` is small.
 pub fn draw_result_tiles(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= MIN_WIDTH_FOR_ONE_ROW { 4 } else { 2 };
     let tile_width = (width - (columns - 1) * GAP) / columns;

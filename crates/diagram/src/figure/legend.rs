@@ -4,9 +4,9 @@ use super::steps::draw_cell_background;
 use super::{Figure, TextStyle};
 use crate::marks::{LegendEntry, LegendSample};
 
-const SAMPLE_WIDTH: u32 = 16;
-const SAMPLE_HEIGHT: u32 = 12;
-const SAMPLE_TOP: u32 = 3;
+const SWATCH_WIDTH: u32 = 16;
+const SWATCH_HEIGHT: u32 = 12;
+const SWATCH_TOP_MARGIN: u32 = 3;
 const GAP: u32 = 6;
 
 /// Draws a legend, wrapping its entries into rows of at most `width` px.
@@ -15,13 +15,13 @@ pub fn draw_legend(entries: &[LegendEntry], width: u32) -> Figure {
                      sample, meaning, ..
                  }: &LegendEntry| {
         let mut figure = Figure::default();
-        let area = [0, SAMPLE_TOP, SAMPLE_WIDTH, SAMPLE_HEIGHT];
-        let mut indent = SAMPLE_WIDTH + GAP;
+        let area = [0, SWATCH_TOP_MARGIN, SWATCH_WIDTH, SWATCH_HEIGHT];
+        let mut indent = SWATCH_WIDTH + GAP;
         match *sample {
             LegendSample::Record(mark) => figure.rect(mark.class(), area, 3),
             LegendSample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
             LegendSample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
-            LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SAMPLE_WIDTH, 2], 1),
+            LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SWATCH_WIDTH, 2], 1),
             LegendSample::Cause => figure.rect("mark mark-strong", area, 4),
             LegendSample::Notation => indent = 0,
         }

@@ -7,16 +7,15 @@ use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
-/// From this table width on (in px), a row's heading goes beside its cells instead of above them.
+/// In a narrower table, a row's heading goes above its cells instead of beside them.
 const MIN_WIDTH_FOR_HEADING_COLUMN: u32 = 560;
 /// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
-const ROW_HEADING_WIDTH_SHARE: u32 = 38;
+const HEADING_COLUMN_WEIGHT: u32 = 38;
 
-/// Draws a table of outcomes, with its column headings, at `width` px.
 pub fn draw_outcomes(table: &OutcomeTable, width: u32) -> Figure {
     let shares = || table.columns.iter().map(|(_, share)| share);
     let total: u32 = shares().sum();
-    let label_percent = (100 * ROW_HEADING_WIDTH_SHARE / (ROW_HEADING_WIDTH_SHARE + total)).max(30);
+    let label_percent = (100 * HEADING_COLUMN_WEIGHT / (HEADING_COLUMN_WEIGHT + total)).max(30);
     let left = if width >= MIN_WIDTH_FOR_HEADING_COLUMN {
         width * label_percent / 100
     } else {
@@ -24,7 +23,7 @@ pub fn draw_outcomes(table: &OutcomeTable, width: u32) -> Figure {
     };
     let available = width + GAP - left - table.columns.len() as u32 * GAP;
     let widths: Vec<u32> = shares().map(|share| available * share / total).collect();
-    // Lays out one table row: its label beside or above its cells. Each cell comes with an optional background class.
+    // Lays out one table row. Each cell is a pair of its background's CSS class, if any, and its content.
     let line = |label: Figure, cells: Vec<(Option<&str>, Figure)>| {
         let (top, beside) = if left > 0 {
             (0, label.height)
@@ -58,7 +57,11 @@ pub fn draw_outcomes(table: &OutcomeTable, width: u32) -> Figure {
         .map(|((words, _), width)| (None, draw_heading(style, words, width)));
     let rows = table.rows.iter().map(|(words, cells)| {
         let width = if left > 0 { left - 2 * PADDING } else { width };
-        let cells = cells.iter().zip(inner()).map(draw_cell).collect();
+        let cells = cells
+            .iter()
+            .zip(inner())
+            .map(cell_class_and_content)
+            .collect();
         line(draw_heading(TextStyle::STRONG, words, width), cells)
     });
     let gap = if left > 0 { GAP } else { 2 * GAP };
@@ -79,7 +82,7 @@ fn draw_heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figur
     Figure::column(0, [flow.finish(), settings])
 }
 
-fn draw_cell((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
+fn cell_class_and_content((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
     let (ground, ink) = severity_classes(cell.severity);
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
     let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));

@@ -13,15 +13,15 @@ use crate::steps::{
 use crate::view::Panel;
 
 const TIME_COLUMN_WIDTH: u32 = 72;
-/// The minimum width of a broker's column. If the columns do not fit, the picture is widened.
-const MIN_LANE_WIDTH: u32 = 64;
+/// If the columns do not fit at this width, the picture is widened.
+const MIN_BROKER_COLUMN_WIDTH: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
 /// B side by side.
-const PREFERRED_LANE_WIDTH: u32 = 96;
-/// The width of a broker's column, relative to the other columns of the Steps table.
-const BROKER_WIDTH_SHARE: u32 = 4;
-const CLIENT_WIDTH_SHARE: u32 = 5;
-const DESCRIPTION_WIDTH_SHARE: u32 = 6;
+const PREFERRED_BROKER_COLUMN_WIDTH: u32 = 96;
+/// Columns divide the table's width in proportion to their weights.
+const BROKER_COLUMN_WEIGHT: u32 = 4;
+const CLIENT_COLUMN_WEIGHT: u32 = 5;
+const DESCRIPTION_COLUMN_WEIGHT: u32 = 6;
 /// The space reserved for the vertical status line at the left edge of a table column.
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
@@ -32,7 +32,7 @@ pub(super) const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch" width="6"
 /// The row and the record that a picture of the Steps view emphasizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Highlight {
-    /// The playhead's time. The last row at or before it has its time drawn in a filled box.
+    /// The playhead's time. The picture highlights the timestamp of the last row at or before this time.
     pub playhead: Option<Millis>,
     /// The number of the record (1 for m1) whose labels get a coloured background.
     pub record: Option<u64>,
@@ -48,18 +48,20 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
     let mut tables = Vec::new();
     for section in &steps.sections {
         let sides: Vec<usize> = (0..section.headings.len()).collect();
-        let shares: u32 = section.headings.iter().flat_map(lane_width_shares).sum();
+        let total_weight: u32 = section.headings.iter().flat_map(column_weights).sum();
         let widest = section
             .headings
             .iter()
-            .map(|heading| lane_width_shares(heading).sum::<u32>())
+            .map(|heading| column_weights(heading).sum::<u32>())
             .max();
         // If the picture is too narrow for a column of times, each time goes on a line above its row.
-        let has_times =
-            TIME_COLUMN_WIDTH + widest.unwrap_or(0) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE <= width;
+        let has_times = TIME_COLUMN_WIDTH
+            + widest.unwrap_or(0) * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT
+            <= width;
         let left = if has_times { TIME_COLUMN_WIDTH } else { 0 };
         let available = width - left;
-        let side_by_side = available * BROKER_WIDTH_SHARE >= shares * PREFERRED_LANE_WIDTH;
+        let side_by_side =
+            available * BROKER_COLUMN_WEIGHT >= total_weight * PREFERRED_BROKER_COLUMN_WIDTH;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
             tables.push(TableLayout::new(section, sides, left, available, highlight).draw(text));
         }
@@ -71,14 +73,14 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
     figure
 }
 
-fn lane_width_shares(heading: &StepsHeading) -> impl Iterator<Item = u32> {
+fn column_weights(heading: &StepsHeading) -> impl Iterator<Item = u32> {
     heading.panels.iter().flat_map(|panel| {
-        let share = if panel.panel == Panel::Lag {
-            BROKER_WIDTH_SHARE
+        let weight = if panel.panel == Panel::Lag {
+            BROKER_COLUMN_WEIGHT
         } else {
-            CLIENT_WIDTH_SHARE
+            CLIENT_COLUMN_WEIGHT
         };
-        std::iter::repeat_n(share, panel.lanes.len())
+        std::iter::repeat_n(weight, panel.lanes.len())
     })
 }
 
@@ -93,21 +95,21 @@ struct Columns {
 
 impl Columns {
     fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
-        let lanes: u32 = lane_width_shares(heading).sum();
-        let has_story =
-            width * BROKER_WIDTH_SHARE >= (lanes + DESCRIPTION_WIDTH_SHARE) * PREFERRED_LANE_WIDTH;
+        let lanes: u32 = column_weights(heading).sum();
+        let has_story = width * BROKER_COLUMN_WEIGHT
+            >= (lanes + DESCRIPTION_COLUMN_WEIGHT) * PREFERRED_BROKER_COLUMN_WIDTH;
         let story = if has_story {
-            DESCRIPTION_WIDTH_SHARE
+            DESCRIPTION_COLUMN_WEIGHT
         } else {
             0
         };
-        let width = width.max(lanes * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE);
+        let width = width.max(lanes * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT);
         let mut used = 0;
         let edges = [story]
             .into_iter()
-            .chain(lane_width_shares(heading))
-            .map(|share| {
-                used += share;
+            .chain(column_weights(heading))
+            .map(|weight| {
+                used += weight;
                 left + width * used / (lanes + story).max(1)
             });
         Columns {
@@ -212,7 +214,7 @@ impl<'a> TableLayout<'a> {
             .section
             .rows
             .iter()
-            .flat_map(|row| [self.draw_gap(row), self.draw_row(row)]);
+            .flat_map(|row| [self.draw_idle_gap(row), self.draw_row(row)]);
         let content = Figure::column(0, [titles, subtitles].into_iter().chain(rows));
         let mut table = Figure {
             width: self.width,
@@ -227,7 +229,7 @@ impl<'a> TableLayout<'a> {
     }
 
     /// Draws the label of the long idle period before `row`. Returns an empty figure if there is none.
-    fn draw_gap(&self, row: &StepsRow) -> Figure {
+    fn draw_idle_gap(&self, row: &StepsRow) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {
             let label = Figure::paragraph(

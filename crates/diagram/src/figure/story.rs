@@ -16,14 +16,12 @@ use crate::view::Panel;
 const PADDING: u32 = 4;
 /// The left indent of a cell in px, which leaves room for the line that shows a broker's role.
 const CELL_INDENT: u32 = 10;
-/// The minimum width of a broker's column, in px.
-const MIN_LANE_WIDTH: u32 = 84;
-/// The width of a broker's column, relative to the other columns.
-const BROKER_WIDTH_SHARE: u32 = 4;
-/// The minimum width in px of the column of scene titles.
-const MIN_TITLE_WIDTH: u32 = 170;
-/// From this picture width on (in px), a scene's title may go beside its cells instead of above them.
-const MIN_WIDTH_FOR_TITLE_COLUMN: u32 = 480;
+const MIN_BROKER_COLUMN_WIDTH: u32 = 84;
+/// Columns divide the picture's width in proportion to their weights.
+const BROKER_COLUMN_WEIGHT: u32 = 4;
+const MIN_TITLE_COLUMN_WIDTH: u32 = 170;
+/// In a narrower picture, each row's title always goes above its cells instead of beside them.
+const MIN_WIDTH_FOR_SIDE_TITLES: u32 = 480;
 
 const LEO_AND_HW_TEXT_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
 
@@ -37,26 +35,25 @@ enum Column {
 
 impl Column {
     /// The column's relative width. The producer's and the consumer's are wider, because their labels are longer.
-    fn width_share(self) -> u32 {
+    fn weight(self) -> u32 {
         match self {
-            Column::Replica(_) => BROKER_WIDTH_SHARE,
-            Column::Producer | Column::Consumer => BROKER_WIDTH_SHARE + 1,
+            Column::Replica(_) => BROKER_COLUMN_WEIGHT,
+            Column::Producer | Column::Consumer => BROKER_COLUMN_WEIGHT + 1,
         }
     }
 }
 
-fn total_width_share(columns: &[Column]) -> u32 {
-    columns.iter().map(|column| column.width_share()).sum()
+fn total_weight(columns: &[Column]) -> u32 {
+    columns.iter().map(|column| column.weight()).sum()
 }
 
-/// The arrangement of a story's columns. In a narrow picture, the cells of one scene wrap onto several lines.
+/// The arrangement of a story's columns. In a narrow picture, the cells of one row wrap onto several lines.
 struct Grid {
     width: u32,
     /// The width of the title column in px, or zero if titles go above the cells.
     title: u32,
     lines: Vec<Vec<Column>>,
-    /// Whether each cell starts with its column's name. The names replace the column headings when the producer's and
-    /// the consumer's cells wrap below the brokers' cells.
+    /// Whether each cell starts with a name such as "Producer". A narrow picture wraps its cells, so it has no column headings.
     has_cell_names: bool,
 }
 
@@ -73,20 +70,21 @@ impl Grid {
             .chain(replicas.clone())
             .chain(consumer)
             .collect();
-        let needed = total_width_share(&all) * MIN_LANE_WIDTH / BROKER_WIDTH_SHARE;
-        let title = if width >= MIN_WIDTH_FOR_TITLE_COLUMN && needed + MIN_TITLE_WIDTH <= width {
-            MIN_TITLE_WIDTH
-                .max(2 * width / (all.len() as u32 + 2))
-                .min(width - needed)
-        } else {
-            0
-        };
+        let needed = total_weight(&all) * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT;
+        let title =
+            if width >= MIN_WIDTH_FOR_SIDE_TITLES && needed + MIN_TITLE_COLUMN_WIDTH <= width {
+                MIN_TITLE_COLUMN_WIDTH
+                    .max(2 * width / (all.len() as u32 + 2))
+                    .min(width - needed)
+            } else {
+                0
+            };
         let has_cell_names = title == 0 && shown(Panel::Lag);
         let mut lines = vec![all];
         if has_cell_names {
             let replicas: Vec<Column> = replicas.collect();
             lines = replicas
-                .chunks((width / MIN_LANE_WIDTH).max(1) as usize)
+                .chunks((width / MIN_BROKER_COLUMN_WIDTH).max(1) as usize)
                 .map(Vec::from)
                 .collect();
             lines.push(producer.into_iter().chain(consumer).collect());
@@ -99,7 +97,7 @@ impl Grid {
         }
     }
 
-    /// Lays out one row from its title and each cell's `content`. `paint` draws the background of a cell's rectangle.
+    /// Lays out one row. `title` and `content` draw the title and a cell at a given width; `paint` draws a cell's background.
     fn layout_row(
         &self,
         title: impl Fn(u32) -> Figure,
@@ -119,9 +117,8 @@ impl Grid {
             row.height + PADDING
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
-            let lane = |column: Column| {
-                (self.width - self.title) * column.width_share() / total_width_share(line)
-            };
+            let lane =
+                |column: Column| (self.width - self.title) * column.weight() / total_weight(line);
             let cells: Vec<Figure> = line
                 .iter()
                 .map(|c| content(*c, lane(*c) - CELL_INDENT - PADDING))
@@ -178,7 +175,7 @@ pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figu
                 width,
             ));
         }
-        blocks.push(draw_scene(text, &grid, row, &story.log_names));
+        blocks.push(draw_story_row(text, &grid, row, &story.log_names));
     }
     let mut figure = Figure::column(
         PADDING,
@@ -191,7 +188,7 @@ pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figu
     figure
 }
 
-fn draw_scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
+fn draw_story_row(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
     let name = |key| match grid.has_cell_names {
         true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
         false => String::new(),
@@ -216,8 +213,8 @@ fn draw_scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) ->
         };
         draw_cell_background(figure, line, fill, area);
     };
-    let cells = grid.layout_row(|width| draw_scene_heading(row, width), content, paint);
-    // If titles are above the cells, add a margin to separate neighbouring scenes.
+    let cells = grid.layout_row(|width| draw_row_heading(row, width), content, paint);
+    // A title above its cells needs a margin to set it apart from the previous row.
     let margin = if grid.title == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
     let height = cells.height + 3 * margin;
@@ -234,7 +231,7 @@ fn draw_scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) ->
     figure
 }
 
-fn scene_number_style(heading: &SceneHeading) -> TextStyle {
+fn row_number_style(heading: &SceneHeading) -> TextStyle {
     tone_style(match heading.role {
         Role::Loss => Tone::Lost,
         _ if heading.is_cause => Tone::Leader,
@@ -242,7 +239,7 @@ fn scene_number_style(heading: &SceneHeading) -> TextStyle {
     })
 }
 
-fn draw_scene_heading(row: &StoryRow, width: u32) -> Figure {
+fn draw_row_heading(row: &StoryRow, width: u32) -> Figure {
     let heading = &row.heading;
     let effect = if heading.shows_data_loss {
         TextStyle::new("x-bad", 12, false)
@@ -251,7 +248,7 @@ fn draw_scene_heading(row: &StoryRow, width: u32) -> Figure {
     };
     let mut number = TextFlow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
-    number.push(scene_number_style(heading), &label);
+    number.push(row_number_style(heading), &label);
     let indent = TextStyle::STRONG.font.width(&label) + 3 * PADDING;
     let lines = [
         (TextStyle::NOTE, &heading.pause),
@@ -278,8 +275,7 @@ fn draw_client_cell(name: &str, cell: &ClientCell, width: u32) -> Figure {
     Figure::column(PADDING, cell.labels.iter().enumerate().map(line))
 }
 
-/// Draws a broker's cell. With a `name`, the first line has that name and the broker's role. Otherwise the role goes
-/// below the log.
+/// Draws a broker's log, offsets, role and lag. `name` is empty if a column heading already names the broker.
 fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut log = TextFlow::new(width);
     for block in &cell.blocks {

@@ -10,8 +10,7 @@ use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
 use crate::part::{FigurePart, Parts};
 
-/// The label of a message in the cluster view: its [`short_label`], the number of messages queued behind it, and a note if
-/// it is held back or lost. A failed, held or lost message is grey, or amber if it is to or from a client.
+/// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in "held: m3 (+2 more)".
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {
@@ -33,7 +32,7 @@ pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> La
     }
 }
 
-/// The label of a message in the sequence diagram, which has room for its type and further fields.
+/// A longer form of [`short_label`] for the sequence diagram, such as "produce m3, acks=all" in place of "m3".
 pub fn full_label(text: &Text, body: &Body) -> Label {
     let mut label = short_label(text, body, Parts::ALL);
     let gist = label.text;

@@ -33,7 +33,6 @@ pub fn role_labels(
     }
 }
 
-/// Labels a broker as leader or follower, as a member of the ISR or ELR, and as a controller quorum voter.
 fn broker_role_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -217,7 +216,7 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
     labels
 }
 
-/// Names the controller's elected leader, or warns that there is none. Emphasized while that broker's takeover is pending.
+/// A label such as "leader 2" or "no leader". `with_reason` gives the longer "elected broker 2 from the ISR".
 fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
@@ -290,10 +289,11 @@ fn broker_status_labels(
         _ => {}
     }
     if !replica.cut_from.is_empty() {
-        let nodes = format_nodes(text, &replica.cut_from);
+        let nodes = comma_separated_nodes(text, &replica.cut_from);
         labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
     }
-    // The leader computes the HW from the LEO that each follower last reported, which a paused follower cannot update.
+    // Show "leader sees LEO 2" on a paused follower whose log is longer than it last reported. The leader computes the HW
+    // from the reported LEO, so the label explains why the HW does not advance.
     let shows_reported =
         parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && is_paused && is_in_isr;
     if let Some(offset) = replica
@@ -306,7 +306,7 @@ fn broker_status_labels(
     labels
 }
 
-/// Labels for the ISR size that a write needs (only with `acks=all`) and for the followers that a write is waiting for.
+/// The leader's labels for `acks=all` writes, such as "writes need ISR ≥ 2" and "ack waits for broker 3".
 fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
     let needs = (snapshot.acks == Acks::All)
         .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
@@ -316,7 +316,7 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Ite
     needs.into_iter().chain(waits)
 }
 
-fn format_nodes(text: &Text, nodes: &[Node]) -> String {
+fn comma_separated_nodes(text: &Text, nodes: &[Node]) -> String {
     let short = |node: &Node| match node {
         Node::Broker(id) => id.to_string(),
         other => name(text, *other).to_lowercase(),
