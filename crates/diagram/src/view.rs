@@ -22,7 +22,7 @@ pub enum Panel {
 }
 
 impl Panel {
-    /// The ack, HW lag and visibility timelines, in the order of their columns.
+    /// All timelines, in column order.
     pub const ALL: [Panel; 3] = [Panel::Acks, Panel::Lag, Panel::Visibility];
 
     /// The timeline that contains the column `lane`, or `None` for the "What happens" column.
@@ -54,7 +54,6 @@ pub struct Source<'a> {
     pub run: &'a Run,
     /// The run's faults, roles and ISR after each event.
     pub index: &'a RunIndex,
-    /// The run's events and intervals, arranged in columns.
     pub timeline: &'a Timeline,
     /// The run's name in a comparison, such as "B: acks=1".
     pub name: String,
@@ -70,7 +69,7 @@ pub(crate) fn all_brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> 
 /// The display options of the Steps and Charts views.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TimelineOptions {
-    /// The figure parts that select which timelines (acks, HW lag, visibility) to show.
+    /// The timelines to show: acks, HW lag or visibility.
     pub panels: Parts,
     /// The time range to show (inclusive), or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
@@ -81,7 +80,7 @@ pub struct TimelineOptions {
 /// How the timelines are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Style {
-    /// A table with a row for each scene: a script step or timeout and its effects.
+    /// A table in which each row groups a script step or a timeout with its effects.
     #[default]
     Story,
     /// A table with a row for each time at which something changes.
@@ -94,7 +93,7 @@ impl Style {
     /// All styles, in menu order.
     pub const ALL: [Style; 3] = [Style::Story, Style::Steps, Style::Charts];
 
-    /// The default style for a run: `Charts` if it has many sends ([`has_steady_traffic`]), and otherwise `Story`.
+    /// The style in which `run` is shown by default.
     pub fn for_run(run: &Run) -> Style {
         if has_steady_traffic(run) {
             Style::Charts

@@ -1,5 +1,5 @@
-//! The claims about Kafka's behaviour that the site's evidence page lists. Each must hold both in its recordings of real
-//! clusters and in the simulator's replay of them.
+//! The evidence page's claims about Kafka's behaviour. A claim must hold both in recordings of real clusters and when the
+//! simulator replays those recordings.
 //!
 //! Versions, records and brokers in the text come from the recordings. A refuted claim fails the build; one without
 //! recordings is omitted.
@@ -16,7 +16,7 @@ use crate::history::Replay;
 
 pub use checks::CLAIMS;
 
-/// A claim about Kafka's behaviour, with the ids of its recordings and the function that confirms it from them.
+/// A statement about Kafka on the evidence page, such as "Acknowledged records were lost even with ELR".
 #[derive(Clone, Copy, Debug)]
 pub struct Claim {
     /// The claim's HTML anchor on the evidence page.
@@ -28,14 +28,13 @@ pub struct Claim {
     confirm: fn(&[SupportingRecording<'_>]) -> Result<PlaceholderValues>,
 }
 
-/// The values for the placeholders in a claim's text, by placeholder name.
+/// The values to insert into a claim's text. For example, `("records", "m3, m4")` fills `{records}`.
 pub type PlaceholderValues = Vec<(&'static str, String)>;
 
-/// A recording that supports a claim, with the facts derived from it.
 pub struct SupportingRecording<'a> {
     /// The recording and the simulator's replay of it.
     pub replay: &'a Replay,
-    /// The facts derived from the recording, such as lost records. The simulator's replay yields the same facts.
+    /// The outcomes, such as lost records, on which the real cluster and the simulator agree.
     pub facts: RecordingFacts,
 }
 
@@ -45,7 +44,6 @@ impl SupportingRecording<'_> {
     }
 }
 
-/// A claim that its recordings confirm.
 pub struct ConfirmedClaim<'a> {
     pub claim: Claim,
     pub slots: PlaceholderValues,
@@ -53,7 +51,7 @@ pub struct ConfirmedClaim<'a> {
     pub recordings: Vec<SupportingRecording<'a>>,
 }
 
-/// Checks every claim against its recordings in `all`, and skips those that have none.
+/// Checks each claim against its recordings. A claim with no recording in `all` is left out of the result.
 ///
 /// # Errors
 /// Fails if a recording, or the simulator's replay of it, contradicts a claim.
@@ -82,7 +80,7 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     let mut recordings = Vec::new();
     for replay in all
         .iter()
-        .filter(|replay| claim.is_supported_by(&replay.trace.id))
+        .filter(|replay| claim.cites_recording(&replay.trace.id))
     {
         recordings.push(SupportingRecording {
             facts: verified_facts(replay)?,
@@ -106,10 +104,10 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     }))
 }
 
-/// Returns a recording's facts, such as lost records and truncations, after checking them against the simulator's replay.
+/// Derives a recording's outcomes, such as lost records and truncations.
 ///
 /// # Errors
-/// Fails if the simulator's replay yields different facts.
+/// Fails if the simulator's replay has different outcomes.
 pub fn verified_facts(replay: &Replay) -> Result<RecordingFacts> {
     let min_isr = replay.trace.settings.min_insync_replicas;
     let recorded = RecordingFacts::of(&replay.recorded, min_isr);
@@ -123,7 +121,7 @@ pub fn verified_facts(replay: &Replay) -> Result<RecordingFacts> {
 }
 
 impl Claim {
-    pub fn is_supported_by(&self, id: &str) -> bool {
+    pub fn cites_recording(&self, id: &str) -> bool {
         self.recordings.iter().any(|name| {
             id.strip_prefix(name)
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))

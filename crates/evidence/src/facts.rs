@@ -76,7 +76,6 @@ pub struct RecordingFacts {
     pub replaced: Vec<ReplacedRecord>,
     /// The first offset at which running ISR members hold different records in the final state, with each one's record.
     pub divergence: Option<(Offset, BTreeMap<BrokerId, u64>)>,
-    /// The `acks=all` batches that the leader appended, but for which the producer received an error.
     pub refused_after_append: Vec<RefusedAfterAppend>,
     /// The first config change that emptied the ELR while there was no leader, if any.
     pub emptied: Option<EmptiedElr>,

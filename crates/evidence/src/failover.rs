@@ -15,9 +15,9 @@ use crate::files;
 /// The output of `cargo xtask record --failover`, relative to the repository root.
 pub const FILE: &str = "crates/evidence/failover.json";
 
-/// The relative tolerance between the model's outage length and Kafka's median, as a percentage of the median.
+/// How far the model's outage length may be from the median measured on Kafka, as a percentage of that median.
 pub const TOLERANCE_PERCENT: u64 = 20;
-/// The absolute tolerance between the model's outage length and Kafka's median. The larger of the two tolerances applies.
+/// The difference that is always allowed, even if an outage is so short that [`TOLERANCE_PERCENT`] would allow less.
 pub const ABSOLUTE_TOLERANCE: Millis = Millis(1_500);
 
 /// The failover measurements taken on one real Kafka cluster. Times are in milliseconds.
@@ -28,11 +28,11 @@ pub struct FailoverRecording {
     pub kafka: String,
     /// The number of processor cores of the machine that ran the cluster.
     pub cores: u32,
-    /// The machine's one-minute load average. It is sampled after each measurement, and this is the highest sample.
+    /// The machine's highest one-minute load average, sampled after each measurement.
     pub load: u32,
     /// The topic's `min.insync.replicas`.
     pub min_isr: u32,
-    /// The time between two of the producer's sends, in ms.
+    /// The time between the producer's sends, in ms.
     pub send_interval: u64,
     /// The measurements, in the order in which they were taken.
     pub takes: Vec<Measurement>,
@@ -97,7 +97,6 @@ pub struct FailoverCase {
     pub writes: OutageDurations,
     /// How long reads stopped.
     pub reads: OutageDurations,
-    /// A known reason why the model's outage lengths may differ from Kafka's for this kind of failure, if any.
     pub difference: Option<KnownDifference>,
 }
 
@@ -121,8 +120,8 @@ pub enum KnownDifference {
 pub struct OutageDurations {
     /// The outage lengths measured on Kafka, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The model's longest outage, or the longest wait of a record if that is clearly longer. The What if page runs the
-    /// same simulation.
+    /// The longest outage in the simulation that the What if page also runs. If a single record waited clearly longer,
+    /// this is that record's wait.
     pub model: Millis,
 }
 
@@ -146,12 +145,12 @@ impl OutageDurations {
 }
 
 impl FailoverRecording {
-    /// Reads the measurements from [`FILE`], in the repository at `root`.
+    /// Reads [`FILE`] from the repository at `root`.
     pub fn load(root: &Path) -> Result<FailoverRecording> {
         files::json(&root.join(FILE))
     }
 
-    /// Builds the recorded cluster as a script without steps. `voters` is the value of the script's `voters` setting.
+    /// Builds a script without steps for the measured cluster. `voters` is the controller quorum, such as `1:active,2,3`.
     pub fn cluster_script(&self, voters: &str) -> Result<Script> {
         let query = Query::from_iter([
             ("kafka.version", self.kafka.as_str()),

@@ -80,7 +80,8 @@ impl Replay {
     }
 }
 
-/// Copies the fields of `state` that the evidence page uses. Drops values not yet recorded or currently marked unknown.
+/// Reduces `state` to the values that the evidence page uses and the recording has at this step, so that real and
+/// simulated states can be compared.
 fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation {
     let seen = &known.state;
     let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);
@@ -97,7 +98,7 @@ fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation 
     }
 }
 
-/// Keeps the entries of `values` whose key is in `seen`, unless the recording marks `name/key` as unknown at this step.
+/// Keeps the entries that the recording has at this step. `name` is the field's prefix in `known.unknown`: `hw` in `hw/2`.
 fn filter_to_recorded_keys<K: Clone + Ord + Display, V: Clone>(
     name: &str,
     values: &BTreeMap<K, V>,

@@ -5,7 +5,7 @@ use highwater_core::scenario::Action;
 use highwater_core::scenario::trace::{Ack, Trace};
 use highwater_core::sim;
 
-/// The id prefix of zone-failure recordings. Such a recording fails a zone, sends a record and waits for the result.
+/// The id prefix of the recordings that take a zone down, send a record and wait for the result.
 const RECORDING_ID_PREFIX: &str = "zone-";
 
 /// The time from a zone's failure to the next ack, in one recording and in the simulation of the same steps.
@@ -24,8 +24,7 @@ pub struct ZoneFailure {
 }
 
 impl ZoneFailure {
-    /// Reads the time to the next ack from `trace`, and simulates the same steps. Returns `None` unless the id starts with
-    /// `zone-` and the recording has a `kill` or `blackhole`, a wait for an ack, and a step after that wait.
+    /// Measures the time to the next ack in `trace` and in the model. `None` if `trace` is not a complete `zone-` recording.
     pub fn of(trace: &Trace) -> Option<ZoneFailure> {
         if !trace.id.starts_with(RECORDING_ID_PREFIX) {
             return None;
@@ -38,7 +37,7 @@ impl ZoneFailure {
         let Action::AwaitAck(send) = &scenario.steps[wait].action else {
             return None;
         };
-        // The step after the wait begins as soon as the send has its result.
+        // Measure up to the step after the wait, because that step begins as soon as the send has its result.
         let waited = trace.steps.get(wait + 1)?.at.since(trace.steps[fault].at);
         let ack = trace
             .steps

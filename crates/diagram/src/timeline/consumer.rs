@@ -46,8 +46,7 @@ pub(super) fn add_record_visibility(
                 _ => Err(Missing::NeverReadable),
             },
         );
-        // If the rest of the run is hidden, a record that no broker has stored is not yet lost, because it may still
-        // arrive.
+        // While the end of the run is hidden, a record that no broker stored may still arrive, so do not mark it as lost.
         let is_certain = visible_run.hidden_from.is_none() || !record.appended.is_empty();
         let loss = loss_event(visible_run.run, visible_run.impact, record).filter(|_| is_certain);
         let loss = loss.and_then(|event| visible_run.event(event));

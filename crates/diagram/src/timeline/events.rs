@@ -33,7 +33,7 @@ pub(super) fn add_steps_and_events(timeline: &mut Timeline, visible_run: &Visibl
     }
 }
 
-/// The lane in which an event is marked, or `None` if it gets no mark.
+/// The timeline column that shows `event`, or `None` if the event gets no [`MarkKind::Event`] mark.
 fn lane_of(event: &Event, visible_run: &VisibleRun<'_>) -> Option<Lane> {
     let scenario = &visible_run.run.scenario;
     match &event.kind {

@@ -9,7 +9,7 @@ use highwater_summary::{ClusterStatus, ReplicaRole};
 
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
-/// The number of intervals that can be open for one replica: role, controlled shutdown, fault, HW lag and LEO lag.
+/// A replica has at most one unfinished [`Span`] of each kind: role, controlled shutdown, fault, HW lag and LEO lag.
 const MAX_OPEN_SPANS_PER_REPLICA: usize = 5;
 
 /// A replica's offsets and batches, updated as the run's events are applied in order.
@@ -25,7 +25,7 @@ struct ReplicaLog {
 }
 
 pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
-    let mut replicas = add_initial_state(timeline, visible_run);
+    let mut replicas = init_replica_logs(timeline, visible_run);
     let mut open = vec![[None; MAX_OPEN_SPANS_PER_REPLICA]; replicas.len()];
     let Timeline { marks, spans, .. } = timeline;
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
@@ -39,7 +39,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     }
     for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
-            let broker = broker_of(&event.kind);
+            let broker = affected_broker(&event.kind);
             if let Some(replica) = replicas.iter_mut().find(|r| Some(r.id) == broker) {
                 replica.apply(event, visible_run, marks);
                 replica.add_consumer_reads(event, visible_run, marks);
@@ -51,9 +51,8 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     }
 }
 
-/// Returns each replica's state before the first event. If the script has a `start` section, also adds marks for each
-/// replica's initial LEO and HW.
-fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ReplicaLog> {
+/// Returns each replica's state before the first event, and marks its LEO and HW if the script has a `start` section.
+fn init_replica_logs(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ReplicaLog> {
     let state = visible_run.run.at(Instant::default());
     let brokers = timeline.brokers.iter();
     let mut replicas = Vec::new();
@@ -77,8 +76,8 @@ fn add_initial_state(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> V
     replicas
 }
 
-/// Returns the broker of an incident, a consumer read, or an event that changes a log, HW or role. Otherwise `None`.
-fn broker_of(kind: &EventKind) -> Option<BrokerId> {
+/// The broker whose [`ReplicaLog`] must process the event, if any.
+fn affected_broker(kind: &EventKind) -> Option<BrokerId> {
     match *kind {
         EventKind::Appended { broker, .. }
         | EventKind::Truncated { broker, .. }
@@ -98,8 +97,8 @@ fn broker_of(kind: &EventKind) -> Option<BrokerId> {
     }
 }
 
-/// Updates the replicas' intervals: where a state has changed, ends its interval at `at` and starts a new one. `open`
-/// holds the indexes in `spans` of each replica's unfinished intervals.
+/// Brings `spans` up to date at time `at`. For example, if a follower has left the ISR, its in-sync span ends and an
+/// out-of-sync span starts. `open` holds the indexes in `spans` of each replica's unfinished spans.
 fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
@@ -132,7 +131,6 @@ fn update_spans(
     }
 }
 
-/// Returns a replica's role, controlled shutdown, fault, HW lag and LEO lag, with `None` for each that does not apply.
 fn current_span_kinds(
     replica: &ReplicaLog,
     leader: Option<&ReplicaLog>,

@@ -62,16 +62,16 @@ pub const CLAIMS: &[Claim] = &[
     },
 ];
 
-/// Splits the recordings into `(old, new)`, where `old` holds those whose facts satisfy `shows`. Fails unless neither
-/// group is empty and every Kafka version in `old` is older than every version in `new`.
+/// Splits the recordings into `(old, new)` at the Kafka release that removed a behaviour, such as losing records.
+/// Fails if there is no such release: both groups must be non-empty, and all of `old` must predate `new`.
 fn split_into_old_and_new_releases<'r, 'a>(
     recordings: &'r [SupportingRecording<'a>],
-    shows: impl Fn(&RecordingFacts) -> bool,
+    has_old_behaviour: impl Fn(&RecordingFacts) -> bool,
 ) -> Result<(
     Vec<&'r SupportingRecording<'a>>,
     Vec<&'r SupportingRecording<'a>>,
 )> {
-    let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| shows(&r.facts));
+    let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| has_old_behaviour(&r.facts));
     ensure!(!old.is_empty(), "no recording shows it");
     ensure!(!new.is_empty(), "every recording shows it");
     let newest = old.iter().map(|r| release_sort_key(r.release())).max();
@@ -225,7 +225,7 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
             "{id}: killed {killed:?}, lost power {power:?}"
         );
         ensure!(
-            !settings.elr_enabled() || have_killed_brokers_left_elr(replay),
+            !settings.elr_enabled() || unclean_restarts_leave_elr(replay),
             "{id}: a killed member was in the ELR after it had come back"
         );
         let led = final_leader(replay);
@@ -328,7 +328,7 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
     ])
 }
 
-/// Confirms that changing `min.insync.replicas` empties a leaderless partition's ELR, so it needs an unclean election.
+/// Confirms that changing `min.insync.replicas` empties a leaderless partition's ELR, forcing an unclean election.
 fn confirm_min_isr_change_empties_elr(
     recordings: &[SupportingRecording<'_>],
 ) -> Result<PlaceholderValues> {
@@ -366,8 +366,8 @@ fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
         .count()
 }
 
-/// Whether every killed broker that restarted while in the ELR left the ELR in that step. False if none restarted in it.
-fn have_killed_brokers_left_elr(replay: &Replay) -> bool {
+/// Whether restarting a killed ELR member always removed it from the ELR at once. Requires at least one such restart.
+fn unclean_restarts_leave_elr(replay: &Replay) -> bool {
     let killed = killed_brokers(replay);
     let mut left = Vec::new();
     for [before, after] in replay.recorded.moments.array_windows() {
