@@ -81,7 +81,7 @@ pub struct Mark {
     /// The simulated time of the event, or of its first occurrence if it repeats.
     pub at: Millis,
     pub kind: MarkKind,
-    /// The records that the event is about. `None` if it is about no records, or only about entries that no step sent.
+    /// The records involved. `None` if there are none, or if no script step sent them (the initial state, for example).
     pub records: Option<RecordRange>,
     /// The simulator event that this timeline entry was derived from.
     pub event: Option<EventId>,
@@ -188,7 +188,7 @@ pub enum SpanKind {
 /// The time from sending a batch until it was acknowledged, and until it became readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
-    /// The records of one `send` call. If they differ in being lost or duplicated, each part has its own `SendLatency`.
+    /// The records of one `send` call. A call is split into several ranges if only some of its records are lost or duplicated.
     pub records: RecordRange,
     /// When the application sent the batch.
     pub at: Millis,

@@ -7,8 +7,7 @@ use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_summary::scenes::{Opening, Role, Scene};
 
-/// Whether a scene is a fault that helped to cause the run's loss or delay. It must open with a timer event or a step.
-/// Ordinary sends and fetches do not count, nor do steps that start, resume, catch up, thaw or heal something.
+/// Whether the scene opens with a fault, such as a crash or a timeout, and contributed to the run's loss or delay.
 pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,
@@ -31,8 +30,8 @@ pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
 }
 
-/// Returns `(broker, time)` for each time that a follower dropped records by truncating to its own HW. Skips scenes whose
-/// role is [`Role::Context`].
+/// Returns `(broker, time)` for each time that a follower dropped records by truncating to its own HW. Searches only the
+/// scenes that contributed to the run's loss or delay.
 pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
     let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
     let events = involved

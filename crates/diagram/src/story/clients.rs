@@ -1,4 +1,4 @@
-//! The producer's and the consumer's cell of a scene.
+//! Builds the producer and consumer cells of a Story row, with labels such as "✓ m1 acked" and "reads m1".
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
@@ -15,11 +15,11 @@ use crate::steps::labels::{
 use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
-/// Labels for failed writes and readable records omit a latency shorter than this. Ack labels always show theirs.
-const LONG_WAIT: Millis = Millis(200);
+/// The shortest latency that is worth showing for a failed write or a newly readable record.
+const MIN_NOTABLE_LATENCY: Millis = Millis(200);
 
-/// Builds the producer's and the consumer's cell. `was_offline` is true if no leader served clients at the end of the
-/// previous row. In that case, only the last row repeats the separate "no leader" label.
+/// Returns `[producer cell, consumer cell]`. `was_offline` means that the previous row already ended with no leader serving
+/// clients, so the "no leader" label need not be repeated until the last row.
 pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
     let (is_offline, status) = (context.is_offline(), context.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
@@ -49,12 +49,12 @@ pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCel
     ]
 }
 
-/// Returns the records that were lost in this scene. Only acknowledged and `acks=0` records count.
+/// Returns the numbers of the acknowledged or `acks=0` records that were lost in this scene.
 pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
-/// Records with the same outcome in a scene, and the longest time that one waited for its result or to become readable.
+/// Records that share a label, such as "✓ m1–m3 acked", and the longest latency among them.
 #[derive(Default)]
 struct RecordGroup {
     records: Vec<u64>,
@@ -62,7 +62,7 @@ struct RecordGroup {
 }
 
 impl RecordGroup {
-    /// Collects the records from the scene's marks in `lane`. `wanted` selects the kinds of mark to include.
+    /// Collects the records of the scene's timeline events in column `lane` whose kind satisfies `wanted`.
     fn of(
         context: &SceneContext<'_>,
         lane: Lane,
@@ -88,16 +88,15 @@ impl RecordGroup {
         group
     }
 
-    /// Builds a label from the locale message `key`, which names the group's records, followed by `rest`. Returns `None`
-    /// for an empty group.
-    fn to_label(&self, text: &Text, tone: Tone, key: Key, rest: &str) -> Option<Label> {
+    /// Fills the locale message `key` with the group's records and appends `suffix`, as in "✓ m1 acked" and "in 4 ms".
+    /// Returns `None` for an empty group.
+    fn to_label(&self, text: &Text, tone: Tone, key: Key, suffix: &str) -> Option<Label> {
         let names = [(slot::records, Arg::RecordList(&self.records))];
-        (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), rest.to_owned()))
+        (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), suffix.to_owned()))
     }
 
-    /// The group's longest latency as text, or `None` if it is shorter than [`LONG_WAIT`].
-    fn format_long_wait(&self) -> Option<String> {
-        (self.wait >= LONG_WAIT).then(|| duration(self.wait))
+    fn format_notable_latency(&self) -> Option<String> {
+        (self.wait >= MIN_NOTABLE_LATENCY).then(|| duration(self.wait))
     }
 }
 
@@ -113,12 +112,12 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let failed = |why, key| {
         let group = without_ack(why);
         let after = group
-            .format_long_wait()
+            .format_notable_latency()
             .map(|wait| say!(text, TimelineAfter, wait));
         group.to_label(text, Tone::Warning, key, &after.unwrap_or_default())
     };
     let acked = group(&|kind| matches!(kind, MarkKind::Acked(_)));
-    let within = match acked.format_long_wait() {
+    let within = match acked.format_notable_latency() {
         Some(wait) if acked.records.len() > 1 => say!(text, StoryWithin, wait),
         _ => say!(text, TimelineIn, wait = duration(acked.wait)),
     };
@@ -126,7 +125,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let lost = group(&|kind| *kind == MarkKind::Lost);
     let (no_ack, silently) = (say!(text, TimelineNoAck), say!(text, StorySilently));
     let (waiting, _) = waiting_records(context, |record, write| {
-        (write.ack.as_ref()).filter(|_| context.has_happened(record.sent.event))
+        (write.ack.as_ref()).filter(|_| context.happened_by_end(record.sent.event))
     });
     let records = Arg::RecordList(&waiting);
     let labels = [
@@ -147,7 +146,7 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let readable = group(|kind| matches!(kind, MarkKind::Readable(_)));
     let duplicated = group(|kind| *kind == MarkKind::Duplicated);
     let lost = group(|kind| *kind == MarkKind::Lost);
-    let delay = (readable.format_long_wait())
+    let delay = (readable.format_notable_latency())
         .map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
     let labels = [
         (read.to_label(text, Tone::Hw, Key::StoryReads, &delay)).or(readable.to_label(
@@ -169,12 +168,12 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     labels.into_iter().flatten().chain(unnamed).collect()
 }
 
-/// Names the records that are appended, not discarded and not yet readable at the scene's end, and why the first one waits.
+/// Names the records in the log that consumers cannot read yet at the scene's end, and says what blocks the earliest one.
 fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
     let (hidden, by) = waiting_records(context, |record, write| {
         let is_appended =
-            (record.appended.first()).is_some_and(|a| context.has_happened(a.since.event));
+            (record.appended.first()).is_some_and(|a| context.happened_by_end(a.since.event));
         let is_discarded = write.discarded_at().is_some_and(|at| at <= context.end.at);
         (write.hidden.as_ref()).filter(|_| is_appended && !is_discarded)
     });
@@ -197,8 +196,8 @@ fn waiting_records<'a>(
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {
     let (now, mut records, mut by) = (context.end.at, Vec::new(), None);
-    // Take the wait's reason from just before the next scene, when the requests in flight have arrived.
-    let settled = context
+    // Look up the reason just before the next scene, because at this scene's end it may only be a request still in flight.
+    let reason_at = context
         .next
         .map_or(now, |next| next.since(Millis(1)).max(now));
     let sent = context
@@ -218,7 +217,7 @@ fn waiting_records<'a>(
             by = by.or_else(|| {
                 wait.holds
                     .iter()
-                    .rfind(|hold| hold.start <= settled)
+                    .rfind(|hold| hold.start <= reason_at)
                     .map(|hold| &hold.by)
             });
         }

@@ -17,25 +17,23 @@ use super::context::SceneContext;
 use super::{clients, outages, partition};
 use crate::steps::labels::{duration, with_non_breaking_durations};
 
-/// The most effects that are listed under a scene's title.
 const MAX_LISTED_EFFECTS: usize = 3;
 
 /// Describes up to three of a scene's effects, such as an election or a truncation, in one line. Empty if it has none.
 pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    join_phrases(
+    join_first_phrases(
         text,
         consequence_phrases(text, run, index, scene, events, true, &[]),
     )
 }
 
-/// Builds the line under a row's title: why the scene began late, if known, then its effects. If ISR changes have their own
-/// line, this omits the ISR's members and uses [`partition::describe_isr_rejoins`] instead.
+/// Builds the line under a row's title: what delayed the scene, if known, then effects such as "broker 2 leads".
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
     let mut all = Vec::from_iter(
         describe_script_wait(context, scene)
-            .or_else(|| outages::describe_cause_in_scene(context, scene)),
+            .or_else(|| outages::explain_ended_outage(context, scene)),
     );
     all.extend(consequence_phrases(
         context.text,
@@ -54,10 +52,10 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
             context.events.end,
         ));
     }
-    with_non_breaking_durations(&join_phrases(context.text, all))
+    with_non_breaking_durations(&join_first_phrases(context.text, all))
 }
 
-fn join_phrases(text: &Text, phrases: Vec<String>) -> String {
+fn join_first_phrases(text: &Text, phrases: Vec<String>) -> String {
     let first = phrases.into_iter().take(MAX_LISTED_EFFECTS);
     let joined = first.reduce(|a, b| say!(text, SceneAlso, a, b));
     joined.map_or(String::new(), |words| {
@@ -93,8 +91,8 @@ fn consequence_phrases(
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
-    // Mention a write to a former leader only if some send fails for good, because a retry usually reaches the new leader.
-    let has_failure = events.iter().any(|e| {
+    // A "not leader" error is worth mentioning only if a send fails for good, because a retry usually reaches the new leader.
+    let has_failed_send = events.iter().any(|e| {
         matches!(
             e.kind,
             EventKind::ProduceAnswered {
@@ -108,7 +106,9 @@ fn consequence_phrases(
         .iter()
         .rev()
         .take_while(|e| !matches!(e.kind, EventKind::PartitionChanged { .. }));
-    phrases.extend(since_change.find_map(|event| describe_rejection(text, event, has_failure)));
+    phrases.extend(
+        since_change.find_map(|event| describe_refused_append(text, event, has_failed_send)),
+    );
     phrases.extend(
         events
             .iter()
@@ -118,8 +118,8 @@ fn consequence_phrases(
     phrases
 }
 
-/// Explains why a scene's opening `then` step was delayed: it waited for an earlier send's result. Returns `None` if
-/// there was no such wait of at least [`LONG_PAUSE`].
+/// Explains a delay of at least [`LONG_PAUSE`] before the scene's first step, as in
+/// `the script's "then" waited 30 s while m2 was pending`.
 fn describe_script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let (run, Opening::Step(step)) = (context.run(), scene.opening) else {
         return None;
@@ -174,8 +174,8 @@ fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<Strin
     })
 }
 
-/// Describes the first time that a follower appends records unexpectedly. Either it has just been removed from the ISR,
-/// or it is paused but its last fetch was still pending.
+/// Explains the first append that could surprise a reader: by a follower that was just removed from the ISR, or by a paused
+/// follower whose last fetch was still pending.
 fn describe_unexpected_replication(
     text: &Text,
     run: &Run,
@@ -214,8 +214,8 @@ fn without_full_stop(sentence: String) -> String {
     sentence.trim_end_matches(['.', '。']).to_owned()
 }
 
-/// Returns phrases for the last change of leader and the net change of the ISR in `events`. Each is `None` if there was no
-/// such change. The first is also `None` if it would only repeat the scene's title.
+/// Returns `(leader phrase, ISR phrase)` for the last election and the net ISR change in `events`, such as "broker 2 leads"
+/// and "in sync: broker 2 alone". Omits an ordinary election that the scene's title already reports.
 fn describe_partition_changes(
     text: &Text,
     run: &Run,
@@ -269,8 +269,7 @@ fn describe_partition_changes(
     (election, isr)
 }
 
-/// Names the brokers that truncate to their own HW, then those that truncate to match the leader. A broker whose disk was
-/// wiped is omitted.
+/// Returns phrases such as "broker 2 truncates to its HW" and "broker 3 truncates to match". Skips brokers with a wiped disk.
 fn describe_truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
     let is_wiped = |broker| {
         events.iter().any(|e| {
@@ -299,9 +298,8 @@ fn describe_truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = S
     to_hw.into_iter().chain(to_leader)
 }
 
-/// Explains a refused append, or returns `None` for any other event. A "not leader" error is explained only if
-/// `has_failure` is set, which means that a send in the scene was refused and not retried.
-fn describe_rejection(text: &Text, event: &Event, has_failure: bool) -> Option<String> {
+/// Explains a refused append, as in "1 in sync, 2 required". Skips a "not leader" error unless a send failed for good.
+fn describe_refused_append(text: &Text, event: &Event, has_failed_send: bool) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;
     };
@@ -314,7 +312,9 @@ fn describe_rejection(text: &Text, event: &Event, has_failure: bool) -> Option<S
         (KafkaError::NotEnoughReplicas, Some(Value::Brokers(isr)), Some(Value::Count(min))) => {
             Some(say!(text, SceneTooFew, n = isr.len(), min = *min))
         }
-        _ if error.is_not_leader() => has_failure.then(|| say!(text, BlockerWrongLeader, broker)),
+        _ if error.is_not_leader() => {
+            has_failed_send.then(|| say!(text, BlockerWrongLeader, broker))
+        }
         _ => Some(error.name().to_owned()),
     }
 }

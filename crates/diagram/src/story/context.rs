@@ -25,18 +25,19 @@ pub struct SceneContext<'a> {
     /// The period that the row covers, from the start of its scene to the start of the next. The last row extends
     /// through [`SceneContext::limit`].
     pub times: Range<Millis>,
-    /// The last time that the story shows.
+    /// The simulated time at which the story ends.
     pub limit: Millis,
     /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
-    /// The result of [`super::causes::stale_hw_truncations`]. Empty if the run loses nothing or `hides_future` is set.
+    /// When each follower dropped records by truncating to its own HW, used to highlight the HW lag behind a loss. Empty if
+    /// the run loses nothing or `hides_future` is set.
     pub stale_hw_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
     pub status: &'a ClusterStatus,
-    /// The figure parts to draw, which select the optional details: HW lag, causes and offsets.
+    /// The optional details to draw, such as HW lag bars, highlighted causes and offsets.
     pub parts: Parts,
-    /// Whether records from before the first step are named with their leader epochs.
+    /// Whether records of the initial state are labelled with their leader epoch, as in "#0 e5".
     pub shows_epochs: bool,
 }
 
@@ -63,7 +64,7 @@ impl<'a> SceneContext<'a> {
         self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }
 
-    pub fn has_happened(&self, event: EventId) -> bool {
+    pub fn happened_by_end(&self, event: EventId) -> bool {
         event.0 < self.events.end
     }
 

@@ -18,12 +18,12 @@ const MIN_ENTRIES_PER_RANGE: u64 = 3;
 /// The most blocks drawn for one log. In a longer log, the first block is a "…" that replaces the earliest entries.
 const MAX_BLOCKS: usize = 6;
 
-/// Consecutive log entries with the same [`RecordMark`], which can be drawn as one block.
+/// Consecutive log entries in the same state, such as committed or dropped, which can be drawn as one block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct EntryGroup {
     batch: Batch,
     mark: RecordMark,
-    /// The entries' leader epoch, if their block's name includes it.
+    /// The leader epoch to show in the block's name, as in "#0 e5".
     epoch: Option<LeaderEpoch>,
 }
 
@@ -34,8 +34,8 @@ impl EntryGroup {
     }
 }
 
-/// Whether the initial state has different records at the same offset in two logs. Only their epochs distinguish such
-/// records.
+/// Whether two replicas start the run with different records at the same offset. The story must then show leader epochs
+/// to tell the records apart.
 pub fn initial_logs_diverge(run: &Run) -> bool {
     let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
     let batches = Vec::from_iter(replicas.flat_map(|replica| replica.batches()));
@@ -69,8 +69,8 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
     blocks
 }
 
-/// Groups consecutive entries of a broker's log that have the same [`RecordMark`]. A group also ends where the prefix that
-/// all replicas share ends. With `with_epochs`, entries of the initial state are also split by leader epoch.
+/// Splits a broker's log into groups of entries in the same state, such as committed. It also splits where the replicas' logs
+/// begin to differ, so that the difference is visible. `with_epochs` splits the initial state's entries by leader epoch.
 fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGroup> {
     let replicas = &cluster.controller.partition.replicas;
     let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
@@ -100,8 +100,7 @@ fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<En
     groups
 }
 
-/// Appends `next`, or merges it into the last group if it directly follows that group, has the same mark and epoch, and
-/// does not start at `border`.
+/// Extends the last group with `next` if one block can show both, or else starts a new group. Never merges across `border`.
 fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
@@ -139,8 +138,8 @@ fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
             _ => continue,
         };
         let state = before.get_or_insert_with(|| {
-            // Take the log from the previous millisecond or scene, because a replay cannot stop between the events of
-            // one state transition.
+            // Replay to just before the drop to see what the log held. A replay cannot stop in the middle of a state
+            // transition, so stop at an earlier millisecond or at the end of the previous scene.
             let earlier = run.events[context.events.start as usize..event.id.0 as usize].iter();
             let last = earlier
                 .rev()

@@ -12,8 +12,8 @@ use super::context::SceneContext;
 use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
 
-/// Iterates over the outages of `service` that last at least a second and overlap a row. If the rest of the run is hidden,
-/// omits those that have not ended by [`SceneContext::limit`].
+/// Iterates over the outages of `service` that last at least a second and overlap a row. While the user has a question to
+/// answer, it skips unfinished outages, which could reveal the answer.
 pub fn outages_overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
@@ -33,8 +33,9 @@ pub fn outages_overlapping_row<'a>(
         })
 }
 
-/// Labels each long outage of `service` that begins or ends in a row. In the last row, or with `repeats`, also labels
-/// ongoing ones. `offline` says why no leader serves clients. The first label of an outage that outlasts the row takes it.
+/// Returns a row's outage labels, such as "writes stop" or "reads resume after 9 s". An outage that spans the whole row gets
+/// "still stopped" in the last row or with `repeats`. The text in `offline`, such as "no leader", is moved into the first
+/// label of an unfinished outage as its reason, so that the caller does not show it twice.
 pub fn outage_labels(
     context: &SceneContext<'_>,
     service: Service,
@@ -86,7 +87,7 @@ pub fn outage_labels(
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.
-pub fn describe_cause_in_scene(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
+pub fn explain_ended_outage(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };

@@ -33,8 +33,12 @@ pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>)
     }
 }
 
-/// Returns the abbreviations that a row's heading uses. `isr` is the result of [`isr_change_line`] for that row.
-pub fn heading_terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
+/// Returns the abbreviations (ISR, ELR) in a row's heading, for the legend to explain. `isr` is the row's [`isr_change_line`].
+pub fn heading_abbreviations(
+    context: &SceneContext<'_>,
+    scene: &Scene,
+    isr: &str,
+) -> Vec<StoryTerm> {
     let steps = &context.run().scenario.steps;
     let of_event = context
         .events()
@@ -65,8 +69,8 @@ pub fn heading_terms(context: &SceneContext<'_>, scene: &Scene, isr: &str) -> Ve
     terms
 }
 
-/// If a script step opened the scene, names the followers that rejoined the ISR before event id `until`. Such a scene's
-/// title does not mention them.
+/// Names the followers that rejoined the ISR before event id `until`, as in "broker 3 catches up and joins the ISR". Applies
+/// only to a scene opened by a script step, because its title names the step and not the ISR change.
 pub fn describe_isr_rejoins(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
     let Opening::Step(_) = scene.opening else {
         return None;

@@ -37,7 +37,7 @@ pub fn replica_cells(
     for (index, cell) in cells.iter_mut().enumerate() {
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
         let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
-        // The last row always names the leader, and a story that shows LEO and HW names every role except "in sync".
+        // Repeat an unchanged role where the reader needs it: to interpret LEO and HW, and to see who leads in the end.
         let is_needed = (context.shows_offsets() && !is_plain)
             || (context.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
@@ -80,13 +80,13 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
             false => String::new(),
         },
         lag: (context.parts.has(FigurePart::Lateness))
-            .then(|| longest_hw_lag(context, broker.id))
+            .then(|| longest_hw_lag_bar(context, broker.id))
             .flatten(),
     }
 }
 
-/// Returns the bar for the longest period of HW lag that began for `broker` in this scene, or `None` if none began.
-fn longest_hw_lag(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
+/// Considers only the periods of HW lag that began in this scene, so that a long lag is not drawn again in later rows.
+fn longest_hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
     let spans = context.timeline().spans_of(broker);
     let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));
     let mut periods: Vec<(Millis, Option<Millis>)> = Vec::new();

@@ -42,7 +42,7 @@ impl Story {
                     .take(input.scenes.index_at(limit) + 1),
             )
         };
-        // Scenes of two runs share a number if they have the same position in the script.
+        // Number the scenes by their position in the script, so that matching scenes of two compared runs get the same number.
         let mut all = Vec::from_iter(sources.iter().flat_map(places));
         all.sort();
         all.dedup();
@@ -174,7 +174,7 @@ fn build_rows(
             pause: pause_label(text, scene, index),
             title: scene_title(text, run, input.source.index, scene, end),
             consequences: consequences::describe_row_consequences(&context, scene),
-            terms: partition::heading_terms(&context, scene, &isr),
+            terms: partition::heading_abbreviations(&context, scene, &isr),
             isr,
             role,
             is_cause: parts.has(FigurePart::Causes) && is_cause,
@@ -194,8 +194,8 @@ fn build_rows(
     rows
 }
 
-/// Chooses up to [`MAX_SCENES`] scenes from `first` on, and returns their indexes in order. It keeps three at each end,
-/// then prefers those with the most important [`Role`].
+/// Returns the sorted indexes of up to [`MAX_SCENES`] scenes from index `first` on. The first three and last three are always
+/// included, and the remaining places go to the scenes with the most important [`Role`].
 fn shown_scene_indexes(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {

@@ -36,7 +36,7 @@ pub fn scene_title(
     match scene.opening {
         Opening::Start if run.scenario.start.is_some() => say!(text, SceneStart),
         Opening::Start => say!(text, SceneEmpty),
-        Opening::Timer(event) => title_of_timer(text, run, &run.events[event.0 as usize]),
+        Opening::Timer(event) => title_of_timer_event(text, run, &run.events[event.0 as usize]),
         Opening::Recovery(Service::Writes) => say!(text, SceneWritesResume),
         Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
@@ -56,8 +56,7 @@ pub fn scene_title(
                     .event
                     .is_some_and(|event| run.after(event) <= until)
             };
-            // If the first step is a send, keep only sends; otherwise drop the sends. Under steady traffic, sends also
-            // happen during a fault's scene.
+            // Do not mix sends with other steps in a title, because background traffic also sends during a fault's scene.
             let mut steps = scene.steps.clone();
             steps.retain(|&step| {
                 let is_alike = is_send(step) == is_send(first) && is_written(&step);
@@ -71,8 +70,8 @@ pub fn scene_title(
     }
 }
 
-/// Returns a title such as "Send m4–m40" if the steps are sends. Returns `None` for one or two sends if the first sets
-/// its own `acks` or target broker.
+/// Returns a title such as "Send m4–m40" if the steps are sends. Leaves one or two sends to [`fallback_title`] if the first
+/// sets `acks` or a target broker, because the short title would hide those options.
 fn title_of_sends(
     text: &Text,
     run: &Run,
@@ -125,8 +124,8 @@ fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
-/// Returns a title such as "Brokers 2 and 3 restart" if every step was possible and has a [`broker_and_title_key`]. The last
-/// step supplies the verb. A step that kills or starts the controller, or heals all links, gets a fixed title instead.
+/// Returns one title for steps that act on brokers, such as "Brokers 2 and 3 restart", using the last step's verb. Also covers
+/// "The controller goes down", "The controller is back" and "The network recovers". An impossible step gives `None`.
 fn title_of_broker_steps(
     text: &Text,
     run: &Run,
@@ -162,7 +161,6 @@ fn title_of_broker_steps(
     ))
 }
 
-/// Returns the broker that an action applies to and the locale key of its title, or `None` if the action has no such title.
 fn broker_and_title_key(action: &Action) -> Option<(BrokerId, Key)> {
     Some(match *action {
         Action::Stop(broker) => (broker, Key::SceneStop),
@@ -204,7 +202,7 @@ fn fallback_title(text: &Text, run: &Run, steps: &[u32]) -> String {
     say!(text, TimelineStep, step = words)
 }
 
-fn title_of_timer(text: &Text, run: &Run, event: &Event) -> String {
+fn title_of_timer_event(text: &Text, run: &Run, event: &Event) -> String {
     match &event.kind {
         EventKind::BrokerFenced { .. }
         | EventKind::PartitionChanged {
