@@ -19,8 +19,8 @@ use crate::software::Software;
 
 /// The most warnings of one [`Problem`] variant that [`Reading::warn`] keeps.
 const MAX_WARNINGS: usize = 1_000;
-/// A string counts as one extra value towards [`InputLimit::Values`] per this many bytes, because each YAML alias or
-/// Terraform reference to it is read again.
+/// Every this many bytes of a string count as one more value towards [`InputLimit::Values`]. Long strings need the extra weight
+/// because each YAML alias or Terraform reference reads the string again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -81,7 +81,7 @@ pub enum DeploymentId {
 }
 
 impl DeploymentId {
-    /// Whether the deployment may be only one host's part of a cluster. This is assumed of a Compose file with one broker.
+    /// Whether the cluster may have more brokers than the input declares: a Compose file with one broker may cover only one host.
     pub fn may_be_partial(&self, brokers: usize) -> bool {
         matches!(self, DeploymentId::Compose(_)) && brokers == 1
     }
@@ -92,8 +92,8 @@ pub struct MskResource {
     pub at: Location,
     /// The section of the input that has the resource's settings or defaults.
     pub section: Section,
-    /// For a configuration, its name. For a cluster, the name of the configuration that it uses, or `None` if it uses none.
-    /// The name is an empty string if it is unknown.
+    /// The name of the MSK configuration that this resource defines or uses. Empty if the name is unknown, and `None` for a
+    /// cluster that uses no configuration.
     pub configuration: Option<String>,
 }
 
@@ -153,7 +153,7 @@ pub struct Reading {
     pub signatures: BTreeSet<(Section, &'static str)>,
     /// The containers that run a broker and have all of its settings in their environment.
     pub containers: BTreeMap<Section, Location>,
-    /// The sections that configure a controller which is not a broker.
+    /// The sections that configure a dedicated controller, meaning a node without the broker role.
     pub controllers: BTreeMap<Section, Location>,
     /// The `CONTROLLER_TOPIC_DEFAULT_KEYS` that a `KRaftController` resource omits. The import does not know the operator's
     /// defaults for them.
@@ -174,8 +174,7 @@ pub struct Reading {
     /// The first line that suggests a broker container takes its settings from a file, such as a mounted
     /// `server.properties`.
     pub mounted_config: Option<Location>,
-    /// The first StatefulSet without a known broker image. It may be the program that reads a `server.properties` in the
-    /// input.
+    /// The first StatefulSet without a known broker image. Its image may ignore or override the input's `server.properties`.
     pub unknown_stateful_set: Option<Location>,
     /// The first Kubernetes workload without a known broker image. It may read a `server.properties` in a ConfigMap.
     pub unknown_workload: Option<Location>,
@@ -184,12 +183,12 @@ pub struct Reading {
     pub has_known_image: bool,
     /// Whether the input has a broker's config in Kafka's own format, recognized by a key such as `node.id` or `log.dirs`.
     pub has_broker_file: bool,
-    /// Whether a setting that can change the answer comes from a file rather than from a tool.
+    /// Whether a setting that can change the assessment comes from a config file rather than from a tool's output.
     pub has_file_settings: bool,
     /// The lowest `inter.broker.protocol.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
     pub racks: NodeValues,
-    /// The line of the first `broker.rack` that no known software is sure to read.
+    /// The first `broker.rack` that may have no effect, because the import cannot tell whether it reaches the broker.
     pub unverified_rack: Option<Location>,
     pub brokers: BTreeSet<u32>,
     /// The node pools that each deployment declares, by their names.
@@ -215,7 +214,7 @@ pub struct Reading {
     /// The total replicas passed to [`Reading::add_partition`], including repeated partitions, for [`InputLimit::Replicas`].
     replica_count: usize,
     last_section: Section,
-    /// The settings that [`Reading::add_implied_setting`] has recorded, each with the index of its source.
+    /// The source index, scope, name and value of each implied setting, so that [`Reading::add_implied_setting`] skips repeats.
     implied_settings: BTreeSet<(usize, Scope, &'static str, String)>,
     warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
@@ -260,7 +259,7 @@ impl Reading {
         self.add_unknown_software(at);
     }
 
-    /// The fewest brokers in any deployment that declares a broker pool, unless it [`DeploymentId::may_be_partial`].
+    /// The broker count of the smallest deployment. Skips those without a broker pool and those that may span more hosts.
     pub fn fewest_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
             let pools = pools.values().filter(|pool| pool.roles.is_broker);
@@ -270,7 +269,6 @@ impl Reading {
         counts.min()
     }
 
-    /// Records the rack that a tool printed for a node.
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {
         if self.check_limit(InputLimit::Brokers, self.racks.listed_count()) {
             self.racks.add_listed(node, rack);
@@ -338,8 +336,8 @@ impl Reading {
         }
     }
 
-    /// Adds a partition and its brokers. Differing states from tools are all kept, with a warning, since any may be current.
-    /// A state from a log line is replaced by any state added later, and never replaces one from a tool.
+    /// Adds a partition and its brokers. If tools report different states for it, all are kept with a warning, since any may be
+    /// current. A tool's output overrides log lines, and a later log line overrides an earlier one.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replica_count += partition.replicas.len();
@@ -364,7 +362,7 @@ impl Reading {
             } else if partition.from_log {
                 return;
             } else if known.has_same_state(&partition) {
-                // Not every tool prints these columns, so the two descriptions are merged.
+                // Merge the two descriptions, because not every tool prints offline replicas, the ELR or reassignments.
                 known.offline = union(&known.offline, &partition.offline);
                 known.elr = union(&known.elr, &partition.elr);
                 known.last_known_elr = union(&known.last_known_elr, &partition.last_known_elr);
@@ -439,7 +437,7 @@ impl Reading {
         }
     }
 
-    /// Records Kafka's default for a node that omits a setting. It has `Scope::Static`, so it ranks with other nodes' files.
+    /// Records Kafka's default for a node that omits a setting, with the same precedence as a value in a config file.
     pub fn add_default(&mut self, at: Location, name: &'static str, value: &str) {
         self.add_entry(at, Layer::default(), name, value);
     }

@@ -34,7 +34,6 @@ pub struct BrokerReport {
     pub id: u32,
     /// The effects of stopping the broker. They equal `crash` if controlled shutdown is disabled.
     pub stop: Vec<OutageImpact>,
-    /// The effects of a crash.
     pub crash: Vec<OutageImpact>,
 }
 
@@ -44,7 +43,7 @@ impl BrokerReport {
     }
 }
 
-/// The result of an import: the facts that were read or assumed, and the simulator's findings.
+/// The result of an import: the settings and cluster state that were read or assumed, and the simulated effects of outages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportReport {
     /// The names of the sources.
@@ -70,13 +69,13 @@ pub struct ImportReport {
     /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
     pub unread_settings: Vec<String>,
     pub basis: Basis,
-    /// The known software in the input. Each entry is its name and the code or documentation that describes its behaviour.
+    /// The images, charts and libraries recognized in the input, as (name, reference to the code or docs for its behaviour).
     pub software: Vec<(String, String)>,
     /// The first line that suggests an unknown chart, wrapper, image or application, or config that may not take effect.
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: Vec<usize>,
-    /// The names of the settings that the assessment uses, but that no known software is sure to apply.
+    /// The settings that the assessment uses, although the import cannot tell whether they reach Kafka.
     pub unverified_settings: Vec<String>,
     /// The effect of losing each zone, worst first. These results do not affect `assessment`.
     pub zones: Vec<ZoneLoss>,

@@ -11,7 +11,7 @@ use crate::location::Location;
 pub enum Target {
     /// The value for brokers and clients. Topics that set their own keep it.
     Cluster,
-    /// Every topic override that has this value in the input. Those overrides share one [`SettingRow`].
+    /// The topic overrides that share this value in the input, such as every topic with `min.insync.replicas=1` for `"1"`.
     Topics(String),
     /// The cluster-wide value and every topic's override.
     Everywhere,

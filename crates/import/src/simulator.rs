@@ -17,17 +17,16 @@ use crate::scenario::{self, Outage};
 /// The producer's request and delivery timeout. It only decides how long a run waits for a write that cannot succeed.
 const WRITE_TIMEOUT: Millis = Millis(2_000);
 
-/// The cache key of a simulation. It omits broker ids and replica order, so partitions that differ only in those share
-/// a result.
+/// Omits broker ids and replica order, so that partitions which differ only in those share a cached result.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct OutageShape {
+struct SimulationKey {
     profile: usize,
     outage: Outage,
-    replicas: Vec<ReplicaShape>,
+    replicas: Vec<ReplicaKey>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct ReplicaShape {
+struct ReplicaKey {
     role: ReplicaRole,
     offline: bool,
     last_known: bool,
@@ -38,8 +37,8 @@ pub struct Simulator<'a> {
     profiles: &'a [Profile],
     /// For each profile, the settings of each variant, if the model supports them.
     settings: Vec<Vec<Option<Settings>>>,
-    effects: BTreeMap<OutageShape, Rc<[OutageEffect]>>,
-    /// Each case in which [`Profile::variants`] disagreed, as the profile's index and the result of each variant.
+    effects: BTreeMap<SimulationKey, Rc<[OutageEffect]>>,
+    /// The checks whose outcome depended on an unknown setting: the profile's index, and one outcome per [`Profile::variants`].
     disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
 
@@ -69,17 +68,17 @@ impl<'a> Simulator<'a> {
         if variants[0].is_none() || !partition.is_consistent() {
             return vec![OutageEffect::NotSimulated; variants.len()].into();
         }
-        let replica = |broker: &u32| ReplicaShape {
+        let replica = |broker: &u32| ReplicaKey {
             role: partition.role(*broker),
             offline: partition.offline.contains(broker),
             last_known: partition.last_known_elr.contains(broker),
             failing: brokers.contains(broker),
         };
-        let mut replicas: Vec<ReplicaShape> = partition.replicas.iter().map(replica).collect();
+        let mut replicas: Vec<ReplicaKey> = partition.replicas.iter().map(replica).collect();
         replicas.sort_unstable();
         let effects = self
             .effects
-            .entry(OutageShape {
+            .entry(SimulationKey {
                 profile,
                 outage,
                 replicas,
@@ -115,8 +114,8 @@ impl<'a> Simulator<'a> {
         self.common_result(profile, losses)
     }
 
-    /// The result that all variants of a profile share. If they differ, records that for `deciding_settings` and
-    /// returns `None`.
+    /// Takes one result per combination of the profile's unknown settings, and returns the result if all agree. Otherwise
+    /// returns `None` and records the disagreement for [`Self::deciding_settings`].
     pub fn common_result(
         &mut self,
         profile: usize,
@@ -206,11 +205,11 @@ fn simulate(
         .is_some_and(|leader| brokers.contains(&leader));
     scenario::build(partition, settings, &[], outage, brokers)
         .map_or(OutageEffect::NotSimulated, |scenario| {
-            classify_effect(&scenario, leader_fails)
+            run_and_classify(&scenario, leader_fails)
         })
 }
 
-fn classify_effect(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
+fn run_and_classify(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     let verdict = sim::verdict(&sim::run(scenario));
     let unacknowledged = scenario.settings.acks == Acks::None;
     let mut missing = verdict.records.iter().filter(|record| !record.in_final_log);
@@ -232,7 +231,7 @@ fn classify_effect(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     }
 }
 
-/// Whether the partition ends below min ISR. A verdict reports that only under acks=all, so this reruns with acks=all.
+/// Whether the partition ends below min ISR. Reruns the scenario with acks=all, since only then does `sim::verdict` report it.
 /// Min ISR matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing below it.
 fn rejects_acks_all(scenario: &Scenario) -> bool {
     let mut scenario = scenario.clone();

@@ -54,8 +54,8 @@ fn parse_api_heading(text: &str) -> Option<(u32, &str)> {
         return None;
     }
     let (address, node) = text.split_once("(id: ")?;
-    // A heading without `->`, as runbooks often quote it, is accepted only if the address starts the line. That
-    // excludes client logs, which print nodes in the same way.
+    // Runbooks often quote the heading without `->`. Client logs print nodes in the same form, so require that nothing but the
+    // address precedes `(id: `.
     let bare = node
         .strip_suffix(')')
         .filter(|_| !address.trim().contains(' '));

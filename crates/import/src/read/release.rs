@@ -27,8 +27,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
-        // `kafka-topics.sh` lost `--zookeeper` in 3.0. Comments are checked too, because a leading `#` may be a root
-        // prompt.
+        // `kafka-topics.sh` lost `--zookeeper` in 3.0, so the flag implies 2.8 or older. Check this before skipping comments,
+        // because a leading `#` may be a root prompt.
         if text.contains("--zookeeper") && text.contains("kafka-topics") {
             reading.add_implied_setting(at, Scope::Inferred, VERSION, "2.8");
         }
@@ -39,8 +39,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Clients log this line too. It gives the brokers' release if it seems to be from a broker's log, or has no
-            // logger's prefix, as when the user typed it. Otherwise it gives a Java client's default `acks`.
+            // Brokers and Java clients both log their version. Assume that a line without a logger prefix is the user stating the
+            // brokers' release. A client's version only tells us its default `acks`.
             if text.trim_start().starts_with("Kafka version")
                 || (has_broker_log && text.contains("AppInfoParser)"))
             {

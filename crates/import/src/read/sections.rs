@@ -13,14 +13,14 @@ use crate::problem::Problem;
 use crate::reading::Reading;
 
 pub fn finalize_entries(reading: &mut Reading) {
-    drop_ignored_keys(reading);
+    assign_profiles_and_drop_ignored(reading);
     record_unknown_software(reading);
     for name in CONTROLLER_TOPIC_DEFAULT_KEYS {
         add_default_where_omitted(name, reading);
     }
 }
 
-fn drop_ignored_keys(reading: &mut Reading) {
+fn assign_profiles_and_drop_ignored(reading: &mut Reading) {
     let mut entries = take(&mut reading.entries);
     entries.retain_mut(|entry| {
         let layer = &mut entry.layer;
@@ -37,8 +37,8 @@ fn drop_ignored_keys(reading: &mut Reading) {
             };
             reading.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
-        // A dedicated controller's `SoftwareDefault` values for `is_outside_model` settings are dropped. For example, it
-        // creates no internal topics, so its image's replication factors for them have no effect.
+        // A dedicated controller serves no clients and creates no internal topics, so drop its image's defaults for settings such
+        // as `offsets.topic.replication.factor`.
         let is_unused = layer.scope == Scope::SoftwareDefault
             && keys::is_outside_model(entry.name)
             && reading.controllers.contains_key(&layer.section);
@@ -56,8 +56,8 @@ fn drop_ignored_keys(reading: &mut Reading) {
     }
 }
 
-/// Updates [`Reading::unknown_software`] from the first unverified setting that can change the answer, and from a workload
-/// that may run a broker file on an unknown image. Warns about a mounted config if the input has no broker file.
+/// Records where the input's config may not reach Kafka, such as a `server.properties` that an unknown image may ignore. Also
+/// warns if a container seems to mount a config file that the input lacks.
 fn record_unknown_software(reading: &mut Reading) {
     let unverified = reading.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)
@@ -78,9 +78,8 @@ fn record_unknown_software(reading: &mut Reading) {
     }
 }
 
-/// If a config file sets `name`, adds Kafka's default of 1 for a dedicated controller that omits it, with a warning, or else
-/// for a container that omits it while another sets it. If a `KRaftController` resource omits it, warns and marks the
-/// setting as unread instead.
+/// Accounts for a dedicated controller or a container that omits `name` while another node sets it, by adding Kafka's default of
+/// 1. A `KRaftController` resource's default is unknown, so an omission there marks the setting as unread.
 fn add_default_where_omitted(name: &'static str, reading: &mut Reading) {
     let entries = reading.entries.iter();
     let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);

@@ -29,7 +29,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 continue;
             }
             if is_single_spaced && cells.len() != columns.len() {
-                // With single spaces between cells, a wrong cell count leaves no way to match the cells to the columns.
+                // An empty cell leaves no trace between single spaces, so the cells cannot be matched to their columns.
                 reading.warn(line.at, Problem::UnreadPartition);
             } else {
                 row.add_to(reading, Format::Describe, line.at, topic);

@@ -59,13 +59,14 @@ impl Node {
         }
     }
 
-    /// Whether `setting` is a map key or starts a trimmed line of a scalar, in this node or at most five levels below it.
+    /// Whether `setting` appears as a key, or starts a line of embedded text such as `min.insync.replicas=2`. Searches five
+    /// levels deep.
     pub fn has_setting(&self, setting: &str) -> bool {
-        self.has_setting_within(setting, 5)
+        self.has_setting_to_depth(setting, 5)
     }
 
-    fn has_setting_within(&self, setting: &str, depth: usize) -> bool {
-        let states = |node: &Node| depth > 0 && node.has_setting_within(setting, depth - 1);
+    fn has_setting_to_depth(&self, setting: &str, depth: usize) -> bool {
+        let states = |node: &Node| depth > 0 && node.has_setting_to_depth(setting, depth - 1);
         match &self.value {
             Value::Scalar(text) => text.lines().any(|line| line.trim().starts_with(setting)),
             Value::List(items) => items.iter().any(states),

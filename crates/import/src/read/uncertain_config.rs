@@ -58,8 +58,7 @@ fn value_type(node: &Node) -> Option<ValueType> {
     }
 }
 
-/// Whether a key contains "config" or "server", with either case of the first letter. This quick test avoids building a
-/// path for most keys.
+/// A cheap filter that avoids building a path for most keys. It omits the first letter to match both `config` and `Config`.
 fn key_may_hold_config(key: &str) -> bool {
     key.contains("onfig") || key.contains("erver")
 }
@@ -75,8 +74,8 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
     })
 }
 
-/// Finds a repeated YAML key and returns its second value, counting only collections and keys that pass
-/// [`key_may_hold_config`]. Parsers keep the last value or reject the file. Terraform repeats blocks on purpose.
+/// Finds the second value of a repeated YAML key that may hold config. A YAML parser would discard the first value or reject the
+/// file. Terraform is exempt, because it repeats blocks on purpose.
 fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     let entries = map.entries().iter();
@@ -134,7 +133,7 @@ fn find_ineffective_bitnami_value<'a>(
     }
     let tag = leading_version(values.text("image/tag")?);
     let release = Version::of_release(tag)?;
-    // `extraConfigYaml` arrived in chart 29.2, midway through the charts for Kafka 3.7.0.
+    // Chart 29.2 added `extraConfigYaml`, but earlier charts also ship Kafka 3.7.0, so that tag does not prove support.
     let is_newer = |(key, since): &(&str, Version)| {
         release < *since || (*key == "extraConfigYaml" && tag == "3.7.0")
     };

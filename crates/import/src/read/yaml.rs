@@ -54,12 +54,12 @@ fn parse_document(
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
-    // The parser buffers a whole `{…}` or `[…]` while it could still be a mapping key. A leading `---` rules that out.
+    // Prefix JSON with `---`, so that the parser does not buffer the whole `{…}` or `[…]` in case it is a mapping key.
     let start = if is_json { "--- " } else { "" };
     let text = lines
         .iter()
         .flat_map(|line| [if line.is_comment() { "" } else { line.text }, "\n"]);
-    let text = without_surrogates(iter::once(start).chain(text).flat_map(str::chars));
+    let text = replace_surrogate_escapes(iter::once(start).chain(text).flat_map(str::chars));
     let text = text.flat_map(|c| {
         if c == '\t' {
             iter::repeat_n(' ', 8)
@@ -88,8 +88,7 @@ fn parse_document(
     if has_marker && (is_json || lines.len() > 1) {
         reading.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
     }
-    // A broken JSON document that looks like Kafka config is marked as used in full, because other readers would misread its
-    // keys without their parents.
+    // Hide all of a broken JSON config from the other readers, because they would misread nested keys as top-level ones.
     let used = if is_json && has_marker {
         lines.len()
     } else {
@@ -98,9 +97,9 @@ fn parse_document(
     mark_used(&mut lines[..used]);
 }
 
-/// Rewrites each `\ud` escape to `\ue`, because YAML rejects JSON's surrogate pairs such as `\ud83d\ude00`. Such
-/// characters never occur in a name that the import reads.
-fn without_surrogates(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
+/// Rewrites each `\ud` escape to `\ue`, because YAML rejects JSON's surrogate pairs such as `\ud83d\ude00`. This garbles
+/// characters such as emoji, which never occur in a name that the import reads.
+fn replace_surrogate_escapes(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
     text.scan([' '; 2], |previous, c| {
         let is_surrogate = matches!(c, 'd' | 'D') && *previous == ['\\', 'u'];
         *previous = [previous[1], c];

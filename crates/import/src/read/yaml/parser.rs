@@ -101,7 +101,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
                 anchor,
             ),
             Event::MappingStart(anchor, ..) => (
-                merged_map(iter::from_fn(|| self.entry(depth + 1)).collect()),
+                resolve_merge_keys(iter::from_fn(|| self.entry(depth + 1)).collect()),
                 anchor,
             ),
             _ => return None,
@@ -135,7 +135,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
 }
 
 /// Applies merge keys. A map's own entries win, then those of the first merged map.
-fn merged_map(mut entries: Vec<(Rc<str>, Node)>) -> Value {
+fn resolve_merge_keys(mut entries: Vec<(Rc<str>, Node)>) -> Value {
     // A template's `{{ x }}` parses as a map whose key is a map.
     if matches!(&entries[..], [(key, _)] if &**key == EXPRESSION) {
         return Value::Scalar(EXPRESSION.into());
