@@ -1,4 +1,4 @@
-//! The import's answer (safe, at risk or unknown), and the reasons for it.
+//! Whether an imported cluster is safe, at risk or unknown, and the reasons why.
 
 use serde::{Deserialize, Serialize};
 
@@ -45,11 +45,11 @@ pub enum Reason {
     LosesRecord,
     /// The deployment is at risk whatever the state of its partitions, for example because of ephemeral storage.
     Hazard(Problem),
-    /// This line belongs to a chart, wrapper, image or application whose behaviour is not known.
+    /// This line belongs to an unrecognized chart, wrapper, image or application, so its settings may not reach Kafka.
     UnknownSoftware(Location),
     /// This line configures known software in a way that may not take effect.
     UncertainConfig(Location, UncertainConfig),
-    /// These nodes have no known rack, and the shutdown would not be safe if they were all in the zones to be stopped.
+    /// These nodes have no known rack, so they may be in the stopped zones. Stopping them too would not be safe.
     UnknownRacks(Vec<u32>),
     /// Part of the input is missing or unreadable.
     Damaged,
@@ -68,7 +68,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// The answer if this were the only reason: a risk or unknown, never safe.
+    /// Whether this reason shows a definite risk (`Risk`) or only leaves doubt (`Unknown`). Never returns `Safe`.
     pub fn answer(&self) -> ImportAnswer {
         match self {
             Reason::StopHarms(_)
@@ -82,7 +82,7 @@ impl Reason {
     }
 }
 
-/// The reasons why the answer is not "safe", from which [`Assessment::answer`] derives the answer.
+/// The risks and doubts found in a cluster or a planned shutdown. [`Assessment::answer`] reduces them to one result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
     /// The reasons, with risks before unknowns. Empty if the answer is "safe".
@@ -97,7 +97,7 @@ impl Assessment {
             .map_or(ImportAnswer::Safe, Reason::answer)
     }
 
-    /// Inserts a reason after those with the same or a worse answer, unless it is already present.
+    /// Adds a reason, keeping risks before unknowns. A duplicate is ignored.
     pub fn add(&mut self, reason: Reason) {
         if !self.reasons.contains(&reason) {
             let index = self

@@ -21,9 +21,8 @@ impl Assessment {
         }
     }
 
-    /// Adds reasons for a quorum without a leader or a certain majority, and for partitions that are offline or below min
-    /// ISR. Callers add these first, so that they precede the effects of a failure.
-    fn add_current_problems(&mut self, report: &ImportReport) {
+    /// Reports the quorum and partitions that are or may be down already. Call this first, so that they are listed first.
+    fn add_current_outage_reasons(&mut self, report: &ImportReport) {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
@@ -41,7 +40,7 @@ impl Assessment {
         self.add_count(count, |n| Reason::Partitions(status, n));
     }
 
-    fn add_input_problems(&mut self, report: &ImportReport) {
+    fn add_incomplete_input_reasons(&mut self, report: &ImportReport) {
         if problems(report).any(Problem::is_incomplete_input) {
             self.add(Reason::Damaged);
         }
@@ -73,7 +72,7 @@ impl Assessment {
         }
     }
 
-    /// Adds a reason if `trigger` leaves the quorum's majority in a worse state than it is in now.
+    /// `majority` is the state after `trigger`. A majority that is lost already is not blamed on the trigger.
     fn add_quorum_reason_if_worse(
         &mut self,
         report: &ImportReport,
@@ -85,8 +84,7 @@ impl Assessment {
         }
     }
 
-    /// Adds a reason that says a file's settings may have no effect. It names the first [`Problem::UncertainConfig`], which
-    /// is more specific, or else the unknown software at `at`.
+    /// Reports that settings may have no effect. Prefers a specific [`Problem::UncertainConfig`] to "unknown software at `at`".
     fn add_unverified_config_reason(&mut self, report: &ImportReport, at: Location) {
         let uncertain = report
             .problems
@@ -165,7 +163,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
     let impacts = impacts(hosted, &mut simulator, outage, &sorted);
 
     let mut assessment = Assessment::default();
-    assessment.add_current_problems(report);
+    assessment.add_current_outage_reasons(report);
     let harmful = impacts
         .iter()
         .filter(|impact| impact.effect.is_outage_or_loss());
@@ -175,8 +173,8 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
     );
     let majority = report.cluster.quorum.majority_without(brokers);
     assessment.add_quorum_reason_if_worse(report, QuorumTrigger::Stop, majority);
-    // The results are discarded. The calls only record which unknown settings decide whether a partition is already
-    // unavailable.
+    // Simulate each partition with no broker stopped, so that `deciding_settings` below also names the unknown settings
+    // that could make it unavailable already.
     for (_, finding) in described_partitions(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.common_result(
@@ -185,7 +183,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
         );
     }
 
-    assessment.add_input_problems(report);
+    assessment.add_incomplete_input_reasons(report);
     if let Some(at) = report.cluster.filtered {
         assessment.add(Reason::Filtered(at));
     }
@@ -222,15 +220,15 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
 }
 
 /// Answers "does the cluster withstand the crash of any one node?". `loses_record` is whether a leader's crash can lose a
-/// record of any topic, and `deciding` names the unknown settings that changed a simulation's result.
+/// record of any topic, and `deciding_settings` names the unknown settings that changed a simulation's result.
 pub(crate) fn assess_one_failure(
     report: &ImportReport,
     loses_record: bool,
-    deciding: BTreeSet<&str>,
+    deciding_settings: BTreeSet<&str>,
 ) -> Assessment {
     let mut assessment = Assessment::default();
     let findings = || report.findings.iter();
-    assessment.add_current_problems(report);
+    assessment.add_current_outage_reasons(report);
     assessment.add_partition_status_reason(report, Status::OneFailureAway);
     let quorum = &report.cluster.quorum;
     match quorum.voter_count_if_too_few() {
@@ -251,16 +249,15 @@ pub(crate) fn assess_one_failure(
     for problem in problems(report).filter(|problem| problem.is_hazard()) {
         assessment.add(Reason::Hazard(problem.clone()));
     }
-    // Unknown software matters only if a topic is judged by its settings alone, or the answer uses an unverified setting.
+    // Unrecognized software may ignore its config files, so report it if the result relies on values from config files.
     let depends_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
     if let Some(at) = report.unknown_software.filter(|_| depends_on_files) {
         assessment.add_unverified_config_reason(report, at);
     }
-    assessment.add_input_problems(report);
-    assessment.add_unknown_settings(deciding);
+    assessment.add_incomplete_input_reasons(report);
+    assessment.add_unknown_settings(deciding_settings);
     let unread = report.unread_settings.iter().map(String::as_str);
-    // An unreadable value for controlled shutdown or for the voters counts only if the input describes partitions.
     let matters =
         |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
     assessment.add_unknown_settings(unread.filter(matters));

@@ -22,9 +22,9 @@ pub struct Cluster {
     pub quorum: Quorum,
     /// The rack of each node whose rack is known.
     pub racks: BTreeMap<u32, String>,
-    /// The nodes without a known rack, ascending. Only nodes that host a replica or vote in the quorum count.
+    /// The replica hosts and quorum voters whose rack is unknown, ascending.
     pub without_rack: Vec<u32>,
-    /// The first line on which a file of unknown software sets a rack. That rack may have no effect.
+    /// The first line that sets a rack through unrecognized software, which may not pass the rack on to Kafka.
     pub unverified_rack: Option<Location>,
     /// Whether controlled shutdown is disabled.
     pub stops_abruptly: bool,
@@ -33,7 +33,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Collects the facts about the cluster, and warns about dangers such as a quorum that cannot lose a voter. Empties
+    /// Builds the cluster from the parsed input, and warns about dangers such as a quorum that cannot lose a voter. Empties
     /// `reading.deployments` and `reading.racks`.
     pub(crate) fn inspect(
         reading: &mut Reading,
@@ -97,8 +97,8 @@ impl Cluster {
     }
 }
 
-/// Warns if a deployment has too few brokers, or too few voters to lose one, which also sets `reading.quorum.may_be_small`.
-/// `largest` is the highest replication factor among the topics without described partitions, with its topic.
+/// Warns if a deployment has fewer brokers than `largest` (the highest replication factor and its topic), or too few voters to
+/// survive losing one. Too few voters also sets `reading.quorum.may_be_small`.
 fn check_deployment(
     id: &DeploymentId,
     pools: &[Pool],
@@ -124,7 +124,7 @@ fn check_deployment(
         };
         reading.warn(at, problem);
     }
-    // If a tool has listed the real voters, the deployment's number of controllers is ignored.
+    // The deployment's controller count only estimates the voters, so ignore it if a tool has listed the real ones.
     if let Some((at, voters @ 1..MIN_VOTERS)) = total(|pool| pool.roles.is_controller)
         && !reading.quorum.is_described
     {

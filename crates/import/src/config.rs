@@ -32,13 +32,13 @@ pub struct Config {
     shared: BTreeMap<String, usize>,
     /// The indexes in `rows` of the settings that each topic overrides.
     topics: BTreeMap<String, Vec<usize>>,
-    /// The lowest min ISR by index in `rows`, if the input's values disagree. The row itself holds the highest.
+    /// Maps an index in `rows` to the lowest of conflicting min ISR values. Given 1 and 2, the row holds 2 and this map 1.
     lowest_min_isr: BTreeMap<usize, u32>,
-    /// The indexes in `rows` of the values that no known software is sure to apply. See `Layer::is_unverified`.
+    /// The indexes in `rows` of the values that may never reach Kafka. See `Layer::is_unverified`.
     unverified: BTreeSet<usize>,
     /// The oldest Kafka release to simulate, 2.8 by default. `None` if the input or the user gives the release.
     pub oldest_release: Option<Version>,
-    /// The settings with an unreadable value, if they can change the answer and the user has not set them.
+    /// The safety-related settings whose value could not be read, and which the user has not edited.
     pub unread: Vec<String>,
 }
 
@@ -51,7 +51,7 @@ pub struct TopicSettings<'a> {
     pub unknown_min_isr: bool,
     pub unknown_factor: bool,
     pub unknown_unclean: bool,
-    /// Whether `acks=all` replaces the application's `acks`, which may be weaker. True only for an internal topic.
+    /// Whether to simulate `acks=all` instead of the application's `acks`, because Kafka itself writes this internal topic.
     pub overrides_acks: bool,
 }
 
@@ -131,7 +131,7 @@ impl Config {
         }
     }
 
-    /// Applies `keys::client_defaults` for the client that the user chose, except where the input or the user gives a value.
+    /// Fills in the defaults of the client library that the user chose. Values from the input or the user are kept.
     fn add_chosen_client(&mut self) {
         let client = self.row(CLIENT).and_then(|row| Client::from_id(&row.value));
         for (name, value) in client.into_iter().flat_map(keys::client_defaults) {
@@ -159,8 +159,7 @@ impl Config {
             _ => (TYPICAL_REPLICAS, Origin::Unknown),
         };
         self.set_if_absent(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
-        // If the input has only the settings of an unrecognized client, its default `acks` is unknown, unless it enables
-        // idempotence, which requires `acks=all`.
+        // An unrecognized client library may default to any `acks`. Idempotence removes the doubt, as it requires `acks=all`.
         if only_clients
             && !reading.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
@@ -193,7 +192,7 @@ impl Config {
         if is_guessed && oldest < Version::V0_11 {
             self.set_if_absent(UNCLEAN, "false", Origin::Unknown);
         }
-        // Releases 2.8 to 3.9 run with ZooKeeper or with KRaft. Only KRaft reports an ELR.
+        // Releases 2.8 to 3.9 run with ZooKeeper or KRaft, so the controller is unknown. An ELR in the input proves KRaft.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
             && !reading.reports_elr
@@ -228,7 +227,6 @@ impl Config {
             .is_some_and(|row| row.origin == Origin::Unknown)
     }
 
-    /// Whether this setting is in [`Config::unread`].
     fn is_unread(&self, name: &str) -> bool {
         self.unread.iter().any(|other| other == name)
     }
@@ -241,7 +239,7 @@ impl Config {
             .find(|index| self.rows[*index].name == name)
     }
 
-    /// The settings of a topic. `is_running` is true if the input describes its partitions.
+    /// `is_running` is true if the input describes the topic's partitions.
     pub fn topic_settings(
         &self,
         topic: &str,
@@ -252,13 +250,13 @@ impl Config {
             self.topic_override_index(topic, name)
                 .unwrap_or(self.shared[name])
         };
-        let shown = reading
+        let visibility = reading
             .topics
             .get(topic)
             .map(|topic| topic.configs)
             .unwrap_or_default();
-        let overrides_are_known = !is_running || shown == ConfigVisibility::Overrides;
-        let default_applies = shown == ConfigVisibility::Effective
+        let overrides_are_known = !is_running || visibility == ConfigVisibility::Overrides;
+        let default_applies = visibility == ConfigVisibility::Effective
             || (overrides_are_known
                 && !reading.broker_sections.is_empty()
                 && !self.is_unread(MIN_ISR));
@@ -278,7 +276,7 @@ impl Config {
         };
         // Kafka creates the transaction and share topics with a min ISR from their own broker settings.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
-            && shown == ConfigVisibility::Hidden
+            && visibility == ConfigVisibility::Hidden
             && self.topic_override_index(topic, MIN_ISR).is_none()
         {
             config.min_isr = self.row(internal.min_isr).map_or("2", |row| &row.value);
@@ -309,7 +307,7 @@ impl Config {
         query.remove(REPLICATION_FACTOR);
         query.remove(DEFAULT_REPLICATION_FACTOR);
         query.set("defaults", "kafka");
-        // The controller is left out from 4.0, which removed ZooKeeper, and for KRaft from 3.0, the model's default.
+        // Drop a redundant controller setting: the model defaults to KRaft since 3.0, and 4.0 removed ZooKeeper.
         let release = Version::of_release(&query.value(VERSION));
         let is_kraft = self.row(CONTROLLER).is_some_and(|row| row.value == "kraft");
         if release >= Some(Version::V4_0) || (is_kraft && release >= Some(Version::V3_0)) {
@@ -341,8 +339,8 @@ impl Config {
         }
     }
 
-    /// Whether an internal topic's replication factor is a risk: it is below three, is not above the topic's min ISR, or
-    /// exceeds the number of brokers in the smallest deployment. False if the factor is unknown.
+    /// Whether an internal topic has too few replicas (under three, or none to spare above min ISR), or more than the
+    /// smallest deployment has brokers. False if its replication factor is unknown.
     pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, reading: &Reading) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
@@ -360,7 +358,7 @@ impl Config {
             || (is_certain && reading.fewest_brokers().is_some_and(|count| count < factor))
     }
 
-    /// The names of the settings that the answer uses, but whose values no known software is sure to apply.
+    /// The names of the settings that the assessment relies on, but whose values may never reach Kafka.
     pub fn unverified_settings(&self, findings: &[PartitionHealth]) -> Vec<String> {
         let is_used = |index: usize, row: &SettingRow| match row.name.as_str() {
             MIN_ISR | UNCLEAN => findings.iter().any(|finding| {
@@ -382,8 +380,8 @@ impl Config {
         self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
     }
 
-    /// The rows in display order, which does not depend on edits. The row for min ISR, unclean election or the default
-    /// replication factor is left out if no topic uses it and neither the input nor the user gave its value.
+    /// The rows in display order, which does not depend on edits. Omits assumed topic defaults that no topic uses, such as
+    /// the default min ISR when every topic sets its own.
     pub fn into_rows(mut self, findings: &[PartitionHealth]) -> Vec<SettingRow> {
         let mut unused = BTreeSet::from([MIN_ISR, UNCLEAN, DEFAULT_REPLICATION_FACTOR]);
         for PartitionHealth { partition, at, .. } in findings {

@@ -45,7 +45,7 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .collect();
-    // These marks identify JSON scenarios, recordings and exported pictures, which the lab opens itself.
+    // Rule out JSON scenarios, exported pictures and recordings, because the lab opens those files itself.
     if ["\"steps\"", "<svg", "\0"]
         .iter()
         .any(|mark| sample.contains(mark))

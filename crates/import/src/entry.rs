@@ -18,9 +18,9 @@ pub struct Entry {
 /// Where a setting applies, lowest precedence first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// A value inferred from the input. Also the defaults of an MSK configuration, and its values if no cluster uses it.
+    /// A guess, such as release 2.8 from `kafka-topics --zookeeper`, or a value of an MSK configuration that may be unused.
     Inferred,
-    /// A default of a managed service such as MSK or of Confluent's operator. A cluster's settings may be in another file.
+    /// A default of a managed service, such as MSK, or of Confluent's operator. A value in a config file overrides it.
     ServiceDefault,
     /// The default of the image, chart, library or framework that a section configures.
     SoftwareDefault,
@@ -39,9 +39,8 @@ pub enum Scope {
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// The key as written or, for a setting in a command, the command's topic. Of two values with the same key in one
-    /// section, the later wins, unless the section is several concatenated files or blocks. `None` if the value takes no
-    /// part in that rule.
+    /// Detects repeated assignments: a later value with the same key in the same section replaces this one. It is the
+    /// property key as written, or a command's topic. `None` exempts the value, as does a section of concatenated files.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,
@@ -51,7 +50,7 @@ pub struct Layer {
     pub spring_rank: Option<u8>,
     /// Whether a broker would ignore the key as written.
     pub is_ignored_by_broker: bool,
-    /// Whether the value may have no effect, because no known software is sure to apply it.
+    /// Whether the value may never reach Kafka, for example because it is in an unrecognized Helm chart.
     pub is_unverified: bool,
     /// Whether the software's default differs between versions. The value is then the least safe of those defaults.
     pub is_uncertain: bool,

@@ -75,8 +75,8 @@ pub struct PartitionHealth {
     /// The index in [`crate::ImportReport::profiles`] of the partition's settings.
     pub profile: usize,
     pub status: Status,
-    /// The ISR member whose crash has the worst effect, and that effect, ignoring `LosesLatest`. Set only if the status
-    /// is `OneFailureAway`, or is `BelowMinIsr` and a crash can make it worse.
+    /// The in-sync broker whose crash would do the most harm, with the crash's effect (never `LosesLatest`). Set for
+    /// `OneFailureAway` partitions, and for `BelowMinIsr` partitions that a crash would make worse.
     pub weakest: Option<(u32, OutageEffect)>,
 }
 
@@ -87,7 +87,7 @@ impl PartitionHealth {
     }
 }
 
-/// The partitions that the input describes, each with its index in `findings`.
+/// The real partitions, without invented examples, each with its index in `findings`.
 pub(crate) fn described_partitions(
     findings: &[PartitionHealth],
 ) -> impl Iterator<Item = (usize, &PartitionHealth)> {

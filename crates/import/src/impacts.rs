@@ -21,7 +21,6 @@ pub fn impacts<'a>(
         let shrinks_isr = brokers
             .iter()
             .any(|broker| finding.partition.role(*broker) <= ReplicaRole::InSync);
-        // A partition that is already offline counts as unchanged by the outage.
         let effect = match finding.status {
             Status::Offline => OutageEffect::Unchanged,
             Status::NotSimulated => OutageEffect::NotSimulated,

@@ -94,7 +94,6 @@ impl Serialize for PartitionNames<'_> {
 }
 
 impl<'a> ReportJson<'a> {
-    /// Builds the JSON form of a report. It borrows the report's lists instead of copying them.
     pub fn new(report: &'a ImportReport) -> Self {
         let english = Text::english();
         let rows = || report.settings.iter();

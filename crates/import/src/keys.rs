@@ -40,7 +40,7 @@ pub struct InternalTopic {
     pub name: &'static str,
     /// The name of the setting for the topic's replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The name of the setting for the topic's min ISR. Such settings default to 2, except for `min.insync.replicas`.
+    /// The name of the setting for the topic's min ISR, such as `transaction.state.log.min.isr`.
     pub min_isr: &'static str,
 }
 
@@ -181,13 +181,13 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
         .chain(aliases);
     spellings.find_map(|(spelling, name, owner)| {
         let prefix = key.strip_suffix(spelling)?;
-        (prefix.is_empty() || is_valid_prefix(prefix.strip_suffix('.')?, name, owner))
+        (prefix.is_empty() || prefix_keeps_meaning(prefix.strip_suffix('.')?, name, owner))
             .then_some((name, owner))
     })
 }
 
-/// Whether the key `<prefix>.<name>` means the setting `name`, and not another setting that ends the same way.
-fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
+/// Whether `<prefix>.<name>` still means the setting `name`. For `replication.factor`, `kafka` does, `config.storage` does not.
+fn prefix_keeps_meaning(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
     let has_parent_word = words()
@@ -199,7 +199,7 @@ fn is_valid_prefix(prefix: &str, name: &str, owner: Owner) -> bool {
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
         (Owner::Broker, _) => has_parent_word,
-        // Only a producer has `acks`, so any parent below `kafka` counts, unless the key has `commit` or `spring` in it.
+        // Only a producer has `acks`, so accept keys such as `kafka.orders.acks` without an allowed prefix word.
         (_, Some("producer") | None)
             if name == ACKS && has("kafka") && !has("commit") && !has("spring") =>
         {
@@ -230,7 +230,7 @@ pub fn affects_answer(name: &str) -> bool {
         )
 }
 
-/// Returns a client library's defaults for `acks` and for each setting in `KEYS` that differs from the latest Java client's.
+/// Returns the `KEYS` defaults in which a client library differs from the latest Java client. `acks` is always included.
 pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();

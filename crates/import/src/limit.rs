@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A measure of the input's size that has a maximum. See [`InputLimit::max`].
+/// A kind of size limit on the input. [`InputLimit::max`] gives its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InputLimit {
     /// Lines of one source that are not blank.

@@ -10,23 +10,23 @@ const MAX_NAME_BYTES: usize = 100;
 #[derive(Default)]
 pub struct NodeValues {
     /// Each node's value as a running cluster reports it. `None` if it is empty, is not a literal name, or conflicts.
-    listed: BTreeMap<u32, Option<String>>,
+    reported: BTreeMap<u32, Option<String>>,
     /// The node ids and the values that each section of a config file states, in input order.
     configured: BTreeMap<Section, (Vec<u32>, Vec<Option<String>>)>,
 }
 
 impl NodeValues {
     pub fn add_listed(&mut self, node: u32, value: &str) {
-        insert_unless_conflicting(&mut self.listed, node, literal_name(value));
+        insert_or_mark_conflict(&mut self.reported, node, parse_literal_name(value));
     }
 
     pub fn listed_count(&self) -> usize {
-        self.listed.len()
+        self.reported.len()
     }
 
     pub fn add_node_id(&mut self, section: Section, node: u32) {
         let (nodes, _) = self.configured.entry(section).or_default();
-        // A file may have both `broker.id` and `node.id`.
+        // Skip a repeated id, because one node's file may set both `broker.id` and `node.id`.
         if nodes.last() != Some(&node) {
             nodes.push(node);
         }
@@ -34,11 +34,11 @@ impl NodeValues {
 
     pub fn add_configured(&mut self, section: Section, value: &str) {
         let (_, values) = self.configured.entry(section).or_default();
-        values.push(literal_name(value));
+        values.push(parse_literal_name(value));
     }
 
-    /// Returns each node's value, or `None` if it is unusable or conflicting. Tool output overrides a config file, even with
-    /// `None`. A configured node is left out if no value can be paired with its id.
+    /// Merges both sources by node id, with tool output overriding config files. `None` marks an unusable or conflicting
+    /// value. A config file's node is omitted if no value can be paired with its id.
     pub fn resolve(self) -> BTreeMap<u32, Option<String>> {
         let mut all = BTreeMap::new();
         for (nodes, mut values) in self.configured.into_values() {
@@ -48,17 +48,17 @@ impl NodeValues {
             // Ids and values are paired by position, which is reliable only if their counts match.
             if nodes.len() == values.len() {
                 for (node, value) in nodes.into_iter().zip(values) {
-                    insert_unless_conflicting(&mut all, node, value);
+                    insert_or_mark_conflict(&mut all, node, value);
                 }
             }
         }
-        all.extend(self.listed);
+        all.extend(self.reported);
         all
     }
 }
 
 /// Inserts a node's value, or sets it to `None` if the node already has a different one.
-fn insert_unless_conflicting(
+fn insert_or_mark_conflict(
     values: &mut BTreeMap<u32, Option<String>>,
     node: u32,
     value: Option<String>,
@@ -69,7 +69,7 @@ fn insert_unless_conflicting(
     }
 }
 
-fn literal_name(value: &str) -> Option<String> {
+fn parse_literal_name(value: &str) -> Option<String> {
     let name = value.trim().trim_matches(['"', '\'']);
     let is_literal = !name.contains(['$', '{', '<', '%', '`']) && !name.contains(char::is_control);
     (is_literal && !["", "null"].contains(&name) && name.len() <= MAX_NAME_BYTES)

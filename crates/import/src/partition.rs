@@ -22,7 +22,7 @@ pub struct Partition {
     /// The replicas that are known to be down.
     pub offline: Vec<u32>,
     pub reassigning: bool,
-    /// Whether the state comes from broker logs, so that `replicas` has only the brokers which those lines mention.
+    /// Whether the state comes from broker logs. Logs may not mention every replica, so `replicas` may be incomplete.
     pub from_log: bool,
 }
 

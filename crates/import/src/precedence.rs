@@ -15,7 +15,7 @@ use crate::reading::Reading;
 pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
-    /// Whether known software is sure to apply at least one of the values that are not overridden.
+    /// Whether at least one value in the range is sure to reach Kafka. See `Layer::is_unverified`.
     pub is_verified: bool,
 }
 
@@ -29,7 +29,7 @@ pub fn resolve<'a>(
     for entry in reading
         .entries
         .iter()
-        .filter(|entry| is_profile_active(entry, reading))
+        .filter(|entry| profile_may_be_active(entry, reading))
     {
         groups
             .entry((entry.layer.topic(), entry.name))
@@ -102,8 +102,8 @@ fn safety_rank(entry: &Entry) -> i64 {
     }
 }
 
-/// Whether the entry's Spring or Quarkus profile is, or may be, active. True for an entry without a profile.
-fn is_profile_active(entry: &Entry, reading: &Reading) -> bool {
+/// False only if the input names the active Spring or Quarkus profiles, and they exclude this entry.
+fn profile_may_be_active(entry: &Entry, reading: &Reading) -> bool {
     let (Some(profiles), Some(active)) = (&entry.layer.profile, reading.profiles.active()) else {
         return true;
     };
@@ -158,7 +158,8 @@ fn keep_last_of_each_key(
 fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, reading: &Reading) {
     let is_decided = reading.profiles.active().is_some();
     let is_default = |entry: &Entry| entry.layer.scope == Scope::SoftwareDefault;
-    // If the active profiles are known and one of these entries has a profile, all Spring sections are one application.
+    // An active profile's file, such as `application-prod.yml`, overrides the base file, so treat all Spring sections as one
+    // application.
     let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
     let application = |entry: &Entry| {
         let is_spring = entry.layer.spring_rank.is_some();
