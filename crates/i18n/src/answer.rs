@@ -1,4 +1,4 @@
-//! Formats a run's [`Answer`] as translated text.
+//! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as translated text.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::{Availability, Data};
@@ -10,7 +10,7 @@ use crate::headline::{cause_clause, sentence};
 use crate::impact::{blocker, duration};
 use crate::{Key, Text, say};
 
-/// One part of the answer (Data, Copies, Writes or Reads) as translated text.
+/// One line of a run's summary (Data, Copies, Writes or Reads) as translated text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartText {
     /// The heading, such as "Writes".
@@ -24,7 +24,7 @@ pub struct PartText {
 }
 
 impl PartText {
-    /// The result with its note in brackets.
+    /// For example, "stopped for 10.1 s (1 send rejected)".
     pub fn value_with_note(&self, text: &Text) -> String {
         match self.note.as_str() {
             "" => self.value.clone(),
@@ -69,9 +69,8 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Like [`format_part`], for a table of runs. The table has no column for the cause, so the Writes cell says why writes
-/// were blocked. If they were healthy, it says "acknowledged" and warns if one failure could lose the records. Data has no
-/// note if records were lost, and Reads has none if its outage is permanent.
+/// Like [`format_part`], but worded for a table that compares runs. The table has no column for the cause, so the note in
+/// the Writes cell gives it, such as "below min ISR".
 pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -103,15 +102,15 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
         }
         _ => {}
     }
-    // The column's heading is just "Writes", so the cell must say that only `acks=all` is meant.
+    // Prefix "acks=all writes", because the column's heading is just "Writes" and other writes were not blocked.
     if answer.only_acks_all {
         words.value = say!(text, AnswerLine, name = words.name, value = words.value);
     }
     words
 }
 
-/// Formats one part of an answer without its note, for a cell of the grid that compares combinations of settings. Returns
-/// an empty string for Writes if no send failed and writes were neither stopped nor delayed.
+/// Formats a line such as "Writes: stopped for 10.1 s" for the grid that compares combinations of settings. The Writes line
+/// is empty if writes were unaffected.
 pub fn format_short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = format_part(text, answer, of);
     match of {
@@ -127,7 +126,7 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
 
-/// Describes the main cause of an outage as a clause, with the timeout that determined its length, if any.
+/// Describes an outage's main cause with [`cause_clause`]. `None` if the outage has no recorded cause.
 pub fn describe_outage_cause(text: &Text, outage: &ServiceOutage) -> Option<String> {
     outage.causes.first().map(|cause| cause_clause(text, cause))
 }
@@ -141,7 +140,7 @@ pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     lines
 }
 
-/// The result of one part of an answer, and the notes that follow it in brackets.
+/// A result such as "stopped for 10.1 s", and its notes, such as "1 send rejected".
 type ValueAndNotes = (String, Vec<String>);
 
 fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
@@ -228,8 +227,7 @@ fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
     (say!(text, AnswerCopiesOf, n, total), Vec::from_iter(note))
 }
 
-/// Whether sends failed although writes were neither stopped nor delayed. The failures are then the value of the Writes
-/// part, not a note.
+/// If true, the Writes line leads with "1 send failed", because "never stopped" would hide the problem.
 fn has_failures_without_delay(answer: &Answer) -> bool {
     answer.failed > 0 && answer.writes.delay().0 == 0
 }
@@ -263,7 +261,8 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     describe_availability(text, answer, answer.reads, delay)
 }
 
-/// Formats the outages of writes or of reads. `delay` is the text for [`Availability::wait_longer_than_outage`], if any.
+/// Describes the outages of writes or of reads. `delay` describes a record that waited longer than any outage, such as
+/// "acks took up to 30 s".
 fn describe_availability(
     text: &Text,
     answer: &Answer,

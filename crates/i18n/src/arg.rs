@@ -49,7 +49,7 @@ pub enum Arg<'a> {
     Unnamed(u64),
 }
 
-/// Implements `From<&T>` and `From<&&T>` for `Arg`, so that `say!` accepts a field bound by a pattern without a `*`.
+/// Implements `From<&T>` and `From<&&T>` for `Arg`. `say!` borrows each argument, so one that is already a reference needs `&&T`.
 macro_rules! arg_from {
     ($($from:ty => |$x:ident| $make:expr;)*) => {$(
         impl<'a> From<&'a $from> for Arg<'a> { fn from($x: &'a $from) -> Arg<'a> { $make } }

@@ -46,7 +46,7 @@ pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
     Narrator::new(text, run).because(event)
 }
 
-/// The records that a produce call sends, as an argument for a translated message.
+/// Names the records of `send`, such as `m5–m9`, for use as a `say!` argument.
 pub(crate) fn sent_records(run: &Run, send: SendId) -> Arg<'static> {
     match run.last().cluster().producer.calls.get(send.0 as usize) {
         Some(call) => payload_arg(&call.batch),

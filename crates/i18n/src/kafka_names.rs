@@ -5,7 +5,7 @@ use highwater_core::clients::Client;
 use crate::{Text, say};
 
 const ELR: &str = "eligible.leader.replicas";
-/// Prefixes of script settings that only control the simulation. The exception is `consumer.request.timeout.ms`.
+/// Prefixes of script settings that Kafka does not have. `consumer.request.timeout.ms` is real, so [`name`] handles it first.
 const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",
     "isr",
@@ -40,8 +40,8 @@ pub fn name(text: &Text, name: &str) -> String {
     }
 }
 
-/// The label of a setting's input field. ELR keeps its short name, because the field takes `on` or `off` and not a
-/// feature version.
+/// The label of a setting's input field. The ELR field takes `on` or `off`, so it is labelled "ELR": Kafka's
+/// `eligible.leader.replicas.version` would suggest a number.
 pub fn label(text: &Text, script_name: &str) -> String {
     match script_name {
         ELR => "ELR".to_owned(),
@@ -62,7 +62,7 @@ pub fn setting(text: &Text, script_name: &str, value: &str) -> String {
         ("client", _) => Client::from_id(value)
             .map_or(value, |client| client.name())
             .to_owned(),
-        // On Kafka, `broker.rack` is one name per broker, so the script's list must not look like a value to paste.
+        // Write "racks …" and not `broker.rack=…`, because the script lists every broker's rack and Kafka takes only one.
         ("broker.rack", _) => format!("{} {value}", say!(text, KafkaNameRacks)),
         ("replication.factor" | "replicas" | "brokers" | "voters", _) => format!("{name} {value}"),
         _ => format!("{name}={value}"),

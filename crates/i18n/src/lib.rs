@@ -104,8 +104,8 @@ impl Text {
         self.join(Key::Sentences, &mut all.into_iter())
     }
 
-    /// Joins all items from left to right with the message `pair`: `a` is the text so far, and `b` is the next item. The
-    /// iterator is `dyn` to keep the Wasm binary small.
+    /// Joins items with a translated separator. `pair` is a message such as `{a}, {b}`. The iterator is `dyn` to keep the Wasm
+    /// binary small.
     pub(crate) fn join(&self, pair: Key, items: &mut dyn Iterator<Item = String>) -> String {
         let both = |a: String, b: String| {
             self.fill(pair, &[(slot::a, Arg::Text(&a)), (slot::b, Arg::Text(&b))])

@@ -24,7 +24,7 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     let mut found = Vec::new();
 
     if spends_retries_on_failed_connections(client, run)
-        && writes.iter().any(waited_for_reachable_leader)
+        && writes.iter().any(waited_during_leader_outage)
     {
         found.push(say!(
             text,
@@ -66,14 +66,15 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     found
 }
 
-/// Whether a send in this run waited for a reachable leader, and `client` would have spent limited retries on that wait.
+/// Whether a send waited out a leader outage that would have cost `client` some of its limited retries. The Java client
+/// waits without using a retry.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
     spends_retries_on_failed_connections(client, run)
-        && writes().iter().any(waited_for_reachable_leader)
+        && writes().iter().any(waited_during_leader_outage)
 }
 
-/// Whether the client library counts a failed connection as a retry, and the run's `retries` setting is finite.
+/// Whether failed connections can exhaust `client`'s retries. Always false if `retries` is unlimited.
 fn spends_retries_on_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES
@@ -89,8 +90,7 @@ fn waited_for_silent_leader(write: &Write) -> bool {
     })
 }
 
-/// Whether a send waited because the leader was missing, down, unresponsive or unreachable, or the controller was down.
-fn waited_for_reachable_leader(write: &Write) -> bool {
+fn waited_during_leader_outage(write: &Write) -> bool {
     write.ack.iter().flat_map(|wait| &wait.holds).any(|hold| {
         matches!(
             hold.by,

@@ -24,7 +24,7 @@ pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
 
 pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
-        // Idempotence only needs at least one retry, and "retries=1" would read as advice to lower the setting.
+        // Write "retries≥1", because idempotence needs at least one retry and "retries=1" would read as advice to lower it.
         "retries" => format!("retries≥{value}"),
         _ => setting_label(text, name, value),
     };
@@ -42,8 +42,7 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     say!(text, AnswerWithNote, value = "", note)
 }
 
-/// Returns a note that none of the changes tried prevents the damage, or that the search reached an event limit.
-/// `None` if the search finished and found a remedy.
+/// Returns a note that the search for remedies found none or stopped at its event limit. `None` if the list needs no caveat.
 pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
     match (prevention.remedies.is_empty(), prevention.is_complete) {
         (true, true) => Some(say!(text, PreventionNone)),
@@ -62,8 +61,8 @@ pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
     say!(text, PreventedBy, list = items.join(" · "))
 }
 
-/// Reports that a change of settings prevented the damage `harm`, and lists its side effects. A lost record that is now
-/// rejected or never acknowledged is reported as such, not as saved.
+/// Describes what a change of settings gained and cost, such as "m3 is no longer lost. In this run it costs nothing." A
+/// previously lost record that is now rejected or unacknowledged does not count as saved.
 pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
     for each in costs {
@@ -101,7 +100,7 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
     text.sentences(gain.into_iter().chain(withheld).chain(costs))
 }
 
-/// Describes how a change of settings altered one record's outcome or wait. Used when the run's answer stayed the same.
+/// Describes how a change of settings altered one record's outcome or wait, although the run's summary stayed the same.
 pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {

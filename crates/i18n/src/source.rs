@@ -210,7 +210,7 @@ pub fn generate_key_module(english: &LanguageFile) -> String {
     let [mut variants, mut all, mut structs, mut numbers] = [const { String::new() }; 4];
     let mut names = BTreeSet::new();
     for Entry { key, message, .. } in &english.entries {
-        let (doc, slots) = (doc_comment(message), slots(message, false));
+        let (doc, slots) = (as_inline_code(message), slots(message, false));
         let fields = String::from_iter(slots.iter().map(|name| format!("pub {name}: (), ")));
         variants += &format!("/// {doc}\n{key},\n");
         all += &format!("Key::{key},\n");
@@ -244,7 +244,7 @@ pub mod slot {{ {numbers} }}
     )
 }
 
-fn doc_comment(message: &str) -> String {
+fn as_inline_code(message: &str) -> String {
     format!("`{}`", message.replace('`', "'"))
 }
 

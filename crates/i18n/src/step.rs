@@ -42,7 +42,7 @@ fn new_records(step: &Step) -> u64 {
     }
 }
 
-/// Describes a script action. For a send, `first_record` is the number of its first record, if that is known.
+/// Describes a script action. `first_record` lets a send name its records (`m3–m4`). With `None` it counts them (`2 records`).
 pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) -> String {
     match action {
         Action::Produce(call) => describe_produce(text, call, first_record),
@@ -193,8 +193,7 @@ fn describe_produce(text: &Text, call: &Produce, first_record: Option<u64>) -> S
     words
 }
 
-/// Explains why a step failed or was skipped. Returns `None` if it succeeded, timed out, was interrupted or was never
-/// reached.
+/// Explains a step that returned a Kafka error or was skipped as impossible. `None` for every other outcome.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done | StepOutcome::NeverHappened => None,

@@ -50,7 +50,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
     let missing = missing_features(scenario).into_iter().map(|missing| {
         let (name, since) = (missing.name, missing.feature.since().name());
         match name {
-            // ZooKeeper mode had these settings before KRaft did, so the warning names KRaft.
+            // Say "with KRaft", because the same release does support these settings in ZooKeeper mode.
             "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
                 if scenario.settings.rules.controller == ControllerKind::KRaft =>
             {

@@ -104,13 +104,14 @@ pub fn analyze(
     Ok(ImportReport { profiles, ..report })
 }
 
-/// Invents a healthy partition for each topic in `reading.topics` and each internal topic at risk, unless the input has
-/// its partitions. An input without topics also gets one for an unnamed new topic, unless it describes only the quorum.
+/// Invents a healthy partition for each topic whose partitions the input does not list, so that its settings can still be
+/// simulated. Internal topics get one only if their replication factor is a risk.
 fn example_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described
         && !reading.has_file_settings
         && config.is_unknown(DEFAULT_REPLICATION_FACTOR);
+    // The empty name represents a new topic with the broker's default settings.
     if topics.is_empty() && reading.partitions.is_empty() && !has_only_quorum {
         topics.insert("");
     }
@@ -165,8 +166,8 @@ fn group_into_profiles(
     Ok((findings, profiles))
 }
 
-/// Warns about partitions whose state is inconsistent, and about unused checkpoint files. Only the first checkpoint file
-/// is used, and only if there is exactly one partition.
+/// Warns about inconsistent partitions and unused checkpoint files. The report can use one checkpoint file, the first, and only
+/// when there is exactly one partition.
 fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], reading: &mut Reading) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {
@@ -231,7 +232,7 @@ fn broker_reports(
         crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
     };
     let mut brokers = Vec::from_iter(hosted.into_iter().map(report));
-    // The broker with the worst crash comes first. `LeaderMoves` and `Unchanged` rank equally, and ties stay in id order.
+    // List the most harmful crash first. Harmless crashes (`LeaderMoves`, `Unchanged`) tie and stay in id order.
     brokers.sort_by_key(|broker| {
         broker
             .crash

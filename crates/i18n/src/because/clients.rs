@@ -7,8 +7,8 @@ use highwater_core::kafka::message::Node;
 use super::Narrator;
 use crate::say;
 
-/// Whether the producer decided a send's outcome without a response from the broker.
-pub(super) fn is_decided_by_client(event: &Event) -> bool {
+/// Whether the producer itself failed the send, because the request timed out or the transaction can no longer be used.
+pub(super) fn is_failed_by_producer(event: &Event) -> bool {
     matches!(
         event.cause.rule,
         Rule::ProducerRequestTimeout | Rule::TransactionUnusable
@@ -31,7 +31,7 @@ impl Narrator<'_> {
                     error
                 )
             }
-            EventKind::ProduceAnswered { send, .. } if is_decided_by_client(event) => {
+            EventKind::ProduceAnswered { send, .. } if is_failed_by_producer(event) => {
                 say!(text, ProducerDiscarded, records = self.sent_records(send))
             }
             EventKind::ProduceQueued { broker, send } => {

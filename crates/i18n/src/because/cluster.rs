@@ -11,7 +11,7 @@ use super::Narrator;
 use crate::say;
 
 impl Narrator<'_> {
-    pub(super) fn role_caption(&self, event: &Event) -> Option<String> {
+    pub(super) fn role_or_follower_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
         Some(match &event.kind {
             EventKind::BecameLeader {
@@ -205,7 +205,7 @@ impl Narrator<'_> {
         }
     }
 
-    pub(super) fn consumer_caption(&self, kind: &EventKind) -> Option<String> {
+    pub(super) fn read_or_transaction_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
         Some(match kind {
             EventKind::Consumed {

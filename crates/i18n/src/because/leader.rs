@@ -7,7 +7,7 @@ use super::Narrator;
 use crate::say;
 
 impl Narrator<'_> {
-    pub(super) fn produce_caption(&self, event: &Event) -> Option<String> {
+    pub(super) fn broker_produce_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
         Some(match &event.kind {
             EventKind::AppendRefused {

@@ -95,24 +95,24 @@ const FOLDERS: [(&str, &[&str]); 12] = [
 /// the code that handles it.
 pub fn for_event(event: &Event) -> Vec<SourceLink> {
     match (&event.kind, event.cause.rule) {
-        (EventKind::ProduceCalled { .. }, _) => for_source("KafkaProducer.send", None),
+        (EventKind::ProduceCalled { .. }, _) => links_for_source("KafkaProducer.send", None),
         (EventKind::MessageLost { .. }, _) => {
-            for_source("NetworkClient.processDisconnection", None)
+            links_for_source("NetworkClient.processDisconnection", None)
         }
-        (EventKind::BrokerStopped { how, .. }, Rule::Script) => for_rule(match how {
+        (EventKind::BrokerStopped { how, .. }, Rule::Script) => links_for_rule(match how {
             Stop::Clean => Rule::HwCheckpoint,
             _ => Rule::SessionExpired,
         }),
-        (_, rule) => for_rule(rule),
+        (_, rule) => links_for_rule(rule),
     }
 }
 
-fn for_rule(rule: Rule) -> Vec<SourceLink> {
-    for_source(rule.source(), rule.kip())
+fn links_for_rule(rule: Rule) -> Vec<SourceLink> {
+    links_for_source(rule.source(), rule.kip())
 }
 
 /// Links to a Kafka method or config, if `source` names one, and to the KIP, if any.
-fn for_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
+fn links_for_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
     let mut links = Vec::new();
     if let Some(path) = source
         .split_once('.')
@@ -159,7 +159,7 @@ mod tests {
     #[test]
     fn every_rule_of_kafka_has_a_link_to_its_class() {
         for rule in Rule::ALL {
-            let links = for_rule(*rule);
+            let links = links_for_rule(*rule);
             let outside = ["script", "start", "link"].contains(&rule.source());
             assert_eq!(links.is_empty(), outside, "{rule:?}");
             if !outside {
@@ -180,7 +180,7 @@ mod tests {
 
     #[test]
     fn a_rule_of_a_kip_names_it() {
-        let labels: Vec<String> = for_rule(Rule::ElectFromElr)
+        let labels: Vec<String> = links_for_rule(Rule::ElectFromElr)
             .into_iter()
             .map(|l| l.label)
             .collect();

@@ -8,8 +8,7 @@ use crate::Text;
 use crate::arg::{acks_word, millis, set};
 use crate::say;
 
-/// Finds the first of a rule's input values whose kind (HW, ISR and so on) satisfies `matches`.
-pub(super) fn find_input(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> Option<&Value> {
+pub(super) fn recorded_value(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> Option<&Value> {
     cause
         .numbers
         .iter()

@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};
 
-use super::numbers::find_input;
+use super::numbers::recorded_value;
 use super::{Narrator, payload_arg};
 use crate::describe::config_value;
 use crate::say;
@@ -21,15 +21,16 @@ impl Narrator<'_> {
             .or_else(|| self.client_caption(event))
             .or_else(|| self.producer_caption(kind))
             .or_else(|| self.log_caption(event))
-            .or_else(|| self.produce_caption(event))
+            .or_else(|| self.broker_produce_caption(event))
             .or_else(|| self.fetch_caption(kind))
-            .or_else(|| self.role_caption(event))
+            .or_else(|| self.role_or_follower_caption(event))
             .or_else(|| self.controller_caption(event))
-            .or_else(|| self.consumer_caption(kind))
+            .or_else(|| self.read_or_transaction_caption(kind))
             .unwrap_or_default()
     }
 
-    /// Describes an [`EventKind::Incident`], or an event of another kind whose usual caption would be misleading.
+    /// Describes an [`EventKind::Incident`], such as a frozen broker, or an event whose usual caption would mislead, such as a
+    /// truncation that removes no records.
     fn incident_or_override_caption(&self, event: &Event) -> Option<String> {
         let (text, rule) = (self.text, event.cause.rule);
         Some(match &event.kind {
@@ -217,7 +218,7 @@ impl Narrator<'_> {
                     let isr_quantity = |q: &Quantity| {
                         matches!(q, Quantity::CommittedIsr(_) | Quantity::MaximalIsr(_))
                     };
-                    match find_input(&event.cause, isr_quantity) {
+                    match recorded_value(&event.cause, isr_quantity) {
                         Some(Value::Brokers(set)) => say!(text, HwHeldBelowMinSet, at, set, min),
                         _ => say!(text, HwHeldBelowMin, at, isr, min),
                     }

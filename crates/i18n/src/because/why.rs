@@ -9,8 +9,8 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::ProducerMetadata;
 
 use super::Narrator;
-use super::clients::is_decided_by_client;
-use super::numbers::find_input;
+use super::clients::is_failed_by_producer;
+use super::numbers::recorded_value;
 use crate::say;
 
 impl Narrator<'_> {
@@ -24,7 +24,9 @@ impl Narrator<'_> {
                 send,
                 outcome: Outcome::Ok(_) | Outcome::Refused(_),
                 ..
-            } if !is_decided_by_client(event) => return self.explain_produce_response(event, send),
+            } if !is_failed_by_producer(event) => {
+                return self.explain_produce_response(event, send);
+            }
             EventKind::PartitionChanged {
                 ref before,
                 ref after,
@@ -66,7 +68,7 @@ impl Narrator<'_> {
             Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
             Rule::LeaderHw => self.explain_leader_hw_advance(event),
             Rule::UnstableOffset => self.explain_lso(&event.cause),
-            Rule::FetchRead if !is_requested_by_broker(&event.kind) => return None,
+            Rule::FetchRead if is_client_fetch(&event.kind) => return None,
             rule => self
                 .explain_zookeeper_rule(rule)
                 .or_else(|| self.explain_producer_rule(rule, &event.cause))
@@ -78,14 +80,14 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a produce response through the event in which the broker completed or rejected the request. Names stale
-    /// metadata instead if the producer chose a non-leader from its cached metadata and the send has used all its retries.
+    /// Explains a produce response by finding the earlier event in which the broker completed or rejected the request.
     fn explain_produce_response(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
             matches!(event.kind, EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
         })?;
         let settings = self.settings();
+        // Blame the producer's stale metadata if it ran out of retries while still sending to a non-leader.
         if decided.cause.rule == Rule::NotLeader
             && settings.producer_metadata == ProducerMetadata::Cached
             && self
@@ -103,7 +105,7 @@ impl Narrator<'_> {
     }
 
     fn explain_retry(&self, cause: &Cause) -> String {
-        match millis_input(cause, Quantity::Backoff) {
+        match recorded_millis(cause, Quantity::Backoff) {
             _ if cause.rule == Rule::ProducerEpochBump => say!(self.text, WhyProducerEpochBump),
             _ if cause.rule == Rule::ProducerNewLeader => say!(self.text, WhyProducerNewLeader),
             _ if cause.rule == Rule::ProducerSequenceRestart => {
@@ -119,24 +121,28 @@ impl Narrator<'_> {
         Some(match rule {
             Rule::Script => say!(text, WhyScript),
             Rule::Start => say!(text, WhyStart),
-            Rule::Link => say!(text, WhyLink, wait = millis_input(cause, Quantity::Waited)?),
+            Rule::Link => say!(
+                text,
+                WhyLink,
+                wait = recorded_millis(cause, Quantity::Waited)?
+            ),
             Rule::LinkBroken => say!(text, WhyLinkBroken),
             Rule::AcksNone => say!(text, WhyAcksNone),
             Rule::AcksLeader => say!(text, WhyAcksLeader),
             Rule::AcksAll => say!(text, WhyAcksAll),
             Rule::ProducerSend => say!(text, WhyProducerSend),
             Rule::ProducerAnswer => say!(text, WhyProducerAnswer),
-            Rule::ProducerRetry => match millis_input(cause, Quantity::Backoff) {
+            Rule::ProducerRetry => match recorded_millis(cause, Quantity::Backoff) {
                 Some(backoff) => say!(text, WhyProducerRetryAfter, backoff),
                 None => say!(text, WhyProducerRetry),
             },
             Rule::ProducerRequestTimeout => {
-                let timeout = millis_input(cause, Quantity::RequestTimeout);
+                let timeout = recorded_millis(cause, Quantity::RequestTimeout);
                 let timeout = timeout.unwrap_or(self.settings().request_timeout);
                 say!(text, WhyRequestTimeout, timeout)
             }
             Rule::ProducerDeliveryTimeout => {
-                let timeout = millis_input(cause, Quantity::DeliveryTimeout);
+                let timeout = recorded_millis(cause, Quantity::DeliveryTimeout);
                 let timeout = timeout.unwrap_or(self.settings().delivery_timeout);
                 say!(text, WhyDeliveryTimeout, timeout)
             }
@@ -147,12 +153,12 @@ impl Narrator<'_> {
     /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
     fn explain_leader_hw_advance(&self, event: &Event) -> String {
         let (text, cause) = (self.text, &event.cause);
-        let isr = find_input(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
-            .or_else(|| find_input(cause, |q| matches!(q, Quantity::CommittedIsr(_))));
+        let isr = recorded_value(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
+            .or_else(|| recorded_value(cause, |q| matches!(q, Quantity::CommittedIsr(_))));
         let Some(Value::Brokers(isr)) = isr else {
             return say!(text, WhyLeaderHwPlain);
         };
-        let others: Vec<BrokerId> = followers_with_leo_input(cause)
+        let others: Vec<BrokerId> = followers_with_recorded_leo(cause)
             .filter(|broker| !isr.contains(*broker))
             .collect();
         if !others.is_empty() {
@@ -183,8 +189,8 @@ impl Narrator<'_> {
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),
             Rule::SequenceCheck => match (
-                count_input(cause, Quantity::Sequence),
-                count_input(cause, Quantity::ExpectedSequence),
+                recorded_count(cause, Quantity::Sequence),
+                recorded_count(cause, Quantity::ExpectedSequence),
             ) {
                 (Some(sequence), Some(expected)) => say!(text, WhySequence, sequence, expected),
                 _ => say!(text, WhySequencePlain),
@@ -192,13 +198,14 @@ impl Narrator<'_> {
             Rule::ProducerEpochCheck => say!(text, WhyProducerEpoch),
             Rule::HwFreeze => say!(text, WhyHwFreeze),
             Rule::DelayedProduceCheck => {
-                let hw = find_input(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
-                match (hw, offset_input(cause, Quantity::RequiredOffset)) {
+                let hw =
+                    recorded_value(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
+                match (hw, recorded_offset(cause, Quantity::RequiredOffset)) {
                     (Some(hw), Some(required)) => say!(text, WhyHwReached, hw, required),
                     _ => say!(text, WhyDelayedProduce),
                 }
             }
-            Rule::DelayedProduceExpired => match offset_input(cause, Quantity::RequiredOffset) {
+            Rule::DelayedProduceExpired => match recorded_offset(cause, Quantity::RequiredOffset) {
                 Some(required) => say!(text, WhyProduceExpired, required),
                 None => say!(text, WhyProduceExpiredPlain),
             },
@@ -206,9 +213,9 @@ impl Narrator<'_> {
             Rule::NotEnoughAfterAppend => say!(text, WhyNotEnoughAfterAppend),
             Rule::FetchRead => say!(text, WhyFetchRead),
             Rule::FetchEpochCheck => {
-                let own = find_input(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_)))
+                let own = recorded_value(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_)))
                     .and_then(epoch_of);
-                match (epoch_input(cause, Quantity::RequestEpoch), own) {
+                match (recorded_epoch(cause, Quantity::RequestEpoch), own) {
                     (Some(request), Some(own)) => say!(text, WhyFetchEpoch, request, own),
                     _ => say!(text, WhyFetchEpochDiffers),
                 }
@@ -226,9 +233,10 @@ impl Narrator<'_> {
             Rule::FetchBrokerEpoch => say!(text, WhyFetchBrokerEpoch),
             Rule::IsrShrink => self.explain_isr_shrink(cause),
             Rule::IsrExpand => {
-                let leo = find_input(cause, |q| matches!(q, Quantity::FollowerLeo { .. }))
+                let leo = recorded_value(cause, |q| matches!(q, Quantity::FollowerLeo { .. }))
                     .and_then(offset_of);
-                let hw = find_input(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
+                let hw =
+                    recorded_value(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
                 match (leo, hw) {
                     (Some(leo), Some(hw)) => say!(text, WhyIsrExpandAt, leo, hw),
                     _ => say!(text, WhyIsrExpand),
@@ -245,7 +253,7 @@ impl Narrator<'_> {
     fn explain_isr_shrink(&self, cause: &Cause) -> String {
         let settings = self.settings();
         let max =
-            millis_input(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
+            recorded_millis(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
         let caught_up: Vec<Option<Millis>> = cause
             .numbers
             .iter()
@@ -263,13 +271,13 @@ impl Narrator<'_> {
 
     fn explain_min_isr_gate(&self, cause: &Cause) -> String {
         let text = self.text;
-        let isr = count_input(cause, Quantity::IsrSize).or_else(|| {
-            match find_input(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
+        let isr = recorded_count(cause, Quantity::IsrSize).or_else(|| {
+            match recorded_value(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
                 Some(Value::Brokers(isr)) => Some(isr.len() as u64),
                 _ => None,
             }
         });
-        match (isr, count_input(cause, Quantity::MinIsr)) {
+        match (isr, recorded_count(cause, Quantity::MinIsr)) {
             (Some(isr), Some(min)) => say!(text, WhyMinIsrGate, isr, min),
             _ => say!(text, WhyMinIsrGatePlain),
         }
@@ -288,12 +296,12 @@ impl Narrator<'_> {
             Rule::TruncateToHw => say!(text, WhyTruncateToHw),
             Rule::FollowerOutOfRange => say!(text, WhyFollowerOutOfRange),
             Rule::FetchBackoff => {
-                let wait = millis_input(cause, Quantity::Backoff);
+                let wait = recorded_millis(cause, Quantity::Backoff);
                 let wait = wait.unwrap_or(self.settings().replica_fetch_backoff);
                 say!(text, WhyFetchBackoff, wait)
             }
             Rule::TruncationDelay => {
-                let wait = millis_input(cause, Quantity::Backoff);
+                let wait = recorded_millis(cause, Quantity::Backoff);
                 say!(text, WhyTruncationDelay, wait = wait.unwrap_or_default())
             }
             Rule::PartitionFenced => say!(text, WhyPartitionFenced),
@@ -314,7 +322,7 @@ impl Narrator<'_> {
             Rule::DuplicateRegistration => say!(text, WhyDuplicateRegistration),
             Rule::ShutdownDetection => say!(text, WhyShutdownDetection),
             Rule::SessionExpired => {
-                let max = millis_input(cause, Quantity::SessionTimeout);
+                let max = recorded_millis(cause, Quantity::SessionTimeout);
                 let max = max.unwrap_or(self.settings().session_timeout);
                 say!(text, WhySessionExpired, max)
             }
@@ -422,17 +430,16 @@ fn is_clean_shutdown(kind: &EventKind) -> bool {
     )
 }
 
-fn is_requested_by_broker(kind: &EventKind) -> bool {
+fn is_client_fetch(kind: &EventKind) -> bool {
     match kind {
         EventKind::FetchServed { by, .. } | EventKind::FetchParked { by, .. } => {
-            matches!(by, Node::Broker(_))
+            !matches!(by, Node::Broker(_))
         }
-        _ => true,
+        _ => false,
     }
 }
 
-/// The followers whose LEOs are among the input values recorded in `cause`.
-fn followers_with_leo_input(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
+fn followers_with_recorded_leo(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     cause.numbers.iter().filter_map(|n| match n.quantity {
         Quantity::FollowerLeo { follower, .. } => Some(follower),
         _ => None,
@@ -452,21 +459,21 @@ fn last_follower_to_fetch(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
     }
 }
 
-fn millis_input(cause: &Cause, quantity: Quantity) -> Option<Millis> {
+fn recorded_millis(cause: &Cause, quantity: Quantity) -> Option<Millis> {
     match cause.value(quantity) {
         Some(Value::Millis(time)) => *time,
         _ => None,
     }
 }
 
-fn count_input(cause: &Cause, quantity: Quantity) -> Option<u64> {
+fn recorded_count(cause: &Cause, quantity: Quantity) -> Option<u64> {
     match cause.value(quantity) {
         Some(Value::Count(count)) => Some(*count),
         _ => None,
     }
 }
 
-fn offset_input(cause: &Cause, quantity: Quantity) -> Option<Offset> {
+fn recorded_offset(cause: &Cause, quantity: Quantity) -> Option<Offset> {
     cause.value(quantity).and_then(offset_of)
 }
 
@@ -477,7 +484,7 @@ fn offset_of(value: &Value) -> Option<Offset> {
     }
 }
 
-fn epoch_input(cause: &Cause, quantity: Quantity) -> Option<LeaderEpoch> {
+fn recorded_epoch(cause: &Cause, quantity: Quantity) -> Option<LeaderEpoch> {
     cause.value(quantity).and_then(epoch_of)
 }
 
@@ -488,7 +495,6 @@ fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
     }
 }
 
-/// Whether the event is a partition change caused by a broker registering after an unclean shutdown.
 fn is_registration_after_crash(kind: &EventKind) -> bool {
     matches!(
         kind,

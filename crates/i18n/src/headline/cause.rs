@@ -8,7 +8,7 @@ use crate::{Text, kafka_names, say};
 
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
-    let cause = describe_condition(text, &found.cause);
+    let cause = describe_cause_without_limit(text, &found.cause);
     match &found.limit {
         Some(found) => say!(
             text,
@@ -20,8 +20,8 @@ pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
     }
 }
 
-/// Formats a timeout's name and value. If the timeout counts from the last heartbeat or is checked only periodically, the
-/// text says so, because the actual wait can then differ from the value.
+/// Formats a timeout, such as "broker.session.timeout.ms = 9 s from the last heartbeat". A suffix such as "from the last
+/// heartbeat" tells the user why the actual wait can differ from the value.
 pub fn describe_limit(text: &Text, limit: &Limit) -> String {
     let (setting, value) = (
         kafka_names::name(text, limit.setting),
@@ -40,7 +40,7 @@ pub fn describe_limit(text: &Text, limit: &Limit) -> String {
     words
 }
 
-fn describe_condition(text: &Text, cause: &Cause) -> String {
+fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
     match cause {
         &Cause::LeaderSession { broker, dead: true } => say!(text, CauseDeadLeader, broker),
         &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),

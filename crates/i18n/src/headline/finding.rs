@@ -14,7 +14,7 @@ use crate::{Text, say};
 pub fn sentence(text: &Text, finding: &Finding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::Data(found) => data_sentence(text, found),
+        Finding::Data(found) => describe_data_outcome(text, found),
         Finding::Survived(1) => say!(text, SafeOne),
         Finding::Survived(2) => say!(text, SafeBoth),
         Finding::Survived(n) => say!(text, Safe, n),
@@ -229,7 +229,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
     }
 }
 
-fn data_sentence(text: &Text, data: &Data) -> String {
+fn describe_data_outcome(text: &Text, data: &Data) -> String {
     let names = Arg::RecordList;
     match data {
         Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records = names(records)),
