@@ -1,4 +1,4 @@
-//! The software that the import knows, and how each handles settings according to its source or documentation.
+//! The images, operators, charts and frameworks that the import recognizes, and where each one reads Kafka settings.
 //!
 //! A config file can be "safe" only if it belongs to a [`Software`] defined here, and that software reads every key that
 //! decides the answer. Paths are [`keys::dotted`], start at the root of the software's own document, and may contain `*`.
@@ -27,7 +27,7 @@ pub struct Software {
     keys: PathPatterns,
     /// The full paths of the software's own keys for client settings, such as `spring.kafka.producer.acks`.
     client_keys: PathPatterns,
-    /// The key prefixes for a Java client's settings. The rest of such a key is Kafka's own name for the setting.
+    /// The prefixes of a Java client's settings, such as `producer.override` in `producer.override.acks`.
     client_configs: PathPatterns,
     /// The paths of the maps that define a topic.
     topics: PathPatterns,
@@ -41,7 +41,7 @@ pub struct Software {
     ignores: PathPatterns,
     /// The software's defaults that differ from Kafka's, as names and values.
     pub defaults: &'static [(&'static str, &'static str)],
-    /// Whether Kafka's defaults apply to the broker settings that are not in `defaults`. Otherwise those are unknown.
+    /// Whether a broker setting that is in neither the input nor `defaults` gets Kafka's default. If false, it is unknown.
     pub has_kafka_defaults: bool,
     /// Substrings that identify the application's files. One match is enough. An empty list matches every file.
     markers: &'static [&'static str],
@@ -63,7 +63,6 @@ pub enum ValueType {
     Map,
 }
 
-/// A `Software` with every field empty, for other definitions to extend.
 const EMPTY_BASE: Software = Software {
     name: "",
     source: "",
@@ -241,7 +240,7 @@ pub const STRIMZI_BRIDGE: Software = Software {
     ..EMPTY_BASE
 };
 
-/// Confluent's operator. It generates settings of its own, so those that a resource omits are unknown.
+/// Confluent's operator. It generates broker settings itself, so an omitted setting may not have Kafka's default.
 pub const CONFLUENT_OPERATOR: Software = Software {
     name: "Confluent for Kubernetes",
     source: "confluentinc/confluent-kubernetes-examples",
@@ -252,7 +251,7 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     ..EMPTY_BASE
 };
 
-/// The known defaults of Confluent's operator for a cluster with this many brokers. Empty for three or more.
+/// The replication factors that Confluent's operator sets for one or two brokers. None are known for a larger cluster.
 pub fn confluent_operator_defaults(brokers: usize) -> &'static [(&'static str, &'static str)] {
     match brokers {
         ..3 => &[
@@ -336,7 +335,7 @@ pub const BITNAMI_CHART_32: Software = Software {
     ..BITNAMI_CHART_BASE
 };
 
-/// Bitnami's Helm chart before version 32, with `config` set. That value replaces the whole file that the chart would write.
+/// Bitnami's Helm chart before version 32 with the `config` value set, which replaces the generated `server.properties`.
 pub const BITNAMI_CHART_WITH_CONFIG: Software = Software {
     name: "Bitnami's chart with its own config",
     configs: &[
@@ -369,8 +368,7 @@ pub const MSK: Software = Software {
     ..EMPTY_BASE
 };
 
-/// MSK's defaults for a cluster in this number of availability zones. The replication factor and min ISR are included only
-/// for two or three zones. Pass `is_tiered` as true for tiered storage and for Express brokers.
+/// MSK's defaults for a cluster that spans `zones` availability zones. Pass `is_tiered` as true for Express brokers too.
 pub fn msk_defaults(zones: usize, is_tiered: bool) -> Vec<(&'static str, &'static str)> {
     let mut defaults = vec![(keys::UNCLEAN, if is_tiered { "false" } else { "true" })];
     match zones {
@@ -415,7 +413,7 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
 
 // Clients and frameworks
 
-/// The applications, frameworks and libraries that are tried for a key when the enclosing software has no rule for it.
+/// The client software that may read a key that its host does not, such as `SPRING_KAFKA_PRODUCER_ACKS` in a container.
 pub const APPLICATIONS: [&Software; 7] = [
     &SPRING,
     &SPRING_CLOUD_STREAM,
@@ -526,7 +524,7 @@ pub const CLIENT_LIBRARIES: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A key in the input, and the setting that it resembles.
+/// A key in the input and the Kafka setting that it may set, such as `KAFKA_MIN_INSYNC_REPLICAS` and `min.insync.replicas`.
 pub struct InputKey<'a> {
     /// The path of the map or string that holds the key.
     pub parent: &'a str,
@@ -536,7 +534,7 @@ pub struct InputKey<'a> {
     pub is_for_client: bool,
 }
 
-/// Whether a key is spelled like an environment variable: it has an underscore and no lower-case letters.
+/// Whether a key is spelled like an environment variable, such as `KAFKA_NODE_ID`.
 pub fn is_variable(key: &str) -> bool {
     key.contains('_') && !key.contains(char::is_lowercase)
 }
@@ -569,7 +567,7 @@ impl Software {
                 KeyUsage::Ignored
             };
         }
-        // A topic's replication factor is not one of its configs.
+        // Kafka has no topic config named `replication.factor`, so software that defines topics needs its own key for it.
         let is_config = key.setting != keys::REPLICATION_FACTOR || self.topics.is_empty();
         if key.text == key.setting && is_config && self.holds_config(key.parent) {
             return KeyUsage::Read;
@@ -614,13 +612,12 @@ impl Software {
         matches_any(self.topics, path)
     }
 
-    /// Whether `text` contains one of the words that identify this application's files. Always true if it has no such words.
+    /// Whether a file with this text may belong to the application. Always true for an application without `markers`.
     pub fn matches_markers(&self, text: &str) -> bool {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }
 
-    /// Whether the software reads the environment variable as `setting`. The form is `KAFKA_`, the infix, then the setting's
-    /// name with underscores. A setting in `aliases` may omit the infix.
+    /// For example, Bitnami's image maps `KAFKA_CFG_MIN_INSYNC_REPLICAS` to `min.insync.replicas`.
     fn maps_variable_to_setting(&self, variable: &str, setting: &str) -> bool {
         let names_setting = |rest: &str| rest.replace('_', ".").eq_ignore_ascii_case(setting);
         variable.strip_prefix("KAFKA_").is_some_and(|rest| {

@@ -1,4 +1,4 @@
-//! Summarizes the findings behind an answer as their common causes and a few examples.
+//! Reduces a report's per-partition findings to their common causes and a few example partitions.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,8 +12,7 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// Up to this many down or out-of-sync brokers get one cause each. With more, they share [`CommonCause::ManyBehind`], but
-/// the first keeps its own cause if it is down or out of sync in at least twice as many partitions as the second.
+/// Above this limit, down or out-of-sync brokers are grouped in [`CommonCause::ManyBehind`] to keep the summary short.
 const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 
 /// A cause that several findings share.
@@ -23,18 +22,17 @@ pub enum CommonCause {
     Down(u32, usize),
     /// A broker that is not known to be down, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// The down or out-of-sync brokers that get no cause of their own because there are too many. They are sorted by
-    /// how many at-risk partitions they affect, most first.
+    /// Down or out-of-sync brokers that are too many to report separately. Those in the most at-risk partitions come first.
     ManyBehind(Vec<u32>),
     /// The at-risk topics that have one replica, sorted. An empty name means topics that are yet to be created.
     SingleReplica(Vec<String>),
-    /// The at-risk topics with several replicas whose min ISR is at least their replication factor, sorted.
+    /// The at-risk topics, sorted, whose min ISR requires every replica, such as min ISR 3 with replication factor 3.
     NoSpareReplica(Vec<String>),
-    /// The shutdown stops more than one in-sync replica in each of this many at-risk partitions.
+    /// The number of at-risk partitions in which the shutdown stops two or more in-sync replicas.
     StoppedTogether(usize),
     NoControlledShutdown,
     UncleanElection,
-    /// Unclean election is on because the managed service turns it on.
+    /// Unclean election is on by a managed service's default, as on Amazon MSK.
     UncleanByDefault,
 }
 
@@ -52,7 +50,7 @@ impl ImportSummary {
     pub fn new(report: &ImportReport, stop: Option<&PlannedShutdown>) -> ImportSummary {
         let affected = at_risk_partition_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
-        let mut causes = missing_broker_causes(report, &findings);
+        let mut causes = down_or_lagging_causes(report, &findings);
         causes.extend(replication_causes(report, &findings));
         match stop {
             Some(stop) => {
@@ -90,8 +88,8 @@ fn unclean_election_cause(report: &ImportReport) -> CommonCause {
     }
 }
 
-/// The partitions that are or may be at risk, worst first, as indexes in [`ImportReport::findings`]. With `stop`, these are
-/// the ones that the shutdown endangers, then those already unavailable.
+/// The indexes in [`ImportReport::findings`] of the partitions that are or may be at risk, worst first. For a planned
+/// shutdown, lists the partitions that it endangers, then those that are already unavailable.
 fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&PlannedShutdown>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();
@@ -114,7 +112,7 @@ fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&PlannedShutdow
 }
 
 /// The ids of the replicas that are down or outside the ISR, each with `true` if it is known to be down.
-fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
+fn down_or_lagging_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
         let is_in_sync = partition.isr.contains(id);
         // Without a leader, a member of the ISR or the ELR must be down, or it would have been elected.
@@ -124,7 +122,7 @@ fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> 
     })
 }
 
-fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
+fn down_or_lagging_causes(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
     #[derive(Default)]
     struct MissingReplicaCounts {
         affected: usize,
@@ -135,7 +133,7 @@ fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -
     for (id, is_down) in report
         .findings
         .iter()
-        .flat_map(|finding| missing_replicas(&finding.partition))
+        .flat_map(|finding| down_or_lagging_replicas(&finding.partition))
     {
         let count = counts.entry(id).or_default();
         count.all += 1;
@@ -143,15 +141,15 @@ fn missing_broker_causes(report: &ImportReport, affected: &[&PartitionHealth]) -
     }
     for (id, _) in affected
         .iter()
-        .flat_map(|finding| missing_replicas(&finding.partition))
+        .flat_map(|finding| down_or_lagging_replicas(&finding.partition))
     {
         counts.entry(id).or_default().affected += 1;
     }
-    // Keep the brokers that affect an at-risk partition. If no partition is at risk, keep them all.
+    // When partitions are at risk, a broker that lags only on other partitions is not a cause.
     let mut brokers = Vec::from_iter(counts);
     brokers.retain(|(_, count)| count.affected > 0 || affected.is_empty());
     brokers.sort_by_key(|(_, count)| Reverse((count.affected, count.all)));
-    // One broker often explains nearly everything, while a few others lag on single partitions.
+    // Keep the worst broker out of `ManyBehind` if it explains most of the problem while the others lag on a few partitions.
     let dominates =
         matches!(&brokers[..], [(_, first), (_, second), ..] if first.all >= 2 * second.all);
     let named = match brokers.len() {
@@ -218,7 +216,7 @@ fn shutdown_causes(
 }
 
 fn example_indexes(report: &ImportReport, affected: &[usize]) -> Vec<usize> {
-    // A partition that the input does not describe (`is_example`) is shown only if it is known to be at risk.
+    // Skip invented partitions unless they are known to be at risk.
     let candidates = affected.iter().copied().filter(|index| {
         let finding = &report.findings[*index];
         !finding.is_example() || finding.status < Status::Unknown

@@ -49,7 +49,7 @@ pub fn status(text: &Text, status: Status) -> (String, String) {
     }
 }
 
-/// Describes the effect of an outage on `n` partitions, including their number.
+/// For example, "3 partitions go offline".
 pub fn describe_effect(text: &Text, effect: OutageEffect, n: usize) -> String {
     match effect {
         OutageEffect::LosesCommitted => say!(text, ImpactLosesCommitted, n),
@@ -84,8 +84,7 @@ pub fn format_partition_state(report: &ImportReport, finding: &PartitionHealth) 
     )
 }
 
-/// Describes a partition's current outage, its worst crash, and the assumptions about it. Also notes a reassignment, and
-/// an internal topic that is not healthy. May be empty.
+/// Notes to show with a partition, such as "If broker 2 crashes, the partition goes offline." May be empty.
 pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) -> String {
     let in_sync = finding.partition.isr.len();
     let may_fail_now = report.profiles[finding.profile].is_unknown(keys::MIN_ISR)
@@ -209,7 +208,7 @@ pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: O
     }
 }
 
-/// Explains why a profile has no `Ladder` of searches: its replication factor is unknown, or it cannot be simulated.
+/// Explains why a profile has no `Ladder` (fault search results): its replication factor is unknown, or it cannot be simulated.
 pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
         answer::describe_unknown_setting(text, keys::REPLICATION_FACTOR)

@@ -14,13 +14,12 @@ use crate::problem::Problem;
 use crate::report::ImportReport;
 use crate::summary::{CommonCause, has_unclean_election};
 
-/// Tells the user how to look up each node's rack.
 pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// Lists the advice for `causes` and then for the assessment's reasons, without repeats. `for_reason` returns the advice for
-/// one reason. With no reasons and no partition state, it also advises importing the cluster's state.
+/// Lists the user's next steps without repeats, starting with the fixes for `causes`. `for_reason` supplies the advice
+/// for each of the assessment's reasons.
 pub fn collect_advice(
     text: &Text,
     report: &ImportReport,
@@ -68,7 +67,7 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
     })
 }
 
-/// The advice for one reason, if there is any. `None` for [`Reason::UnknownSetting`]: use [`how_to_find`] for that.
+/// Has no advice for [`Reason::UnknownSetting`]: use [`how_to_find`] for that reason.
 pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
@@ -113,8 +112,8 @@ fn advice_to_disable_unclean_election(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
-/// Advises the changes that give these partitions at least three replicas, and a min ISR that is above 1 but below the
-/// number of replicas. An unknown min ISR gets no advice. `None` if there is nothing to change.
+/// Advises how these partitions can survive one failure, such as "Set default.replication.factor=3, min.insync.replicas=2."
+/// `None` if there is nothing to change.
 fn replication_advice<'a>(
     text: &Text,
     report: &ImportReport,
@@ -123,7 +122,7 @@ fn replication_advice<'a>(
     let (mut changes, mut needs_replicas) = (BTreeSet::new(), false);
     for finding in findings {
         let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
-        // A broker's replication factor settings affect only topics that do not exist yet.
+        // Advise a broker setting only for a topic that may not exist yet, because an existing topic needs a reassignment.
         let internal = keys::internal_topic(topic).filter(|_| finding.is_example());
         match internal {
             _ if profile.replicas >= 3 => {}

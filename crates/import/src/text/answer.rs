@@ -17,7 +17,7 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 use crate::summary::has_unclean_election;
 
-/// Returns the label of an answer. `None` for "safe" if the input has no partitions, since files alone cannot prove safety.
+/// A label such as "At risk". `None` for `Safe` if the input has no partitions, because config files cannot prove safety.
 pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
@@ -37,8 +37,7 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
     }
 }
 
-/// States what was assumed when config files alone show no risk, including the producer and the topic. `None` for any other
-/// answer.
+/// The assumptions behind the headline "No risk found in these files." `None` if the report has another headline.
 pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
     let parts = [
@@ -142,8 +141,8 @@ pub fn choices(name: &str) -> &'static [&'static str] {
     }
 }
 
-/// Describes the assumed topic settings ([`Origin::Typical`]), and `acks` if it is Kafka's default or was inferred from a
-/// client's log. May be empty.
+/// Says which topic and producer settings were assumed, such as "The input does not set acks, so the answer is for a default
+/// Java producer: acks=all." May be empty.
 pub fn describe_assumed_settings(text: &Text, report: &ImportReport) -> String {
     let rows = || report.settings.iter();
     let typical = rows().filter(|row| row.origin == Origin::Typical);

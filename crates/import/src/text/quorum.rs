@@ -1,4 +1,4 @@
-//! The controller quorum in words.
+//! Translated messages about the KRaft controller quorum.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::{Text, say};
@@ -13,7 +13,7 @@ fn to_broker_ids(ids: &[u32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
-/// One sentence each for the voters that are down, that are behind, and that may be behind.
+/// Names the voters that are or may be down, in sentences such as "Voter 2 is down."
 fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
     let some = |ids: &[u32]| (!ids.is_empty()).then(|| to_broker_ids(ids));
     let sentences = [
@@ -24,8 +24,7 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
     sentences.into_iter().flatten()
 }
 
-/// Names the voters that are down or may be behind, then describes the effect of `trigger` on the majority. For
-/// [`Majority::Uncounted`] and [`Majority::Kept`], says only that the answer depends on the list of voters.
+/// Explains a [`Reason::Quorum`], such as "Voter 2 is down. The stop may leave the controller quorum without a majority."
 pub(super) fn describe_majority(
     text: &Text,
     quorum: &Quorum,
@@ -65,8 +64,8 @@ pub(super) fn advice_for_quorum(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// States which nodes are voters, or that the quorum was not checked. Adds the voters that are down or behind, unless
-/// `assessment` has a [`Reason::Quorum`], and a note if the input does not show their lag. Empty for ZooKeeper.
+/// Says what the input shows about the quorum's voters. Empty for ZooKeeper. Does not repeat the down or lagging voters
+/// if a reason in `assessment` already names them.
 pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);

@@ -1,4 +1,4 @@
-//! The short report in words: causes, warnings, zones and the evidence.
+//! Translated messages for a report's summary: causes, warnings, zone losses and the basis of the answer.
 
 use std::mem::discriminant;
 
@@ -17,20 +17,20 @@ use crate::report::{Basis, ImportReport};
 use crate::summary::CommonCause;
 use crate::zone::ZoneLoss;
 
-/// Formats a reason. If the reason comes from a warning, appends that warning's location.
+/// Appends a location such as "(line 12)" only if the reason comes from a warning.
 pub fn describe_reason_with_location(text: &Text, report: &ImportReport, cause: &Reason) -> String {
     let sentence = describe_reason(text, report, cause);
     match report
         .problems
         .iter()
-        .find(|(_, problem)| is_reason_for_problem(cause, problem))
+        .find(|(_, problem)| reason_matches_problem(cause, problem))
     {
         Some((at, _)) => format!("{sentence} ({})", format_location(text, report, *at)),
         None => sentence,
     }
 }
 
-fn is_reason_for_problem(reason: &Reason, problem: &Problem) -> bool {
+fn reason_matches_problem(reason: &Reason, problem: &Problem) -> bool {
     match reason {
         Reason::Hazard(hazard) => hazard == problem,
         Reason::UncertainConfig(_, kind) => Problem::UncertainConfig(*kind) == *problem,
@@ -38,8 +38,7 @@ fn is_reason_for_problem(reason: &Reason, problem: &Problem) -> bool {
     }
 }
 
-/// The label before the causes. It is "Note" unless the answer is a risk, since no partition is then known to be at
-/// risk.
+/// The label before the causes: "Cause:", or the milder "Note:" when no risk was established.
 pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
     match answer {
         ImportAnswer::Risk => say!(text, ImportCause),
@@ -84,7 +83,7 @@ pub fn warnings<'a>(
 ) -> impl Iterator<Item = &'a (Location, Problem)> {
     let is_reason = |problem: &Problem| {
         let mut reasons = assessment.reasons.iter();
-        reasons.any(|reason| is_reason_for_problem(reason, problem))
+        reasons.any(|reason| reason_matches_problem(reason, problem))
     };
     report
         .problems
@@ -92,7 +91,7 @@ pub fn warnings<'a>(
         .filter(move |(_, problem)| !is_reason(problem))
 }
 
-/// The first of the [`warnings`] of each kind, with the number of others like it. Those about incomplete input come first.
+/// One line per kind of warning, such as "line 4: ... There are 2 more like this." Warnings about incomplete input come first.
 pub fn warnings_by_kind(
     text: &Text,
     report: &ImportReport,
@@ -118,8 +117,7 @@ pub fn warnings_by_kind(
     kinds.into_iter().map(line).collect()
 }
 
-/// States whether the answer is based on cluster state, config files or both, and how far the quorum was checked. Also names
-/// the assumed producer and topic settings, unless [`config_only_assumptions`] does.
+/// Says what the answer rests on: cluster state or config files, assumed settings, and what is known about the quorum.
 pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),
@@ -170,8 +168,8 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// Names the first few zones that can be lost without an outage, or states that zones were not fully checked. Empty if they
-/// were checked and either no zone can be lost or a partition is already offline or below min ISR.
+/// Says which zones are safe to lose ("Zones whose loss stops no partition: a, b."), or why zones were not fully checked.
+/// Empty if the check found no safe zone.
 pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
@@ -179,7 +177,7 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     let without_rack = &report.cluster.without_rack;
     let spared = report.zones.iter().filter(|zone| !zone.may_cause_outage());
     let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
-    // While a partition is already offline or below min ISR, no zone is reported as safe to lose.
+    // Call no zone safe to lose while a partition is already unavailable, because that would suggest a healthy cluster.
     let mut findings = report.findings.iter();
     let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
     if !without_rack.is_empty() {
@@ -201,7 +199,7 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     }
 }
 
-/// The first few ids, and how many more there are.
+/// For example, "1, 2, 3 and 4 more".
 pub fn format_truncated_ids(text: &Text, ids: &[u32]) -> String {
     some_names(text, ids.iter().map(u32::to_string))
 }
