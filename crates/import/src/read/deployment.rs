@@ -30,9 +30,9 @@ pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
     pub context: &'a mut Context,
     pub reading: &'a mut Reading,
-    /// The known software whose config starts at this map. `None` for all other maps, including those inside that config.
+    /// The recognized software, set only if this map is the root of its config, such as a whole Strimzi `Kafka` resource.
     pub identified: Option<&'static Software>,
-    /// The name under which Terraform or CloudFormation declares the map that is being read.
+    /// The map's Terraform or CloudFormation name: `main` in `resource "aws_msk_configuration" "main"`.
     pub resource_name: &'a str,
 }
 
@@ -84,7 +84,7 @@ impl Deployment<'_> {
         software
     }
 
-    /// Adds the software's defaults to the current section, including Kafka's own if they apply. Explicit values win.
+    /// Makes the current section fall back to the software's defaults, and to Kafka's own if the software keeps them.
     fn add_defaults(&mut self, node: &Node, software: &Software) {
         let section = self.context.layer.section;
         if software.has_kafka_defaults {
@@ -127,7 +127,7 @@ impl Deployment<'_> {
         }
     }
 
-    /// Warns that min ISR is unresolved, because settings come from a file that is not in the input.
+    /// Warns about a config file that is not in the input. The warning names min ISR as one setting that the file may set.
     fn warn_external_config_file(&mut self, node: &Node) {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
@@ -143,7 +143,7 @@ impl Deployment<'_> {
                 self.add_default(node, Scope::ServiceDefault, name, value);
             }
         }
-        self.read_release(node.get("spec/kafka/version"));
+        self.read_kafka_version(node.get("spec/kafka/version"));
         let zookeeper = node
             .get("spec/zookeeper")
             .or(node.get("spec/dependencies/zookeeper"));
@@ -251,7 +251,7 @@ impl Deployment<'_> {
         if node.text("kind") == Some("StatefulSet") {
             let id = DeploymentId::StatefulSets(namespace(node));
             match node.get("spec/replicas") {
-                None => self.add_nodes(id, node, &self.name(node), 1, BROKER_ONLY_ROLES),
+                None => self.add_pool_of_size(id, node, &self.name(node), 1, BROKER_ONLY_ROLES),
                 count => self.add_pool(id, &self.name(node), count, BROKER_ONLY_ROLES),
             }
         }
@@ -269,12 +269,12 @@ impl Deployment<'_> {
                 self.warn_ephemeral_storage_at(compose::data_on_tmpfs(file, service, image));
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
-                self.add_nodes(id.clone(), service, name, count, BROKER_ONLY_ROLES);
+                self.add_pool_of_size(id.clone(), service, name, count, BROKER_ONLY_ROLES);
             }
         }
     }
 
-    fn read_release(&mut self, node: Option<&Node>) {
+    fn read_kafka_version(&mut self, node: Option<&Node>) {
         if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
             let (at, version) = ((self.locate)(node), leading_version(version));
             self.reading
@@ -298,11 +298,11 @@ impl Deployment<'_> {
 
     fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: NodeRoles) {
         if let Some((node, count)) = count.zip(count.and_then(|node| node.scalar()?.parse().ok())) {
-            self.add_nodes(id, node, name, count, roles);
+            self.add_pool_of_size(id, node, name, count, roles);
         }
     }
 
-    fn add_nodes(
+    fn add_pool_of_size(
         &mut self,
         id: DeploymentId,
         node: &Node,

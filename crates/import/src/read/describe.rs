@@ -15,7 +15,7 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{ConfigVisibility, Format, Reading};
 
-/// The maximum number of input lines that are joined into one unwrapped line.
+/// The most lines that one wrapped topic header or partition row may span.
 const MAX_WRAPPED_LINES: usize = 60;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
@@ -43,7 +43,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                     .or(record.get(Field::Leader))
                     .is_some()
             {
-                // The invalid name may be a secret, so the topic's partitions are checked under a placeholder.
+                // Text that is not a valid topic name may be a pasted secret, so report the topic as `invalid-name1` and so on.
                 let count = placeholders.len();
                 let number = placeholders.entry(name.to_owned()).or_insert_with(|| {
                     reading.warn(at, Problem::InvalidTopicName);
@@ -84,8 +84,8 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
         offset += part.len();
         let before = part.strip_suffix(':')?.trim_end();
         let word = before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()?;
-        // Joining wrapped lines can attach a label to the previous value, so a label also matches at the end of a word.
-        // The exception is a capitalized word after a space, such as `PreferredLeader`, which is a column of its own.
+        // Unwrapping can glue a label to the previous value, as in `Topic: ordersPartition: 0`, so match labels as suffixes.
+        // A capitalized word after a value and a space, such as `PreferredLeader`, is a separate column, not `Leader`.
         let is_column = word.starts_with(char::is_uppercase)
             && before[..before.len() - word.len()].ends_with([' ', '\t']);
         let follows_value = before.trim_start().len() > word.len();
@@ -201,8 +201,8 @@ fn read_partition(
     record.add_to(reading, Format::Describe, at, topic);
     reading.expect_header(at, topic);
     infer_release(record, at, reading);
-    // The listed configs include inherited values unless `kafka-topics.sh` ran with `--zookeeper`. An ELR column rules
-    // that out, because the option was removed before the column was added.
+    // With `--bootstrap-server`, the `Configs` column includes values inherited from the brokers. An ELR column implies
+    // that option, because its alternative, `--zookeeper`, was removed before ELR was added.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ConfigVisibility::Overrides
         && (uses_bootstrap_server || record.get(Field::Elr).is_some())

@@ -75,8 +75,8 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     .visit(root, &context);
 }
 
-/// Whether a document may be a Helm `values.yaml`. It qualifies if it has a Kafka chart's keys. Any document with nested
-/// maps also qualifies, unless a top-level key indicates another format.
+/// Whether a document may be a Helm `values.yaml`, so that the report can suggest rendering the chart. Values have no
+/// fixed schema, so nested YAML counts unless it looks like another format, such as Compose or Spring.
 fn may_be_helm_values(root: &Node) -> bool {
     let others = [
         "services",
@@ -127,7 +127,7 @@ impl<'a> Visitor<'a> {
                     .any(|item| item.starts_with("--")) =>
             {
                 let command = Vec::from_iter(items.iter().filter_map(Node::scalar)).join(" ");
-                self.visit_embedded(&command, node.line, context);
+                self.visit_embedded_text(&command, node.line, context);
             }
             Value::List(items) => {
                 self.keys.push(key);
@@ -145,16 +145,16 @@ impl<'a> Visitor<'a> {
         }
     }
 
-    /// The key of the ancestor `up` levels above the current node. 0 gives the current node's key.
+    /// `key(0)` is the current node's key, `key(1)` is its parent's, and so on. Empty above the root.
     fn key(&self, up: usize) -> &'a str {
         self.keys.iter().rev().nth(up).copied().unwrap_or_default()
     }
 
     fn visit_child(&mut self, key: &'a str, node: &'a Node, context: &Context) {
-        self.with_key(key, |visitor| visitor.visit(node, context));
+        self.with_key_pushed(key, |visitor| visitor.visit(node, context));
     }
 
-    fn with_key(&mut self, key: &'a str, visit: impl FnOnce(&mut Self)) {
+    fn with_key_pushed(&mut self, key: &'a str, visit: impl FnOnce(&mut Self)) {
         let (key, length) = (
             &key[..key.floor_char_boundary(MAX_KEY_BYTES)],
             self.path.len(),
@@ -239,13 +239,13 @@ impl<'a> Visitor<'a> {
         let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
         for (key, child) in node.entries() {
             match &**key {
-                // A Kubernetes resource's metadata and status can hold copies of its earlier versions.
+                // Skip a Kubernetes resource's metadata and status, because they can hold outdated copies of its settings.
                 "metadata" | "status" if is_resource => {}
                 // Compose ignores extensions, except through their aliases.
                 key if is_compose && key.starts_with("x-") => {}
                 "description" => {}
                 "provisioning" if child.has_any(&["topics", "replicationFactor"]) => {
-                    self.with_key(key, |visitor| visitor.visit_provisioning(child, &context))
+                    self.with_key_pushed(key, |visitor| visitor.visit_provisioning(child, &context))
                 }
                 key => self.visit_child(key, child, &context),
             }
@@ -304,7 +304,7 @@ impl<'a> Visitor<'a> {
         let factor = node.text("replicationFactor").unwrap_or("1");
         for topic in node.items("topics") {
             let mut context = context.clone();
-            self.with_key("topics", |visitor| visitor.enter_topic(topic, &mut context));
+            self.with_key_pushed("topics", |visitor| visitor.enter_topic(topic, &mut context));
             if !topic.has_any(&FACTOR_KEYS) {
                 let at = locate(self.lines, topic.line);
                 self.reading.add_setting(
@@ -332,12 +332,12 @@ impl<'a> Visitor<'a> {
             && value.contains(['=', ' ', '\n'])
             && key != "name"
         {
-            self.visit_embedded(value, line, context);
+            self.visit_embedded_text(value, line, context);
         }
     }
 
     /// Reads a string that holds a variable, a command or a whole config file.
-    fn visit_embedded(&mut self, text: &str, line: usize, outer: &Context) {
+    fn visit_embedded_text(&mut self, text: &str, line: usize, outer: &Context) {
         let mut context = Context {
             embedded: true,
             root: 0,

@@ -108,7 +108,7 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '|' | '[' | ']' | '"' | '\'' | '`' | '*')
 }
 
-/// Trims whitespace, quotes, brackets and separators. `None` unless the rest is 1 to 249 bytes of letters, digits or `._-`.
+/// The topic name without surrounding punctuation: `"orders",` gives `orders`. `None` if the name is invalid.
 pub fn topic_name(text: &str) -> Option<&str> {
     let name = text.trim_matches(|c| is_separator(c) || c == '<' || c == '>');
     let is_legal = name

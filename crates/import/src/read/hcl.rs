@@ -82,7 +82,7 @@ fn read_file(lines: &mut [Line], context: &Context, reading: &mut Reading) {
 struct Converter<'a> {
     text: &'a str,
     line_ends: Vec<usize>,
-    /// The value of each `var.NAME` and `local.NAME`, and its size for [`InputLimit::Values`].
+    /// The value of each `var.NAME` and `local.NAME`, and how much each reference to it counts toward [`InputLimit::Values`].
     variables: BTreeMap<String, (Node, usize)>,
     reading: &'a mut Reading,
 }
@@ -113,7 +113,7 @@ impl Converter<'_> {
                 attribute.key.as_str().into(),
                 self.expression(&attribute.value),
             )),
-            // The values of variables and locals are read where they are used. Outputs configure nothing.
+            // Skip these blocks: variables and locals are substituted where they are used, and outputs configure nothing.
             Structure::Block(block)
                 if ["variable", "locals", "output"].contains(&block.ident.as_str()) =>
             {

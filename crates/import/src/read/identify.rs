@@ -101,7 +101,7 @@ fn identify_kubernetes_resource(node: &Node) -> SoftwareMatch {
                     .is_none_or(|spec| has_no_image_other_than(spec, Image::Confluent));
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
-        // An unrecognized API group with a dot is assumed to belong to an unknown Kubernetes operator.
+        // Any other API group with a dot, such as `kafka.banzaicloud.io`, is assumed to be an unknown operator's.
         Some(group) if group.contains('.') => SoftwareMatch::Unknown,
         _ => SoftwareMatch::Inherited,
     }
@@ -130,7 +130,6 @@ fn identify_strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
     }
 }
 
-/// Identifies the software of a Compose service or a Kubernetes container.
 fn identify_container(node: &Node) -> SoftwareMatch {
     if container::runs_only_tool(node) {
         return SoftwareMatch::Known(&known::TOOLS);
@@ -163,8 +162,8 @@ pub fn is_kafka_helm_values(node: &Node) -> bool {
     match container::broker_image(node) {
         Some((Image::Bitnami, ..)) if node.get("image/repository").is_some() => true,
         Some(_) if node.has_any(&["imageTag", "brokers"]) => true,
-        // Confluent's charts for other components have the same keys, so a chart with an `image` string must also have
-        // `brokers`.
+        // Confluent's charts for Connect and other components share these keys. They name their `image` in a string, so
+        // in that case require `brokers`, which only the Kafka chart has.
         _ => {
             (has_groups || has_listeners || node.has_any(&KAFKA_HELM_KEYS))
                 && (node.text("image").is_none() || node.has_any(&["brokers"]))
@@ -173,8 +172,7 @@ pub fn is_kafka_helm_values(node: &Node) -> bool {
 }
 
 fn identify_helm_chart(node: &Node) -> Option<&'static Software> {
-    // A top-level `replicas` key indicates an unknown chart. Its other keys may match Bitnami's or Confluent's, but those
-    // charts count brokers with `replicaCount` or `brokers`.
+    // Bitnami's and Confluent's charts count brokers with `replicaCount` or `brokers`, so `replicas` means another chart.
     if node.has_any(&["replicas"]) {
         None
     } else if node.has_any(&["configurationOverrides", "imageTag", "brokers"]) {
@@ -194,16 +192,16 @@ fn identify_cp_helm(node: &Node) -> Option<&'static Software> {
     has_no_image_other_than(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
-/// Identifies the generation of Bitnami's Helm chart, or returns `None` if the values may be for another chart. If keys
-/// of several generations are mixed, the newest is chosen, because it ignores older keys.
+/// Identifies the generation of Bitnami's Helm chart, or returns `None` if the values may be for another chart. The newest
+/// generation with a matching key wins, because a newer chart ignores leftover keys of an older one.
 fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
 
     let has_own_file =
-        bitnami_node_groups(node).any(|group| group.text("config").is_some_and(is_set));
+        bitnami_root_and_groups(node).any(|group| group.text("config").is_some_and(is_set));
     let software = if release >= Some(Version::V4_0)
-        || bitnami_node_groups(node)
+        || bitnami_root_and_groups(node)
             .any(|group| group.has_any(&["overrideConfiguration", "defaultInitContainers"]))
     {
         &known::BITNAMI_CHART_32
@@ -216,8 +214,8 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     } else {
         &known::BITNAMI_CHART_23
     };
-    // Since chart 24, a top-level `replicaCount` has no effect. Values that combine it with newer keys may be for
-    // another chart.
+    // Bitnami's chart 24 dropped the top-level `replicaCount`, so finding it next to a later key such as `extraConfig`
+    // suggests another vendor's chart.
     let may_be_other_chart = node.has_any(&["replicaCount"])
         && !node.has_any(&["controller", "broker", "image"])
         && node.has_any(&["overrideConfiguration", "extraConfig", "extraConfigYaml"]);
@@ -225,7 +223,7 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
 }
 
 /// The maps in Bitnami's Helm values that configure nodes: the top level, then `controller` and `broker` if present.
-pub fn bitnami_node_groups(node: &Node) -> impl Iterator<Item = &Node> {
+pub fn bitnami_root_and_groups(node: &Node) -> impl Iterator<Item = &Node> {
     let groups = [Some(node), node.get("controller"), node.get("broker")];
     groups.into_iter().flatten()
 }

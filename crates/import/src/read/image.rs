@@ -44,8 +44,7 @@ impl Image {
         Some((image, tag))
     }
 
-    /// The rules by which the image configures a broker. `None` for Strimzi's image, which works only with its
-    /// operator.
+    /// The image's defaults and the keys that it reads. `None` for Strimzi's image, which works only with its operator.
     pub fn software(self, tag: &str) -> Option<&'static Software> {
         Some(match self {
             Image::Apache => &known::APACHE_IMAGE,

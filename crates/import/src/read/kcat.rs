@@ -51,8 +51,7 @@ impl<'a> Listing<'a> {
     fn add_partition(&self, at: Location, fields: &Fields, reading: &mut Reading) {
         match fields.partition(self.topic) {
             Ok(mut partition) => {
-                // kcat lists only live brokers, so a replica on an unlisted broker is offline. That holds only if the
-                // pasted broker list is complete.
+                // kcat lists only live brokers, so if that list is complete, a replica on any other broker is offline.
                 if self.broker_count == Some(self.live.len()) {
                     partition.offline.extend(
                         partition

@@ -4,7 +4,7 @@ use crate::keys::{
     self, ACKS, CONTROLLED_SHUTDOWN, IDEMPOTENCE, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VOTERS,
 };
 
-/// Substrings to search for in [`keys::dotted`] text with a dot added at each end, and the setting that each suggests.
+/// Phrases that suggest a setting. They are matched against [`keys::dotted`] text, so a dot marks a word boundary.
 const SETTING_PHRASES: [(&str, &str); 24] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
@@ -87,7 +87,7 @@ const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "kafkastore.topic",
 ];
 
-/// The entry of [`COMPONENT_TOPIC_KEY_PREFIXES`] that directly precedes a dotted key's final `.replication.factor`, if any.
+/// The component's topic that a dotted key configures: `connect.offset.storage.replication.factor` gives `offset.storage`.
 pub fn component_topic(key: &str) -> Option<&'static str> {
     let prefix = key.strip_suffix(".replication.factor")?;
     COMPONENT_TOPIC_KEY_PREFIXES
@@ -103,13 +103,13 @@ pub fn settings(text: &str) -> Vec<&'static str> {
         .filter(|(phrase, _)| words.contains(phrase));
     let mut names = Vec::from_iter(found.map(|(_, name)| *name));
     names.dedup();
-    if builds_topic(text) && !names.contains(&REPLICATION_FACTOR) {
+    if is_topic_creation_code(text) && !names.contains(&REPLICATION_FACTOR) {
         names.push(REPLICATION_FACTOR);
     }
     names
 }
 
-pub fn builds_topic(code: &str) -> bool {
+pub fn is_topic_creation_code(code: &str) -> bool {
     code.contains("opic")
         && !code.starts_with("import ")
         && TOPIC_BUILDER_MARKERS.iter().any(|mark| code.contains(mark))

@@ -49,8 +49,7 @@ impl Pair<'_> {
         self.context.parent_path(self.path, self.key)
     }
 
-    /// The key without its qualifier, which is Quarkus's `%profile.` or the object in a Go or C# field such as
-    /// `config.Acks`.
+    /// The key without a Quarkus profile or a Go or C# receiver: `%prod.acks` gives `acks`, and `config.Acks` gives `Acks`.
     fn bare_key(&self) -> &str {
         let profile = self
             .key
@@ -63,8 +62,8 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// Returns whether the software in `context` reads or ignores this key, and adds that software to `reading` unless the
-    /// result is `Unknown`. `setting` is the setting that the key names or resembles.
+    /// Looks up whether the software in `context` reads or ignores this key, and records in `reading` which software
+    /// decided that, if any. `setting` is the setting that the key names or resembles.
     fn resolve_and_record_usage(
         &self,
         setting: &str,
@@ -158,8 +157,8 @@ pub fn read(
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
     if is_misspelt || client::is_ignored_by_spring(path) || usage == KeyUsage::Ignored {
-        // Brokers share a few setting names with clients, such as `retry.backoff.ms`, so an ignored client key may be meant
-        // for a broker. Of the client keys with `KeyUsage::Ignored`, only `acks` gets a warning.
+        // Do not warn if the software ignores a client setting such as `retry.backoff.ms`, because brokers have settings of
+        // the same name and the key may be meant for them. `acks` is never a broker setting, so it does get a warning.
         if usage != KeyUsage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             reading.formats.insert(context.format);
             reading.warn(at, Problem::IgnoredKey(name.to_owned()));
@@ -181,7 +180,8 @@ pub fn read(
     Some(name)
 }
 
-/// Warns about a key that only resembles the setting `name`, or defers the warning through [`Reading::lookalike_keys`].
+/// Warns about a key that only resembles the setting `name`. If the warning depends on whether the file turns out to be a
+/// broker's config, the key is queued in [`Reading::lookalike_keys`] instead.
 fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
     let (context, at) = (pair.context, pair.at);
     let prefix = INTENDED_SETTING_BY_PREFIX
@@ -225,8 +225,8 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
     keys::find(path).or_else(by_own_key)
 }
 
-/// Records whether the dotted `key` marks the config as a broker's or a client's. Also reads a node's id, rack and roles,
-/// and marks the section as concatenated files if an identifying key repeats.
+/// Reads a key that shows whose config this is, such as `broker.id`, `broker.rack` or `bootstrap.servers`. A second
+/// `broker.id` in one section, for example, means that several files were pasted together.
 fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let Pair {
         value, context, at, ..
@@ -264,8 +264,7 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
             KeyUsage::Unknown if signature == "zookeeper.connect" => {}
             // An empty or computed value suggests a startup script rather than a config.
             KeyUsage::Unknown if value.is_empty() || value.contains('$') => {}
-            // Other programs have a `NODE_ID` or a `brokerId`, so the key implies an unknown broker only if it has a `kafka`
-            // or `cfg` prefix, or Kafka's exact spelling.
+            // Count `KAFKA_NODE_ID` or `node.id` as a broker, but not `NODE_ID` or `brokerId`, which other programs use.
             KeyUsage::Unknown if bare != key || pair.key == signature => {
                 reading.add_unknown_software(at);
             }

@@ -30,7 +30,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let mut has_acks = false;
         for line in code {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
-            // Two entries for a line are enough: any `acks` is credited to the last, so the first shows the omission.
+            // Cap the count, because two producers on one line already leave one without `acks`: only the last is marked below.
             producers.extend(std::iter::repeat_n(
                 (line, text.contains(KAFKA_GO_WRITER_CONFIG_MARKER)),
                 count_producers(text).min(2),
@@ -42,9 +42,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         }
-        // If the section sets `acks`, record the first producer that lacks it. A sole producer is exempt, because its
-        // `acks` may precede its constructor. If the section never sets `acks`, record the first Python producer, whose
-        // default depends on the library version.
+        // Find a producer whose `acks` is unknown. A sole producer is assumed to use the section's `acks`, even one set above
+        // its constructor. With no `acks` at all, only Python producers are in doubt: their default varies by library version.
         let without_acks = producers.iter().find(|(line, is_set)| {
             if has_acks {
                 !is_set && producers.len() > 1

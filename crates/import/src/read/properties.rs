@@ -23,8 +23,8 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             text.pop();
             text += next.text.trim();
         }
-        // A closing bracket or a TOML or INI heading may separate two configs. A repeated key anywhere in such a section
-        // must not replace the earlier value.
+        // A closing bracket or a TOML or INI heading suggests several configs in one section. Record that, so that a key in one
+        // config does not override the same key in another.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             reading.concatenated_sections.insert(line.section);
         }
@@ -38,11 +38,11 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         }
 
         let pair = parse_assignment(text).or_else(|| pair_without_equals(text, line.indent()));
-        let builds_topic = mention::builds_topic(text);
-        if builds_topic {
+        let creates_topic = mention::is_topic_creation_code(text);
+        if creates_topic {
             reading.formats.insert(context.format);
         }
-        if let Some((key, value)) = pair.filter(|_| !builds_topic) {
+        if let Some((key, value)) = pair.filter(|_| !creates_topic) {
             context.layer.key = Some(key.into());
             let name = pair::read(&keys::dotted(key), key, value, line.at, &context, reading);
             // A properties file makes a trailing comment part of the value. Shells and most languages do not.
@@ -69,8 +69,8 @@ struct NestingTracker {
 }
 
 impl NestingTracker {
-    /// Advances past a line, and returns whether it seems to configure a program other than Kafka: it is at or below a
-    /// heading, or it mentions a broker setting inside braces and has no `--` option.
+    /// Advances past a line, and returns whether it seems to configure a program other than Kafka, as a line under `[server]`
+    /// or a replication factor inside `topic { … }` does.
     fn advance(&mut self, line: &str, section: Section) -> bool {
         if self.section != section {
             *self = NestingTracker {
@@ -174,8 +174,8 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
                 return None;
             }
             let key = &left[before.len()..];
-            // Two cases need their own rules: a logged `[a, b]` list contains spaces, and `kafka-configs.sh` prints an
-            // empty value as `key= sensitive=…`.
+            // Kafka logs a list as `key = [a, b]`, so read up to the bracket, not the first space. `kafka-configs.sh` prints an
+            // empty value as `key= sensitive=false`, where `sensitive` is the next key.
             if let Some((list, _)) = right
                 .trim_start()
                 .strip_prefix('[')

@@ -34,14 +34,14 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a KRaft follower is behind: `delay`, the milliseconds since it was last caught up, exceeds the default fetch
-/// timeout. If the delay is unknown, the follower is behind unless its `lag` is 0 records.
+/// Whether a KRaft follower was last caught up longer ago than the default fetch timeout. Without that `delay` (in ms),
+/// only a `lag` of 0 records counts as caught up.
 fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > QUORUM_FETCH_TIMEOUT_MS)
 }
 
-/// Records the quorum's leader if `kafka-metadata-quorum.sh describe --status` shows that a follower is behind. The
-/// output does not name that follower.
+/// Reads `MaxFollowerLag` from `kafka-metadata-quorum.sh describe --status`. The output does not say which follower lags,
+/// so this records the leader, the one voter that can be ruled out.
 fn read_status_lag(lines: &[Line], reading: &mut Reading) {
     let value = |index: usize, label: &str| {
         let text = lines.get(index)?.text.trim_start();
@@ -149,8 +149,7 @@ fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
     );
 }
 
-/// If the dotted `key` is `controller.quorum.bootstrap.servers`, returns true. A non-empty value also records KRaft mode and
-/// the number of distinct addresses, of which the largest in the input is kept.
+/// Reads `controller.quorum.bootstrap.servers`, whose length hints at the number of voters. Returns false for any other key.
 pub fn read_bootstrap_controllers(
     key: &str,
     value: &str,
@@ -164,7 +163,7 @@ pub fn read_bootstrap_controllers(
     let addresses = BTreeSet::from_iter(addresses.filter(|it| !["", "null"].contains(it)));
     let count = match addresses.len() {
         0 => return true,
-        // A variable may hold any number of addresses, so the count is 0, which means unknown.
+        // Use 0 for an unknown count, because a variable such as `${CONTROLLERS}` may hold any number of addresses.
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };

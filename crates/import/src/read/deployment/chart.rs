@@ -3,7 +3,7 @@
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::keys::CONTROLLER_TOPIC_DEFAULT_KEYS;
 use crate::problem::Problem;
-use crate::read::identify::{bitnami_node_groups, is_set};
+use crate::read::identify::{bitnami_root_and_groups, is_set};
 use crate::read::image::Image;
 use crate::read::release;
 use crate::read::tree::Node;
@@ -24,7 +24,7 @@ impl Deployment<'_> {
         if has_groups {
             self.read_node_groups(node);
         } else if count.is_none() && self.context.is_software(&BITNAMI_CHART_23) {
-            self.add_nodes(
+            self.add_pool_of_size(
                 self.standalone_deployment_id(node),
                 node,
                 "",
@@ -39,7 +39,7 @@ impl Deployment<'_> {
                 BROKER_ONLY_ROLES,
             );
         }
-        for group in bitnami_node_groups(node) {
+        for group in bitnami_root_and_groups(node) {
             let enabled = group.get("persistence/enabled");
             self.warn_ephemeral_storage_at(
                 enabled.filter(|enabled| enabled.scalar() == Some("false")),
@@ -51,7 +51,7 @@ impl Deployment<'_> {
             let text = tag.scalar().unwrap_or_default();
             Image::Bitnami.read_tag(text, (self.locate)(tag), self.reading);
         }
-        self.read_controller_type(node);
+        self.read_kraft_or_zookeeper(node);
         let variables = EXTERNAL_ENV_KEYS
             .iter()
             .filter(|_| self.context.is_software(&BITNAMI_CHART_23));
@@ -59,7 +59,7 @@ impl Deployment<'_> {
             .iter()
             .chain(variables)
             .find_map(|key| {
-                bitnami_node_groups(node)
+                bitnami_root_and_groups(node)
                     .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
             });
         match file {
@@ -68,7 +68,7 @@ impl Deployment<'_> {
         }
     }
 
-    fn read_controller_type(&mut self, node: &Node) {
+    fn read_kraft_or_zookeeper(&mut self, node: &Node) {
         let at = (self.locate)(node);
         let kraft = node.text("kraft/enabled");
         if self.context.is_software(&CP_HELM)
@@ -97,7 +97,7 @@ impl Deployment<'_> {
                 controllers,
                 roles,
             ),
-            None => self.add_nodes(
+            None => self.add_pool_of_size(
                 self.standalone_deployment_id(node),
                 node,
                 "controller",
@@ -112,7 +112,7 @@ impl Deployment<'_> {
                 brokers,
                 BROKER_ONLY_ROLES,
             ),
-            None => self.add_nodes(
+            None => self.add_pool_of_size(
                 self.standalone_deployment_id(node),
                 node,
                 "broker",
@@ -121,7 +121,8 @@ impl Deployment<'_> {
             ),
         }
 
-        // If only one group sets one of these keys, and no shared value does, the other group uses Kafka's default of 1.
+        // A setting such as min ISR that is under only one of `controller` and `broker` is missing on the other group's
+        // nodes, so they use Kafka's default of 1.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
         for name in CONTROLLER_TOPIC_DEFAULT_KEYS {

@@ -7,7 +7,7 @@ use crate::read::tree::Node;
 use crate::reading::MskResource;
 use crate::software::{MSK, msk_defaults};
 
-/// The start of a reference to an MSK configuration resource in Terraform.
+/// Starts a Terraform reference such as `aws_msk_configuration.main.arn`.
 pub const MSK_CONFIGURATION_PREFIX: &str = "aws_msk_configuration.";
 
 impl Deployment<'_> {
@@ -29,8 +29,8 @@ impl Deployment<'_> {
         if count.is_none() && version.is_none() {
             let configuration = resource(Some(self.resource_name));
             self.reading.msk_configurations.push(configuration);
-            // This is a configuration resource. MSK's defaults depend on the cluster, so assume no tiered storage, which
-            // enables unclean election. This gets the lowest precedence, so that a cluster in the input overrides it.
+            // Only clusters have a broker count or a version, so this is a configuration resource. Assume a cluster without
+            // tiered storage, where MSK enables unclean election. `Inferred` lets a cluster in the input override that guess.
             for (name, value) in msk_defaults(0, false) {
                 self.add_default(node, Scope::Inferred, name, value);
             }
@@ -42,7 +42,7 @@ impl Deployment<'_> {
             count,
             BROKER_ONLY_ROLES,
         );
-        self.read_release(version);
+        self.read_kafka_version(version);
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));
         if text.ends_with(".kraft") {
