@@ -7,19 +7,19 @@ use crate::keys::{ACKS, MIN_ISR};
 /// Why a config may not take effect, even though its software is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UncertainConfig {
-    /// The settings are given as a string, a list or a map, but the software expects another of these types.
+    /// The settings have the wrong type, such as a string where the software expects a map.
     WrongType,
-    /// A key is repeated or replaces another, so the settings under one of them may be dropped.
+    /// A map has the same key twice, or two keys of which one overrides the other, so some settings may be dropped.
     CompetingKeys,
-    /// The Helm chart may be too old to read this key, judging by the Kafka release of its image.
+    /// The image's Kafka release suggests a Helm chart that predates this key and would ignore it.
     NewerKey,
     /// A Kubernetes resource whose status shows that it has not been applied.
     NotReady,
-    /// No MSK cluster in the input uses this configuration, or this cluster has no configuration while another has one.
+    /// An MSK configuration that no cluster uses, or an MSK cluster without a configuration next to a cluster that has one.
     Unattached,
     /// An MSK cluster uses a configuration, or a revision of one, that is not in the input.
     UnseenConfiguration,
-    /// An image that may ignore the voters and start every node as a separate single-voter quorum.
+    /// The image may ignore `controller.quorum.voters`, so that each node forms its own quorum. Debezium's does from 3.4.
     OwnQuorum,
 }
 
@@ -44,7 +44,7 @@ pub enum Problem {
     ProducerWithoutAcks,
     /// Kafka or its container image ignores a key that resembles this setting.
     IgnoredKey(String),
-    /// The brokers' config states this setting, and a dedicated controller's config does not.
+    /// This setting is in the brokers' config but is missing from a dedicated controller's config.
     ControllerOmits(String),
     /// This setting has another value on an earlier line of the same file.
     Conflict(String),
@@ -87,7 +87,7 @@ pub enum Problem {
     EphemeralStorage,
     /// The number of brokers, and a replication factor that exceeds it.
     TooFewBrokers(usize, usize),
-    /// An internal topic, the number of brokers, and the topic's replication factor, which exceeds it.
+    /// An internal topic needs more brokers than exist. Holds the topic, the number of brokers and the replication factor.
     TooFewForInternal(String, usize, usize),
     /// A Compose file has one broker, but a topic needs this many brokers. The others are assumed to run on other hosts.
     OtherBrokersAssumed(usize),
@@ -136,7 +136,7 @@ impl Problem {
         )
     }
 
-    /// The setting whose value this problem made unreadable, if there is one.
+    /// The setting whose value could not be read because of this problem, such as `acks` for `acks=${ACKS}`.
     pub(crate) fn unread_setting(&self) -> Option<&str> {
         match self {
             Problem::Unresolved(name)

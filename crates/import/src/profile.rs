@@ -45,8 +45,7 @@ impl Profile {
             add(REPLICATION_FACTOR, &[&replicas.to_string(), "1"]);
         }
         if topic.unknown_min_isr {
-            // Values between 2 and the replication factor are not tried, because each gives the same answer as 2 or the
-            // factor.
+            // Try only 1, 2 and the replication factor, because a value in between gives no new result.
             add(MIN_ISR, &["1", "2", &replicas.max(2).to_string()]);
         }
         if topic.unknown_unclean {
@@ -80,13 +79,14 @@ impl Profile {
         }
     }
 
-    /// Whether the input leaves the setting `name` undetermined, so that it is listed in `unknown`.
+    /// Whether the imported text does not determine the value of the setting `name`.
     pub fn is_unknown(&self, name: &str) -> bool {
         self.unknown.iter().any(|(other, _)| other == name)
     }
 
-    /// The input for [`highwater_checker::Ladder`]: the least durable plausible settings, and the changes that give the most
-    /// durable ones. The release and unclean election are not varied: even if unknown, they keep their values in `query`.
+    /// Returns the least durable plausible settings and the overrides that make them the most durable, for
+    /// [`highwater_checker::Ladder`]. An unknown `acks`, for example, gets the override `acks=all`. The release and unclean
+    /// election are never overridden.
     ///
     /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
     pub fn ladder(&self) -> Option<(Query, Query)> {
@@ -96,7 +96,7 @@ impl Profile {
         }
         let all_replicas = self.replicas.to_string();
         let mut changes = vec![(ACKS, "all"), (MIN_ISR, all_replicas.as_str()), (ELR, "on")];
-        // ZooKeeper is the less durable controller here, because KRaft before 3.9 does not honour unclean election.
+        // With unclean election on, ZooKeeper is less durable: it elects out-of-sync replicas, and KRaft before 3.9 may not.
         if self.is_unknown(CONTROLLER) && weakest.value(UNCLEAN) == "true" {
             weakest.set(CONTROLLER, "zookeeper");
             changes.push((CONTROLLER, "kraft"));
@@ -134,8 +134,8 @@ impl Profile {
         variants
     }
 
-    /// The unknown settings that decide the result: changing one of them alone flips it. `results` has one result for each
-    /// of the [`Profile::variants`].
+    /// The unknown settings that can flip a check's result when no other setting changes. `results` holds the check's result
+    /// for each of the [`Profile::variants`], in order.
     pub(crate) fn deciding_settings(&self, results: &[bool]) -> BTreeSet<&str> {
         let variants = self.variants();
         let with = |wanted| {

@@ -20,15 +20,15 @@ pub const MIN_VOTERS: usize = 3;
 pub enum Majority {
     /// No more than half of the voters run.
     Lost,
-    /// The running voters are a majority only if one that may be down is counted. See `Quorum::behind` and `suspects`.
+    /// The majority depends on a voter that may be down. See `Quorum::behind` and `Quorum::suspects`.
     InDoubt,
     /// The majority cannot be counted, because the input does not say which nodes are voters.
     Uncounted,
-    /// More than half of the voters run. Also assumed if the input has neither voters nor combined broker-controller nodes.
+    /// More than half of the voters run. Also assumed if nothing in the input suggests that a broker is a voter.
     Kept,
 }
 
-/// The facts about the quorum that the readers collect. The voters' ids are not here, but in the [`VOTERS`] setting.
+/// The controller quorum's state as parsed from the input. The voters' ids are stored separately, in the [`VOTERS`] setting.
 #[derive(Default)]
 pub struct QuorumReading {
     /// Whether the output of `kafka-metadata-quorum.sh` in the input lists the voters.
@@ -36,8 +36,8 @@ pub struct QuorumReading {
     /// The voters that `kafka-metadata-quorum.sh describe --replication` shows as behind.
     pub lagging: BTreeSet<u32>,
     pub fenced: BTreeSet<u32>,
-    /// The leader named by each `kafka-metadata-quorum.sh describe --status` output that reports lag. Such output does not
-    /// say which follower lags. An entry is `None` if the leader is not named either.
+    /// The quorum leaders that have a lagging follower, according to `kafka-metadata-quorum.sh describe --status`, which does
+    /// not name the follower. `None` stands for a leader whose id is missing from the output.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
     /// The longest `controller.quorum.bootstrap.servers` list: its line and its number of addresses. The number is 0 if the
     /// value is a variable.
@@ -58,13 +58,13 @@ pub struct Quorum {
     /// The voters that are not known to be down but may be. Each lags behind the quorum's leader, is fenced, or is missing
     /// from the ISRs of its partitions.
     pub behind: Vec<u32>,
-    /// At least one of these voters is behind, and the input does not show which.
+    /// The followers of a leader that reports lag without naming the lagging voter. At least one of them is behind.
     pub suspects: Vec<u32>,
-    /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters, and so would show any lag.
+    /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters. Without it, their lag is unknown.
     pub shows_lag: bool,
     /// The brokers that are down or behind. Set only if some brokers are also voters but the input does not say which.
     absent_brokers: Option<Vec<u32>>,
-    /// Whether the input does not list the voters, and there may be fewer than three.
+    /// Whether the quorum may have fewer than [`MIN_VOTERS`] voters. Always false if `voters` lists them.
     may_be_small: bool,
 }
 
@@ -87,13 +87,13 @@ impl Quorum {
         if voters.is_empty() && !facts.has_combined_nodes {
             return quorum;
         }
-        let (down, mut behind) = absent_brokers(reading, findings);
+        let (down, mut behind) = offline_and_lagging_brokers(reading, findings);
         behind.extend(facts.lagging.union(&facts.fenced));
         if voters.is_empty() {
             quorum.absent_brokers = Some(down.union(&behind).copied().collect());
             return quorum;
         }
-        // `--replication` lists every lagging voter, which explains the lag that `--status` reports without a node id.
+        // `describe --status` reports lag without naming the voter. Suspect every follower, unless `--replication` named one.
         let is_explained = !facts.lagging.is_empty();
         let follows = |id: &u32| {
             let mut leaders = facts.leaders_with_lag.iter();
@@ -120,7 +120,7 @@ impl Quorum {
             voters.filter(|id| !nodes.contains(id) && !self.down.contains(id))
         };
         let current = || remaining().filter(|id| !self.behind.contains(id));
-        // The quorum had a leader when it reported the lag, so the suspects that are down are at most a minority of voters.
+        // Cap the suspects at a minority of the voters, because the leader that reported the lag had a live majority.
         let suspects = current().filter(|id| self.suspects.contains(id)).count();
         let suspects = suspects.min(self.voters.len() - needed);
         let loses_voter = self.voters.iter().any(|id| nodes.contains(id));
@@ -133,8 +133,8 @@ impl Quorum {
         }
     }
 
-    /// [`Quorum::majority_without`] for an input that does not list the voters. If a node is both broker and controller,
-    /// any broker may be a voter, so losing a node is safe only if no other is absent and there are at least three voters.
+    /// [`Quorum::majority_without`] for an input that does not list the voters. With combined broker-controller nodes, any
+    /// broker may be a voter. A quorum of three or more is then certain to survive one absent broker, but not two.
     fn majority_with_unlisted_voters(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;
@@ -156,20 +156,20 @@ impl Quorum {
         majorities.min().unwrap_or(Majority::Kept)
     }
 
-    /// The number of voters if it is one or two, so that losing any of them loses the majority.
+    /// The number of voters if there are only one or two, which is too few to survive a failure.
     pub(crate) fn voter_count_if_too_few(&self) -> Option<usize> {
         Some(self.voters.len()).filter(|count| (1..MIN_VOTERS).contains(count))
     }
 }
 
-/// Returns two sets: the brokers that are known to be down, and those that are out of sync. A broker is out of sync if it
-/// hosts replicas but is in no ISR (stricter if a partition is repeated). A leaderless partition's ISR counts as empty.
-fn absent_brokers(
+/// Returns the brokers that are listed as offline, and the brokers that host replicas but have dropped out of the ISRs.
+/// A leaderless partition's ISR counts as empty.
+fn offline_and_lagging_brokers(
     reading: &Reading,
     findings: &[PartitionHealth],
 ) -> (BTreeSet<u32>, BTreeSet<u32>) {
-    // If a partition was described more than once, some ISRs may be out of date. A broker then counts as in sync only if
-    // it is in the ISR of every partition that it hosts.
+    // Being in one ISR normally shows that a broker is in sync. If a partition was described twice, some ISRs may be stale,
+    // so the broker must be in the ISR of every partition that it hosts.
     let mut problems = reading.problems.iter();
     let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
     let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());

@@ -31,8 +31,8 @@ pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
         reading.add_uncertain_config(resource.at, kind);
         unmatched_sections.insert(resource.section);
     }
-    // Also warn about a cluster without a configuration if another cluster's configuration is in the input. Settings are
-    // merged across clusters, so that configuration would hide the first cluster's defaults.
+    // Warn if cluster A has a configuration and cluster B has none. The import merges the settings of all clusters, so A's
+    // values would hide the MSK defaults that B runs with.
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {
@@ -44,7 +44,7 @@ pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
             return true;
         }
         layer.is_unverified = true;
-        // Keep only `Scope::Static` values, and give them the lowest precedence so that another cluster's defaults win.
+        // Drop the resource's defaults. Demote its explicit values, so that they cannot override another cluster's defaults.
         replace(&mut layer.scope, Scope::Inferred) == Scope::Static
     });
 }

@@ -49,8 +49,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
                 _ => {}
             }
-            // A broker setting is accepted in any block, because it may come from a file pasted right below. The
-            // exception is `replication.factor`, which is also a Kafka Streams setting.
+            // Accept broker settings even in a client's block, because a `server.properties` may be pasted right below
+            // it. Exclude `replication.factor`, which is also a Kafka Streams setting.
             if let Some((name, owner)) = keys::find(&key)
                 && (block.owner == Some(owner)
                     || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))

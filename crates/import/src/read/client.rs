@@ -52,7 +52,7 @@ const QUARKUS_CHANNEL_KEY_SUFFIXES: [&str; 6] = [
     ".bootstrap.servers",
 ];
 
-/// Adds MirrorMaker's defaults if the text configures mirroring without setting `replication.factor`.
+/// Adds MirrorMaker's defaults if `source` configures mirroring. Does nothing if it sets `replication.factor` itself.
 pub fn read_mirror_maker(source: &str, lines: &[Line], reading: &mut Reading) {
     let copies_topics = |text: &str| {
         text.contains("MirrorSourceConnector")
@@ -87,7 +87,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         let library = LIBRARY_MARKERS
             .iter()
             .find(|(mark, _)| mentions_library(line.text, mark));
-        // kcat's log lines contain "rdkafka#", but do not show that a producer uses that library.
+        // Skip lines with "rdkafka#", because they are kcat's log output and say nothing about the user's producers.
         if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
             reading.has_client = true;
             reading.add_software(&software::CLIENT_LIBRARIES);
@@ -102,7 +102,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         } else if line.text.contains("KafkaProducer(") {
-            // This is kafka-python, whose default `acks` differs between versions 2 and 3.
+            // Without `new`, this is kafka-python. Its default `acks` is ambiguous, because versions 2 and 3 differ.
             reading.formats.insert(Format::Properties);
             reading.has_client = true;
             reading.has_ambiguous_client = true;
@@ -113,9 +113,9 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a line contains a library's `mark`. A match followed by `_`, as in `confluent_kafka_topic`, does not count.
+/// Whether `text` contains the library name `mark`. A match followed by `_`, as in `confluent_kafka_topic`, does not count.
 fn mentions_library(text: &str, mark: &str) -> bool {
-    // `contains` is several times faster than `split` on the many lines without the mark.
+    // Check `contains` first, because most lines do not match and it rejects them several times faster than `split`.
     text.contains(mark) && text.split(mark).skip(1).any(|rest| !rest.starts_with('_'))
 }
 
@@ -185,8 +185,8 @@ pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
     )
 }
 
-/// Whether `path` is a misplaced producer setting that Spring Boot ignores: `spring.kafka.acks`, or a key directly below
-/// `spring.kafka.producer` other than `acks` and `retries`. The other imported settings must be below `properties`.
+/// Whether Spring Boot ignores a producer setting because it is at the wrong `path`. For example, it ignores
+/// `spring.kafka.producer.enable.idempotence`, which belongs below `spring.kafka.producer.properties`.
 pub fn is_ignored_by_spring(path: &str) -> bool {
     match path.strip_prefix("spring.kafka.producer.") {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
@@ -244,7 +244,7 @@ pub fn read_framework(
         && !software::is_variable(key)
         && context.applications.contains(&&QUARKUS)
     {
-        // The application may declare its Quarkus channels only in code. They still get the connector's defaults.
+        // Add the Kafka connector's defaults without seeing a channel, because Quarkus channels may be declared only in code.
         has_default = true;
     } else {
         return;
@@ -252,8 +252,7 @@ pub fn read_framework(
     reading.has_client = true;
     reading.formats.insert(format);
     if has_default {
-        // A value in Quarkus's `dev` or `test` profile does not apply in production, so the default is recorded for
-        // `prod`.
+        // Record the defaults under `prod` for a Quarkus `%dev` or `%test` key, because production ignores that key.
         let profile = match layer.profile.as_deref() {
             Some("dev" | "test") if layer.spring_rank.is_none() => Some("prod".into()),
             _ => layer.profile.clone(),
@@ -265,7 +264,7 @@ pub fn read_framework(
             key: None,
             ..layer.clone()
         };
-        // Spring Cloud Stream up to 5.0.1 has the same defaults as Quarkus, so these are used for both.
+        // Use Quarkus's defaults for Spring Cloud Stream too, because they are the same up to its version 5.0.1.
         for (name, value) in QUARKUS.defaults {
             reading.add_setting(format, at, layer.clone(), name, value);
         }
@@ -280,7 +279,6 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
     let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
     match path {
         "spring.profiles.active" | "quarkus.profile" => {
-            // The active profiles are unknown if the value is too long or has a placeholder, or if an earlier key set them.
             profiles.is_undecided |= !is_plain || !profiles.activated.is_empty();
             if !profiles.is_undecided {
                 profiles

@@ -36,7 +36,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     {
         image.read_tag(tag, at, reading);
         if has("run") && context.passes_settings_to_kafka() {
-            enter_docker_run(command, image.software(tag), at, context, reading);
+            apply_docker_run_image(command, image.software(tag), at, context, reading);
         }
     }
     if !command.contains("--") {
@@ -85,9 +85,9 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     factor.is_some()
 }
 
-/// Updates the context so that the `key=value` pairs of a `docker run` are read as a broker's environment. Also adds
-/// the image's defaults, unless the command contains `--env-file` or `server.properties`.
-fn enter_docker_run(
+/// Makes `context` treat the `key=value` pairs of a `docker run` as a broker's environment. Also adds the image's defaults,
+/// unless an `--env-file` or a `server.properties` may override them.
+fn apply_docker_run_image(
     command: &str,
     software: Option<&'static Software>,
     at: Location,

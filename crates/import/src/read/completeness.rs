@@ -35,14 +35,14 @@ const ERROR_PHRASES: [&str; 9] = [
 ];
 /// If a `kafka-topics.sh --describe` command contains one of these, its output may omit topics.
 const TOPIC_FILTER_MARKERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
-/// The programs that drop no line of their input. Any other program in a pipeline may be a filter.
+/// The programs that `kafka-topics.sh` output can be piped to without losing lines. Any other program may be a filter.
 const PASS_THROUGH_PROGRAMS: [&str; 7] =
     ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
 
 /// Finds the `--describe` commands that list only part of a cluster.
 pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
-    // An option such as `--under-replicated-partitions` may print nothing, so the input is marked as filtered only once
-    // a partition line follows the command.
+    // The latest `--describe` command, if it has an option such as `--under-replicated-partitions`. It may print nothing,
+    // so it marks the input as filtered only once a partition line follows.
     let mut state_filter = None;
     let mut lines = lines.iter().peekable();
     while let Some(line) = lines.next() {

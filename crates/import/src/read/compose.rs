@@ -19,7 +19,7 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
-/// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with `$` matches any other.
+/// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a `$` variable may be anywhere.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
     let directories = match kafka_env_value(service, "LOG_DIRS") {
         Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
@@ -58,8 +58,8 @@ pub fn mount_source(mount: &Node) -> Option<&str> {
     short.or(mount.text("source"))
 }
 
-/// The names of the Compose volumes that start empty, and so cannot hold a config file. Such a volume has no options, and
-/// every service that mounts it is a broker with its image's default command.
+/// The names of the Compose volumes that start empty, and so cannot hold a config file. A volume is excluded if something
+/// could fill it: an option such as `external`, or a service other than a broker running its image's default command.
 pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
     let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());

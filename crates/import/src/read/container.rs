@@ -3,7 +3,7 @@
 use super::image::Image;
 use super::tree::Node;
 
-const TOOL_COMMAND_MARKERS: [&str; 6] = [
+const NON_BROKER_COMMAND_MARKERS: [&str; 6] = [
     "kafka-topics",
     "kafka-console",
     "kafka-configs",
@@ -40,14 +40,14 @@ fn image_name_node(node: &Node) -> Option<&Node> {
     Some(name.unwrap_or(image))
 }
 
-/// The name of a container's image, whether or not the import knows that image.
 pub fn image_name(node: &Node) -> Option<&str> {
     image_name_node(node)?
         .scalar()
         .filter(|name| !name.is_empty())
 }
 
-/// Returns the known broker image of a container or Helm chart, its tag and the tag's node. `None` if [`runs_only_tool`].
+/// Returns the broker image of a container or Helm chart, its tag, and the node that states the tag. `None` if the image is
+/// unknown or only runs a command-line tool.
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     let name = image_name_node(node)?;
     let (image, inline_tag) = Image::parse(name.scalar()?)?;
@@ -56,8 +56,7 @@ pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     (!runs_only_tool(node)).then_some((image, text, tag.unwrap_or(name)))
 }
 
-/// Whether a container seems to run a broker: its image is named `kafka` or it mounts a `server.properties`, and it
-/// does not just run a tool.
+/// Guesses whether a container runs a broker, even with an unknown image such as `acme/kafka`.
 pub fn runs_broker(node: &Node) -> bool {
     let is_kafka = |name: &str| {
         let last = name.rsplit('/').next().unwrap_or_default();
@@ -78,7 +77,7 @@ pub fn runs_only_tool(node: &Node) -> bool {
         });
     !is_broker
         && command_strings(node).any(|command| {
-            TOOL_COMMAND_MARKERS
+            NON_BROKER_COMMAND_MARKERS
                 .iter()
                 .any(|tool| command.contains(tool))
         })
@@ -89,7 +88,7 @@ pub fn calls_kafka_server_start(node: &Node) -> bool {
     command_strings(node).any(|command| command.contains("kafka-server-start"))
 }
 
-/// Whether a container has environment variables and a custom command that names none of the [`START_SCRIPTS`].
+/// Whether a container's custom command may bypass the image's script that turns environment variables into settings.
 pub fn may_ignore_environment(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     node.has_any(&["environment", "env"])

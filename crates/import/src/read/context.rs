@@ -17,14 +17,15 @@ pub struct Context {
     pub layer: Layer,
     /// The software that the current text configures, or `None` if it is unknown. Each file starts as Kafka's own config.
     pub software: Option<&'static Software>,
-    /// Where the config of `software` starts in the document, as a byte offset into the dotted paths of its keys.
+    /// The number of leading bytes of a key's dotted path that lie outside the config of `software`, such as
+    /// `services.kafka` in a Compose file's `services.kafka.environment`.
     pub root: usize,
-    /// The dotted path of the current text within the config of `software`. It is set for a string inside a document, unless
-    /// that string is read as a config file of its own. It is `env` for the variables of a `docker run`.
+    /// The path at which the current text is embedded in the config of `software`: `extra.config` for a chart's `extraConfig`
+    /// string, or `env` for the variables of a `docker run`. `None` if the text is read as a config file of its own.
     pub prefix: Option<Rc<str>>,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
-    /// The applications and frameworks, such as Quarkus, whose marker strings appear in the source file or that have none.
+    /// The applications and frameworks, such as Quarkus, that the source file may configure. See [`Software::matches_markers`].
     pub applications: Rc<[&'static Software]>,
 }
 
@@ -62,8 +63,8 @@ impl Context {
         self.relative_path(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// A key's parent path as an application such as Spring sees it. This is `parent` if `software` is [`KAFKA`], and empty
-    /// for an environment variable if it is [`PLATFORM`]. Otherwise the application cannot see the key, and this is `None`.
+    /// A key's parent path as an application such as Spring sees it, or `None` if the key never reaches an application.
+    /// For example, a variable under a Compose service's `environment` reaches it as a top-level key, so the path is empty.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is_software(&PLATFORM) {
