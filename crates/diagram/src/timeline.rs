@@ -15,7 +15,6 @@ use highwater_core::kafka::event::{Event, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
-use highwater_summary::answer::is_rejection;
 use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::{BrokerFault, Prominence, RunIndex};
 
@@ -108,7 +107,7 @@ pub enum MarkKind {
     Acked(Waits),
     /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery timeout) and the
     /// latency.
-    NotAcked(Option<Outcome>, Waits),
+    NotAcked(Missing, Option<Outcome>, Waits),
     /// Records were lost after being acknowledged, becoming readable or being sent with `acks=0`.
     Lost,
     /// Log entries without a record name were lost: entries of the initial state, or a transaction marker.
@@ -207,23 +206,12 @@ pub enum Missing {
     Pending,
     /// The write was sent with `acks=0`.
     NotRequested,
-    /// The write failed, and its last attempt is known not to have appended anything.
+    /// The write failed, and the producer knows that no attempt appended anything.
     Rejected,
     /// The producer cannot tell whether the write was appended.
     Unknown,
     /// The records never become readable.
     NeverReadable,
-}
-
-impl Missing {
-    /// Classifies the result of a write that was not acknowledged. `None` is a delivery timeout.
-    pub fn of(outcome: Option<Outcome>) -> Missing {
-        match outcome {
-            Some(Outcome::NoAnswerExpected) => Missing::NotRequested,
-            Some(outcome) if is_rejection(outcome) => Missing::Rejected,
-            _ => Missing::Unknown,
-        }
-    }
 }
 
 /// The part of a run that the timeline may show. While the user has a question to answer, later events are left out so
@@ -387,7 +375,7 @@ impl Mark {
             (Event, Event) if self.event != next.event => return false,
             (Acked(a), Acked(b)) => Acked(both(a, b)),
             (Readable(a), Readable(b)) => Readable(both(a, b)),
-            (NotAcked(x, a), NotAcked(y, b)) if x == y => NotAcked(*x, both(a, b)),
+            (NotAcked(why, x, a), NotAcked(other, y, b)) if (why, x) == (other, y) => NotAcked(*why, *x, both(a, b)),
             (Appended(from, end), Appended(base, to)) if end == base => Appended(*from, *to),
             (Read(from, end), Read(base, to)) if end == base => Read(*from, *to),
             (Fetched(_), Fetched(_))

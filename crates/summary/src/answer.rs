@@ -43,6 +43,12 @@ pub fn is_rejection(outcome: Outcome) -> bool {
     }
 }
 
+/// A retry can be rejected after an earlier attempt appended the records, and such a send does not count as rejected.
+fn is_rejected(write: &Write) -> bool {
+    let was_appended = write.hidden.is_some();
+    !was_appended && matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))
+}
+
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -60,7 +66,7 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
-    /// Whether the last attempt of every failed send was [rejected](is_rejection). Also true if no send failed.
+    /// Whether every failed send was [rejected](is_rejection) and never appended. Also true if no send failed.
     pub all_rejected: bool,
     /// The broker's error for the last send that failed during an endless outage caused by an ISR below min ISR.
     pub rejection: Option<KafkaError>,
@@ -160,7 +166,7 @@ impl Answer {
             reads: services[1].availability,
             rejection: write_outage.and_then(|outage| last_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
-            all_rejected: (failed.clone()).all(|write| matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))),
+            all_rejected: failed.clone().all(is_rejected),
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),

@@ -195,7 +195,7 @@ impl<'a> Labeller<'a> {
                 say!(text, TimelineAcked, records),
                 within(wait),
             ),
-            MarkKind::NotAcked(outcome, wait) => match Missing::of(outcome) {
+            MarkKind::NotAcked(why, _, wait) => match why {
                 Missing::NotRequested => plain_label(say!(text, TimelineNoAck)),
                 Missing::Rejected => label(
                     Tone::Warning,
@@ -288,10 +288,10 @@ impl<'a> Labeller<'a> {
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {
-            MarkKind::NotAcked(None, _) => {
+            MarkKind::NotAcked(_, None, _) => {
                 return Some(plain_label(say!(text, PauseDeliveryTimeout)));
             }
-            MarkKind::Retried(outcome) | MarkKind::NotAcked(Some(outcome), _) => outcome,
+            MarkKind::Retried(outcome) | MarkKind::NotAcked(_, Some(outcome), _) => outcome,
             _ => return None,
         };
         Some(match outcome {

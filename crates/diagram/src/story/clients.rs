@@ -77,7 +77,7 @@ impl RecordGroup {
                 .records
                 .extend(records.first..records.first + records.count);
             if let MarkKind::Acked((_, wait))
-            | MarkKind::NotAcked(_, (_, wait))
+            | MarkKind::NotAcked(_, _, (_, wait))
             | MarkKind::Readable((_, wait)) = mark.kind
             {
                 group.wait = group.wait.max(wait);
@@ -106,7 +106,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
         |wanted: &dyn Fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Producer, wanted);
     let without_ack = |why| {
         group(
-            &|kind| matches!(kind, MarkKind::NotAcked(outcome, _) if Missing::of(*outcome) == why),
+            &|kind| matches!(kind, MarkKind::NotAcked(found, ..) if *found == why),
         )
     };
     let failed = |why, key| {

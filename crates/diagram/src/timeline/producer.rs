@@ -3,6 +3,7 @@
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold};
+use highwater_summary::answer::is_rejection;
 
 use super::{Lane, Mark, MarkKind, Missing, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
@@ -78,6 +79,17 @@ impl ProduceCall {
         }
     }
 
+    /// `last` is the outcome of the last attempt, or `None` for a delivery timeout.
+    fn why_not_acked(&self, last: Option<Outcome>) -> Missing {
+        // Check the earlier attempts too, because one that timed out may have appended the records.
+        let all_rejected = self.retried.iter().all(|(earlier, _)| is_rejection(*earlier));
+        match last {
+            Some(Outcome::NoAnswerExpected) => Missing::NotRequested,
+            Some(last) if all_rejected && is_rejection(last) => Missing::Rejected,
+            _ => Missing::Unknown,
+        }
+    }
+
     fn retry(&mut self, timeline: &mut Timeline, event: &Event, outcome: Outcome) {
         if let Some((_, index)) = self.retried.iter().find(|(other, _)| *other == outcome) {
             timeline.marks[*index].repeat(event.at);
@@ -97,10 +109,10 @@ impl ProduceCall {
         let kind;
         (self.ack, kind) = match outcome {
             Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
-            _ => (
-                Err(Missing::of(outcome)),
-                MarkKind::NotAcked(outcome, (wait, wait)),
-            ),
+            _ => {
+                let why = self.why_not_acked(outcome);
+                (Err(why), MarkKind::NotAcked(why, outcome, (wait, wait)))
+            }
         };
         timeline.spans[self.span].end = Some(event.at);
         timeline.marks.push(Mark::from_event(
