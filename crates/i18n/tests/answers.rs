@@ -369,3 +369,11 @@ fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected
     assert_answer("at 1s kill 2,3 / at 2s produce", settings, "in the partition … 1 send failed");
     assert_answer("at 1s kill 2,3 / at 20s produce", settings, "1 send rejected");
 }
+
+#[test]
+fn a_leader_is_new_only_if_it_replaced_another_broker() {
+    let restart = "at 1s produce / at 3s stop 1 / at 5s start 1";
+    assert_answer(restart, "", "nothing lost (new leader 2");
+    let alone = format!("set replication.factor=1 min.insync.replicas=1 / {restart}");
+    assert_answer(&alone, "", "Data: nothing lost | ");
+}

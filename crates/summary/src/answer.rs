@@ -54,7 +54,7 @@ fn is_rejected(write: &Write) -> bool {
 pub struct Answer {
     /// The worst outcome for any record, such as a loss or a duplicate.
     pub data: Data,
-    /// The acting leader at the end, if the leader changed during the run. It may be the original leader, elected again.
+    /// The acting leader at the end, if it replaced another broker or the run started without a leader.
     pub new_leader: Option<BrokerId>,
     /// The number of copies that the least replicated record had at its ack. `None` if no record was acknowledged.
     pub copies: Option<Copies>,
@@ -121,11 +121,11 @@ fn last_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError
     })
 }
 
-/// The acting leader at the end, if the leader changed during the run. A period without a leader counts as a change.
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
-    let terms = facts.index.spans(|status| Some(status.partition.leader));
-    let has_moved = terms.len() > 1 || facts.index.after_events(0).partition.leader != Some(leader);
+    let terms = facts.index.spans(|status| status.partition.leader);
+    let has_moved = terms.iter().any(|term| term.value != leader)
+        || facts.index.after_events(0).partition.leader != Some(leader);
     has_moved.then_some(leader)
 }
 
