@@ -7,7 +7,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
 use super::{Role, Scenes};
-use crate::answer::Data;
+use crate::answer::{Availability, Data, Period};
 use crate::losses::loss_event;
 use crate::{Answer, Cause, Finding, Part, Severity, Summary};
 
@@ -57,8 +57,7 @@ pub fn assign_roles(
     }
     let last_event = |at| Some(run.last_event(Instant::end_of(at))?.id);
     for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
-        let period = of.longest_outage.or(of.wait_longer_than_outage());
-        let start = period.filter(|_| answer.severity(part) >= Severity::Warning);
+        let start = outage_or_wait(of).filter(|_| answer.severity(part) >= Severity::Warning);
         if let Some(event) = start.and_then(|period| last_event(period.start)) {
             mark(event, Role::Cause);
         }
@@ -69,8 +68,11 @@ pub fn assign_roles(
     }
 }
 
-/// For each broker that `cause` blames, finds its last exit from the ISR or, if it held the HW back, its last fetch pause.
-/// It searches back from the start of the longest write outage, or else of the longest write or read wait, or else time 0.
+fn outage_or_wait(service: Availability) -> Option<Period> {
+    service.longest_outage.or(service.wait_longer_than_outage())
+}
+
+/// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch pause before the delay.
 fn events_leading_to_cause<'a>(
     run: &'a Run,
     answer: &Answer,
@@ -89,11 +91,7 @@ fn events_leading_to_cause<'a>(
         }
         _ => (None, leaves_isr),
     };
-    let delay = answer
-        .writes
-        .longest_outage
-        .or(answer.writes.wait_longer_than_outage())
-        .or(answer.reads.wait_longer_than_outage());
+    let delay = outage_or_wait(answer.writes).or(outage_or_wait(answer.reads));
     let start = delay.map_or(Millis(0), |period| period.start);
     let brokers = brokers.into_iter().flat_map(|set| set.iter());
     brokers.filter_map(move |broker| {
