@@ -206,6 +206,13 @@ impl Story {
         entries
     }
 
+    /// The number of scenes between the row at `index` and the previous row that is not folded.
+    pub fn scenes_hidden_before(&self, index: usize, is_folded: impl Fn(usize) -> bool) -> usize {
+        let folded = (0..index).rev().take_while(|row| is_folded(*row)).count();
+        let rows = self.rows.get(index - folded..=index).unwrap_or_default();
+        folded + rows.iter().map(|row| row.omitted).sum::<usize>()
+    }
+
     /// Returns the row indexes from least to most important, which is the order in which a small widget hides rows.
     pub fn rows_by_ascending_importance(&self) -> Vec<usize> {
         let last = self.rows.last().map(|row| row.heading.number);

@@ -381,7 +381,9 @@ fn traffic_and_retries_give_about_a_scene_per_incident() {
 #[test]
 fn a_very_long_story_keeps_its_ends_and_counts_the_rest() {
     let run = run(&"after 10ms pause-fetch 2 / after 10ms resume-fetch 2 / ".repeat(100));
-    let rows = story_in(&Text::english(), &[&run], None).rows;
+    let story = story_in(&Text::english(), &[&run], None);
+    assert_eq!(story.scenes_hidden_before(59, |row| row > 0), 198);
+    let rows = story.rows;
     let omitted: usize = rows.iter().map(|row| row.omitted).sum();
     assert_eq!(
         (rows.len(), omitted, rows[59].heading.number),

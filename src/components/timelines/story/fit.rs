@@ -84,17 +84,6 @@ impl FoldedRows {
     pub fn is_folded(self, index: usize) -> bool {
         self.0.read().get(index) == Some(&true)
     }
-
-    /// The number of consecutive folded rows directly before the row at `index`.
-    pub fn count_folded_before(self, index: usize) -> usize {
-        let folded = self.0.read();
-        folded
-            .iter()
-            .take(index)
-            .rev()
-            .take_while(|folded| **folded)
-            .count()
-    }
 }
 
 /// The height of each scene's row, in px.

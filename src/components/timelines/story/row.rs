@@ -75,7 +75,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
         }
     });
     view! {
-        <FoldedRowsLine state index row />
+        <FoldedRowsLine state index />
         <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || state.folding.is_folded(index) on:click=toggle>
             <div class="st-title" role="rowheader">
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{words}</button>
@@ -97,12 +97,11 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     }
 }
 
-/// A summary line above the row at `index`. It counts the folded rows just before that row, plus `StoryRow::omitted`.
-/// Renders nothing if the count is 0 or the row itself is folded.
+/// The line that says how many scenes are hidden just above the visible row at `index`.
 #[component]
-fn FoldedRowsLine(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl IntoView {
+fn FoldedRowsLine(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
-    let count = Memo::new(move |_| state.folding.count_folded_before(index) + row.read().omitted);
+    let count = Memo::new(move |_| (state.story.read()).scenes_hidden_before(index, |row| state.folding.is_folded(row)));
     move || {
         let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.is_folded(index))?;
         Some(
