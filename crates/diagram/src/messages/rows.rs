@@ -207,7 +207,8 @@ pub fn build_rows(
             source.index.after_events(last.id.0 + 1),
         ));
     }
-    (start.into(), list.rows, list.omits_idle)
+    let omits_idle = list.omits_idle || !list.idle.is_empty();
+    (start.into(), list.rows, omits_idle)
 }
 
 /// Returns the message to draw at this event. A message is drawn when it arrives or is lost, or when it is sent if

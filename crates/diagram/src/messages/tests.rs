@@ -405,3 +405,11 @@ fn a_long_run_is_written_in_small_parts() {
     }
     assert!(written >= diagram.arrows().count());
 }
+
+#[test]
+fn a_diagram_says_that_it_omits_idle_messages_even_if_it_draws_none() {
+    let (run, _) = of("at 2s produce");
+    let range = Some((Millis(400), Millis(600)));
+    let closed = diagram(&run, Layout { range, ..WIDE });
+    assert!(closed.rows.is_empty() && closed.omits_idle);
+}
