@@ -158,9 +158,9 @@ fn lab_link_text(text: &Text, page: &str) -> String {
     }
 }
 
-/// Appends a colon, unless `name` already ends in `:`, `.`, `!`, `?`, `。` or `？`.
+/// Appends a colon, unless `name` already ends in punctuation.
 fn with_trailing_colon(name: &str) -> String {
-    let has_mark = name.ends_with(['?', '？', '.', '。', '!', ':']);
+    let has_mark = name.ends_with(['?', '？', '.', '。', '!', '！', ':', '：']);
     format!("{name}{}", if has_mark { "" } else { ":" })
 }
 

@@ -599,3 +599,9 @@ fn a_cut_off_run_never_exports_as_a_success() {
         }
     }
 }
+
+#[test]
+fn a_title_gets_no_colon_after_its_own_punctuation() {
+    let titles = ["Loss", "Loss!", "丢了！", "丢了："].map(with_trailing_colon);
+    assert_eq!(titles, ["Loss:", "Loss!", "丢了！", "丢了："]);
+}
