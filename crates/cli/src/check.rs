@@ -39,7 +39,7 @@ pub struct Args {
     #[arg(long = "property", value_name = "NAME", value_parser = parse_property)]
     #[arg(help = format!("Check only this property; may be repeated. One of: {}", joined_property_names()))]
     properties: Vec<Property>,
-    /// Give up after this many states
+    /// Give up after this many states. The extra searches for a counterexample's fewest faults are not limited
     #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(1..u64::from(u32::MAX)))]
     states: Option<u64>,
     /// Count states that differ only in broker ids as one
