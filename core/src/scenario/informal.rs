@@ -327,7 +327,10 @@ fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
 }
 
 fn normalize_value(value: &str) -> String {
-    if value.split(',').any(|item| strip_zone_prefix(item).is_some()) {
+    if value
+        .split(',')
+        .any(|item| strip_zone_prefix(item).is_some())
+    {
         let item = |item| {
             strip_zone_prefix(item).map_or_else(
                 || normalize_value(item),

@@ -375,7 +375,9 @@ impl Mark {
             (Event, Event) if self.event != next.event => return false,
             (Acked(a), Acked(b)) => Acked(both(a, b)),
             (Readable(a), Readable(b)) => Readable(both(a, b)),
-            (NotAcked(why, x, a), NotAcked(other, y, b)) if (why, x) == (other, y) => NotAcked(*why, *x, both(a, b)),
+            (NotAcked(why, x, a), NotAcked(other, y, b)) if (why, x) == (other, y) => {
+                NotAcked(*why, *x, both(a, b))
+            }
             (Appended(from, end), Appended(base, to)) if end == base => Appended(*from, *to),
             (Read(from, end), Read(base, to)) if end == base => Read(*from, *to),
             (Fetched(_), Fetched(_))

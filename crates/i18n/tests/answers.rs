@@ -365,9 +365,18 @@ fn random_answers_agree_with_their_runs() {
 
 #[test]
 fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected() {
-    let settings = "retries=1 min.insync.replicas=2 enable.idempotence=false request.timeout.ms=15s";
-    assert_answer("at 1s kill 2,3 / at 2s produce", settings, "in the partition … 1 send failed");
-    assert_answer("at 1s kill 2,3 / at 20s produce", settings, "1 send rejected");
+    let settings =
+        "retries=1 min.insync.replicas=2 enable.idempotence=false request.timeout.ms=15s";
+    assert_answer(
+        "at 1s kill 2,3 / at 2s produce",
+        settings,
+        "in the partition … 1 send failed",
+    );
+    assert_answer(
+        "at 1s kill 2,3 / at 20s produce",
+        settings,
+        "1 send rejected",
+    );
 }
 
 #[test]

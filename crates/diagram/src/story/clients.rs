@@ -104,11 +104,8 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let text = context.text;
     let group =
         |wanted: &dyn Fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Producer, wanted);
-    let without_ack = |why| {
-        group(
-            &|kind| matches!(kind, MarkKind::NotAcked(found, ..) if *found == why),
-        )
-    };
+    let without_ack =
+        |why| group(&|kind| matches!(kind, MarkKind::NotAcked(found, ..) if *found == why));
     let failed = |why, key| {
         let group = without_ack(why);
         let after = group

@@ -82,7 +82,10 @@ impl ProduceCall {
     /// `last` is the outcome of the last attempt, or `None` for a delivery timeout.
     fn why_not_acked(&self, last: Option<Outcome>) -> Missing {
         // Check the earlier attempts too, because one that timed out may have appended the records.
-        let all_rejected = self.retried.iter().all(|(earlier, _)| is_rejection(*earlier));
+        let all_rejected = self
+            .retried
+            .iter()
+            .all(|(earlier, _)| is_rejection(*earlier));
         match last {
             Some(Outcome::NoAnswerExpected) => Missing::NotRequested,
             Some(last) if all_rejected && is_rejection(last) => Missing::Rejected,

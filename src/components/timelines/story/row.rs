@@ -101,7 +101,9 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
 #[component]
 fn FoldedRowsLine(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
-    let count = Memo::new(move |_| (state.story.read()).scenes_hidden_before(index, |row| state.folding.is_folded(row)));
+    let count = Memo::new(move |_| {
+        (state.story.read()).scenes_hidden_before(index, |row| state.folding.is_folded(row))
+    });
     move || {
         let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.is_folded(index))?;
         Some(

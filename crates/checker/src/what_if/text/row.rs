@@ -206,7 +206,8 @@ fn availability_cell(
         return (CellText::new(value, note, Severity::Loss), None);
     }
     let limit = of.limit;
-    let is_client_timeout = limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
+    let is_client_timeout =
+        limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
     if run.has_ongoing_write_outage() {
         // Do not report the consumer's wait as a read delay, because it waits for a record that was never acknowledged.
