@@ -15,7 +15,7 @@ pub enum ReturnPage {
 }
 
 impl ReturnPage {
-    /// Returns this page's value for the URL parameter `retry`.
+    /// The value of the URL parameter `retry` that selects this page, as in `?step=3&retry=lesson`.
     pub fn parameter_value(self) -> &'static str {
         match self {
             ReturnPage::Lesson => "lesson",

@@ -9,7 +9,7 @@ use crate::link::widget::{self, NARROW_BREAKPOINT};
 impl Addresses {
     /// The path and content of the shortcode file that Hugo needs. `None` on other platforms.
     pub fn setup_file(&self, platform: Platform) -> Option<(&'static str, String)> {
-        // Hugo's `relURL` function keeps these URLs working on a site below a sub-path.
+        // Pass `/highwater/` URLs through Hugo's `relURL`, so that they also work on a site such as `example.com/blog/`.
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
   {{ replace .Inner `="/highwater/` (printf `="%s` (relURL "highwater/")) | safeHTML }}
 </highwater-lab>"#;
@@ -44,7 +44,7 @@ impl Addresses {
 }
 
 impl Embed {
-    /// The file that the author adds to their site once, if the platform needs one: its path and its content.
+    /// The path and content of the shortcode file that a Hugo author adds to their site once. `None` on other platforms.
     pub fn setup_file(&self) -> Option<(&'static str, String)> {
         self.addresses.setup_file(self.form.platform)
     }
@@ -69,7 +69,7 @@ impl Embed {
             Platform::DevTo if self.is_netlify_embed() => {
                 format!("{{% embed {} %}}", self.frame_url())
             }
-            Platform::DevTo | Platform::Markdown | Platform::Zhihu => self.markdown(),
+            Platform::DevTo | Platform::Markdown | Platform::Zhihu => self.linked_picture_markdown(),
         }
     }
 
@@ -106,7 +106,7 @@ impl Embed {
         }
         format!(
             r#"<div style="container-type:inline-size"><noscript>{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
-            self.summary_box(&platform.escape_text(&self.title)),
+            self.summary_box_html(&platform.escape_text(&self.title)),
             platform.escape_attribute(&url),
             platform.escape_attribute(&self.title),
             self.reserved_heights()[1],
@@ -141,8 +141,8 @@ impl Embed {
         widget::read(&self.widget_url(attributes)).collapsed_heights()
     }
 
-    /// Returns the reserved height as a CSS length. It switches between the wide and the narrow height according to the
-    /// container's width.
+    /// Returns [`Embed::reserved_heights`] as one CSS length. An inline style cannot hold a container query, so a `clamp()`
+    /// with a large factor jumps to the narrow height when the container is narrower than [`NARROW_BREAKPOINT`].
     pub(super) fn css_height(&self) -> String {
         match self.reserved_heights() {
             [wide, narrow] if wide == narrow => format!("{wide}px"),
@@ -153,7 +153,7 @@ impl Embed {
     }
 
     /// Writes Markdown with a linked picture. A text link follows, for the sites that remove the link from a picture.
-    fn markdown(&self) -> String {
+    fn linked_picture_markdown(&self) -> String {
         let target = |url: &str| {
             url.replace(' ', "%20")
                 .replace('(', "%28")
@@ -176,7 +176,7 @@ impl Embed {
             [&self.alt, &self.invitation].map(|words| words.chars().flat_map(escape).collect());
         let link = target(&self.picture_link_url());
         let platform = self.form.platform;
-        // Use an `<img>` where possible, because the PNG has double resolution and Markdown cannot set its width.
+        // Prefer `<img>`, which can set a width. Markdown's image syntax would show the double-resolution PNG too large.
         let picture = match platform {
             Platform::Zhihu => format!("![{alt}]({source})"),
             _ => format!(

@@ -10,22 +10,21 @@ use crate::link::query;
 use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
 use crate::session::Session;
 
-/// Returns the path of a gallery figure's picture, relative to the site root. `narrow` selects the version for phones.
+/// Returns a path from the site root, such as `gallery/en/ID.svg`. `narrow` selects `ID-narrow.svg`, the version for phones.
 pub fn gallery_picture_path(id: &str, locale: Locale, narrow: bool) -> String {
     let suffix = if narrow { "-narrow" } else { "" };
     format!("gallery/{}/{id}{suffix}.svg", locale.folder())
 }
 
 impl Embed {
-    /// Uses the gallery's pictures of the figure `id` as the fallback, so that the author need not upload one. Has no
-    /// effect on the fallback if the platform runs no scripts or the author has chosen to publish their own picture.
+    /// Shows the gallery's picture of figure `id` until `embed.js` has loaded, so that the author need not upload a picture.
+    /// A picture that the author chooses to publish takes precedence.
     pub fn with_gallery_picture(self, id: &str) -> Embed {
         let gallery_id = Some(id.to_owned());
         Embed { gallery_id, ..self }
     }
 
-    /// Computes the snippet's fallback text: the alt text if it has a picture, and otherwise a summary of the figure. A
-    /// lesson gets no summary.
+    /// Fills in the text that substitutes for the widget: the picture's alt text or, for a run without a picture, a summary.
     pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
         if self.needs_published_picture()
             || (self.gallery_id.is_some() && self.form.platform.runs_scripts())
@@ -37,8 +36,7 @@ impl Embed {
         self
     }
 
-    /// Summarizes the figure as lines of text. Uses the first of these that the figure shows: a table of outcomes, a
-    /// prediction question, or the outcome of each run. Otherwise uses the description in the picture's alt text.
+    /// Summarizes the figure's main content as lines of text: its table, its question, its outcome or a description of it.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.simulate_widget(session);
         if let Some(outcomes) = outcomes {
@@ -72,7 +70,7 @@ impl Embed {
     /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
     /// reserves the widget's height.
     pub(super) fn fallback_html(&self) -> String {
-        let (platform, height, link) = (self.form.platform, self.css_height(), self.run_url());
+        let (platform, height, link) = (self.form.platform, self.css_height(), self.fallback_href());
         // Let content scroll if it exceeds the reserved height. Otherwise it would stretch the element, which would then
         // shrink when the widget loads.
         let reserve = [
@@ -82,19 +80,19 @@ impl Embed {
             ("overflow", "auto"),
         ];
         let reserve = platform.style(&reserve);
-        match self.fallback_picture(&height) {
+        match self.fallback_picture_html(&height) {
             Some(picture) => format!(r#"<a href="{link}" {reserve}>{picture}</a>"#),
             None => {
                 let title = format!(
                     r#"<a href="{link}">{}</a>"#,
                     platform.escape_text(&self.title)
                 );
-                format!("<span {reserve}>{}</span>", self.summary_box(&title))
+                format!("<span {reserve}>{}</span>", self.summary_box_html(&title))
             }
         }
     }
 
-    fn fallback_picture(&self, height: &str) -> Option<String> {
+    fn fallback_picture_html(&self, height: &str) -> Option<String> {
         let platform = self.form.platform;
         let alt = platform.escape_attribute(&self.alt);
         if self.needs_published_picture() {
@@ -134,9 +132,9 @@ impl Embed {
         ))
     }
 
-    /// Returns [`Embed::page_url`], escaped for an HTML attribute. If the lab has no public address and the author hosts
-    /// the widget files, returns the URL that opens the run in their `embed.html` instead.
-    fn run_url(&self) -> String {
+    /// The `href` of the fallback's link, normally [`Embed::page_url`]. Readers cannot reach a lab on `localhost`, so in that
+    /// case the link opens the author's own `embed.html`, if they host one.
+    fn fallback_href(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
         if addresses.folder.is_some() && is_loopback(&addresses.site) {
             addresses.widget_file_url(platform, "embed.html")
@@ -148,7 +146,7 @@ impl Embed {
 
     /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only inline elements, because
     /// a blog may wrap the snippet in a paragraph.
-    pub(super) fn summary_box(&self, title: &str) -> String {
+    pub(super) fn summary_box_html(&self, title: &str) -> String {
         let platform = self.form.platform;
         let paragraphs = [
             &self.summary,

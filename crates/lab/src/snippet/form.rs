@@ -26,14 +26,13 @@ pub struct LessonStep {
 pub struct EmbedForm {
     /// The kind of figure. Change it with [`EmbedForm::choose_kind`], which also resets the options that depend on it.
     pub kind: FigureKind,
-    /// The lesson step that the Share dialog was opened from, if any.
     pub lesson: Option<LessonStep>,
     pub platform: Platform,
     /// The figure's display options. A table's rows and columns are kept even if the author switches to another kind.
     pub figure: FigureSpec,
     /// The figure's timeline view: Story, Steps or Charts.
     pub style: Style,
-    /// The playhead position for the cluster view, Steps or a question. With `None`, the widget uses its default.
+    /// The instant that the cluster view, the Steps view or a question opens at. With `None`, the widget chooses one.
     pub playhead: Option<Playhead>,
     /// The `start` attribute: the simulated time at which the diagrams and playback start. May be empty.
     pub start: String,
@@ -89,8 +88,7 @@ impl EmbedForm {
         (session, form)
     }
 
-    /// Lists the kinds of figure that the author can choose: those of the lesson step, if any, and then those of the
-    /// run.
+    /// Lists the kinds of figure that the dialog offers. The lesson kinds come first, if it was opened from a lesson.
     pub fn kinds(&self) -> Vec<FigureKind> {
         let of_lesson = self.lesson.iter().flat_map(|step| {
             let question = step.has_question.then_some(FigureKind::Question);
@@ -99,8 +97,7 @@ impl EmbedForm {
         of_lesson.flatten().chain(FigureKind::RUN_KINDS).collect()
     }
 
-    /// Switches to a kind of figure, and resets the parts, timeline view, outcome display, toggles and playhead to its
-    /// defaults. A table or a lesson also loses the question and the time range.
+    /// Switches to `kind`, and resets the options that depend on the kind, such as the visible parts and the playhead.
     pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
@@ -168,8 +165,7 @@ impl EmbedForm {
             .collect()
     }
 
-    /// Changes the platform. Switching to a platform that needs a picture selects the phone width, and switching back
-    /// to one that does not selects the blog width.
+    /// Changes the platform. A switch between a widget and a picture also resets `narrow`: pictures default to phone width.
     pub fn set_platform(&mut self, platform: Platform) {
         if platform.needs_picture() != self.platform.needs_picture() {
             self.narrow = platform.needs_picture();
@@ -177,8 +173,8 @@ impl EmbedForm {
         self.platform = platform;
     }
 
-    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's link. Omits the playhead
-    /// unless the figure has a cluster view, Steps or a question. For a table, removes run B and the timeline view.
+    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's link. Removes state that
+    /// the figure does not use, such as run B for a table.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.style == Style::Steps

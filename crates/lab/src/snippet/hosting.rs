@@ -6,7 +6,7 @@ use highwater_i18n::{Text, say};
 pub const ARCHIVE_FILE_NAME: &str = "highwater-widget.zip";
 /// The name of the top-level folder in [`ARCHIVE_FILE_NAME`].
 pub const ARCHIVE_FOLDER_NAME: &str = "highwater";
-/// The URL of [`ARCHIVE_FOLDER_NAME`] when the author unpacks it in the root of their site.
+/// The URL of the widget files when the author unpacks the ZIP archive in the root of their site.
 pub const DEFAULT_FOLDER_URL: &str = "/highwater/";
 /// The example of a public Highwater URL in the Share dialog's hints and errors.
 pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";
@@ -26,7 +26,7 @@ pub struct Hosting {
 /// The URLs that a snippet uses, each with a trailing slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Addresses {
-    /// The URL of the Highwater site that links open. It is a loopback address only if no public one is known.
+    /// The URL of the Highwater site that the snippet links to. It may be `localhost` if the author gave no public URL.
     pub(super) site: String,
     /// The URL of the widget files on the author's own site, or `None` if the Highwater site serves them.
     pub(super) folder: Option<String>,
@@ -69,8 +69,8 @@ impl Hosting {
         }
     }
 
-    /// Returns the URL at which readers can open the lab: `site`, the URL of this copy of Highwater, unless that is a
-    /// loopback address. In that case, validates and returns the address that the author typed, or `None` if it is blank.
+    /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this copy of Highwater. A copy
+    /// on `localhost` uses the `address` that the author typed instead, and returns `None` while that is blank.
     pub fn public_site(&self, site: &str) -> Result<Option<String>, AddressError> {
         match self.address.trim() {
             _ if !is_loopback(site) => Ok(Some(site.to_owned())),
@@ -122,8 +122,8 @@ pub(super) fn host(url: &str) -> Option<&str> {
     (is_http && is_valid).then_some(host)
 }
 
-/// Validates a folder's URL, strips any query, fragment and final `index.html`, `embed.html` or `embed.js`, and adds a
-/// trailing slash. Rejects loopback hosts. `may_be_path` also allows a path that starts with `/`, `./` or `../`.
+/// Validates a URL and reduces it to its folder: `https://a.example/lab/embed.js?v=1` becomes `https://a.example/lab/`.
+/// Rejects loopback hosts. `may_be_path` also allows a path that starts with `/`, `./` or `../`.
 fn parse_folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let url = typed.split(['?', '#']).next().unwrap_or_default();
     let files = ["/index.html", "/embed.html", "/embed.js"];

@@ -12,8 +12,7 @@ use crate::link::Playhead;
 use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
-/// The Share dialog reruns a script to find the toggles that change its outcome. Above this number of events, that would
-/// stall the dialog, so every toggle is assumed to matter.
+/// The size of the largest run that [`outcome_changing_toggles`] simulates again. A larger one would stall the Share dialog.
 const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
@@ -25,12 +24,12 @@ pub enum FigureKind {
     Question,
     /// A whole lesson, with the controls to move between its steps.
     Lesson,
-    /// The Story view, with a row for each scene.
+    /// The Story view, which splits the run into titled rows.
     #[default]
     Story,
     /// The cluster at one moment.
     Cluster,
-    /// The Charts view, with the three timelines as charts.
+    /// The Charts view, which plots the run over time.
     Charts,
     /// The Messages view, which is a sequence diagram.
     Messages,
@@ -65,7 +64,6 @@ impl FigureKind {
         )
     }
 
-    /// The kind's name in the dialog.
     pub fn name(self, text: &Text) -> String {
         match self {
             FigureKind::Step => say!(text, KindStep),
@@ -80,8 +78,8 @@ impl FigureKind {
     }
 }
 
-/// Finds the toggles that change the run's outcome on their own, each with the most serious [`Part`] that it changes.
-/// If the run has more than [`MAX_EVENTS_TO_RERUN`] events, every toggle is paired with [`Part::Data`].
+/// Reruns the script with each toggle's other values. Returns the toggles that change the outcome, each with the most serious
+/// [`Part`] that it changes. Above [`MAX_EVENTS_TO_RERUN`] events, assumes that every toggle changes [`Part::Data`].
 pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
     let changed_part = |toggle: Toggle| {
@@ -104,8 +102,8 @@ pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)>
         .collect()
 }
 
-/// Chooses the toggle that a new table compares. Weakening `acks` changes almost any run, so `acks` is chosen only if
-/// it is already below `all` or no other toggle matters.
+/// Chooses the toggle whose values become the rows of a new table. For an `acks=all` run, `acks` is the last resort: weakening
+/// it changes almost any run, so it says little about this one.
 pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
@@ -151,8 +149,8 @@ pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)>
     compared.into_iter().chain(of_toggles).collect()
 }
 
-/// Chooses the initial instant of a cluster figure. This is the playhead, unless the playhead is still at its default
-/// position and the script marks an instant with its only `check` step.
+/// The instant that a cluster figure shows by default: the playhead. Until the playhead has been moved, the instant that the
+/// script marks with a `check` step takes precedence.
 pub(super) fn initial_instant(session: &Session) -> Instant {
     let marked = session.result().marked_instant();
     let marked = marked.filter(|_| !session.is_playhead_placed());
@@ -168,8 +166,7 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
     }
 }
 
-/// Lists the instants that the author can choose for a cluster figure, with their names: the initial one and the end of
-/// each scene of run A.
+/// Lists the instants that a cluster figure can show, with menu labels: the default and the end of each Story row of run A.
 pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
     let story = query::story(text, session);
     let scenes = story.rows.iter().filter(|row| row.heading.run != "B");

@@ -170,7 +170,7 @@ impl Platform {
             '"' => "&quot;".to_owned(),
             '<' => "&lt;".to_owned(),
             '>' => "&gt;".to_owned(),
-            // Most site generators run a post through a template engine that uses braces.
+            // Escape braces on every platform, because most site generators would read them as template syntax.
             _ if "{}".contains(c) || syntax.contains(c) => format!("&#{};", u32::from(c)),
             _ => c.to_string(),
         };

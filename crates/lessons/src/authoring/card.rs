@@ -1,4 +1,4 @@
-//! Loads the printable card of recommended settings, whose claims are checked like a lesson's.
+//! Loads the printable card of recommended settings, and checks its claims against simulated runs.
 
 use std::collections::BTreeMap;
 

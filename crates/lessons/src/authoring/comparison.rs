@@ -54,7 +54,7 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
         .collect()
 }
 
-/// Formats a setting as Markdown: as code if it has the form `name=value`, and otherwise as plain words.
+/// Formats `acks=1` as inline code, but a label in words, such as "ELR on", as plain text.
 pub fn format_setting_as_markdown(text: &Text, name: &str, value: &str) -> String {
     let words = highwater_i18n::prevention::setting_label(text, name, value);
     match words.contains('=') && !words.contains(' ') {
@@ -63,8 +63,7 @@ pub fn format_setting_as_markdown(text: &Text, name: &str, value: &str) -> Strin
     }
 }
 
-/// Labels two compared runs. Uses their titles if both have one. Otherwise each label lists the settings that differ,
-/// with that run's values.
+/// Labels two runs by the settings that differ, such as `acks=1` and `acks=all`, or by their titles if both runs have one.
 pub fn run_labels(
     titles: &Titles,
     show: &[String],
