@@ -19,7 +19,7 @@ pub struct RecordWait<'a> {
     wait: &'a Wait,
 }
 
-/// One wait for an ack per send, including pending sends. Omits those that failed, timed out or used `acks=0`.
+/// How long each send waited for its ack, or is still waiting. Omits sends that failed, timed out or used `acks=0`.
 pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let wait = |write: &'a Write| {
         let has_failed = matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut);
@@ -33,8 +33,8 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     facts.impact.writes.iter().filter_map(wait).collect()
 }
 
-/// One wait for the consumer per appended send, unless its records were discarded or skipped. It lasts from the first append
-/// to the first read once the records are readable, or only until they are readable if no read follows.
+/// How long each send took from its first append to the read that could deliver it. Without such a read, the wait ends when
+/// the records become readable. Omits discarded and skipped records.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
@@ -58,15 +58,15 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     facts.impact.writes.iter().filter_map(wait).collect()
 }
 
-/// The longest of these waits, or the first one in a tie.
+/// The longest wait. The earliest in `waits` wins a tie.
 pub fn longest<'a>(
     waits: impl DoubleEndedIterator<Item = RecordWait<'a>>,
 ) -> Option<RecordWait<'a>> {
     waits.rev().max_by_key(|wait| wait.period.length())
 }
 
-/// The longest wait that outages do not explain, if it lasts at least `SHORTEST_STALL`. `outages` has one list of outages per
-/// service. A list explains a wait if it covers more than half of it.
+/// The longest wait that is worth reporting in addition to the outages. `outages` has one list per service (writes, reads).
+/// A wait is ignored if one service's outages cover more than half of it.
 pub fn longest_wait_outside_outages<'a>(
     waits: &[RecordWait<'a>],
     outages: &[&[ServiceOutage]],
@@ -137,7 +137,7 @@ fn explain_delivery_delay(facts: Facts<'_>, interval: &Interval) -> Option<WaitC
     }
 }
 
-/// Explains an interval in which an appended record was not yet readable.
+/// Like [`explain`], but an ISR below the minimum is reported as a frozen HW, because the record is already appended.
 fn explain_unreadable_record(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
         Blocker::BelowMinIsr { min, .. } => Some(Cause::HwFrozen { min }.into()),

@@ -17,11 +17,11 @@ use crate::interval::Interval;
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
-/// The shortest client wait that is reported without a partition outage to explain it. It exceeds one default retry
-/// back-off, because even a planned leader change can delay a client that long.
+/// A client wait shorter than this is reported only as part of a partition outage. The value exceeds the default retry
+/// back-off, because even a planned leader change can cost a client one back-off.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
-/// The inputs from which an answer is computed: a run, its index, its verdict and its impact.
+/// A run with its analyses: the cluster status (`index`), each record's fate (`verdict`) and the clients' waits (`impact`).
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,
@@ -65,7 +65,7 @@ impl<'a> Facts<'a> {
         &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
     }
 
-    /// Returns the periods in which a client is blocked. `blocker` maps a cluster status to the reason, or to `None`.
+    /// The periods in which `blocker` finds a reason for a client to wait, such as a cut link to the leader.
     pub fn blocked_intervals(
         self,
         blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>,
@@ -95,8 +95,8 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
-    /// Counts the copies of the most often appended of `records`, which must be sorted numbers of duplicated records.
-    /// Returns the highest count in any replica's final log, but at least 2.
+    /// The number of copies to report for the duplicated `records`, which must be sorted. Takes the record with the most
+    /// appends, and returns its highest count in any replica's final log, but at least 2.
     pub fn most_copies_in_a_log(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
@@ -107,7 +107,7 @@ impl<'a> Facts<'a> {
         counts.fold(2, usize::max)
     }
 
-    /// Whether the script sends no record and has no `start` section.
+    /// Whether the script sends no record and has no `start` section, which could put records in the initial logs.
     pub fn has_no_records(self) -> bool {
         self.verdict.records.is_empty() && self.run.scenario.start.is_none()
     }

@@ -1,4 +1,4 @@
-//! The statements about a run that make up `Answer::reasons` and `Answer::full`. Each becomes one sentence.
+//! The statements in a run's summary (`Answer::reasons` and `Answer::full`). Each is rendered as one sentence.
 
 use std::ops::Range;
 
@@ -16,16 +16,16 @@ use crate::outages::HypotheticalSend;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// An outage or a record's wait of at least this length gets [`Severity::Warning`] or worse. The threshold also helps to
-/// select the outages and causes that are reported besides the longest one.
+/// An outage or a record's wait of at least this length is serious: it gets [`Severity::Warning`] or worse, and can be
+/// reported even if it is not the run's longest.
 pub const LONG_WAIT: Millis = Millis(1_000);
 
-/// How serious a part of an answer is, which decides its colour. Later variants compare as greater.
+/// How serious the outcome is for one [`Part`] (data, copies, writes or reads). Decides its colour. Ordered up to `Loss`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// Neither good nor bad. For example, nothing was sent or confirmed, a delay was brief, or the result is not known yet.
     Neutral,
-    /// Depending on the part: nothing was lost, every record had several copies at its ack, or no delay was noticeable.
+    /// Nothing was lost (data), every record had several copies at its ack (copies), or no delay was noticeable (writes, reads).
     Good,
     /// Something went wrong, but less than a loss. Examples are a duplicate, a failed send and a long wait.
     Warning,
@@ -36,7 +36,7 @@ pub enum Severity {
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// An outcome for the records, but never [`Data::Lost`]: lost records have their own variants, such as `Lost`.
+    /// What happened to the records, such as duplication. Never [`Data::Lost`], which [`Finding::Lost`] and its siblings cover.
     Data(Data),
     /// All acknowledged records are in the log; this is their count.
     Survived(usize),
@@ -56,7 +56,7 @@ pub enum Finding {
     LostVisible(Records),
     /// Records that were already committed in the script's `start` section were lost.
     LostInitial(Vec<Range<Offset>>),
-    /// A simulation limit ended the run early. The value has the time, and the number of steps that never began.
+    /// A simulation limit ended the run early.
     CutOff(CutOff),
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
@@ -88,7 +88,7 @@ pub enum Finding {
     UnrecognizedRetry { idempotence_off: bool },
     /// A later batch was appended before an earlier one. `in_flight` is the configured maximum of requests in flight.
     Overtaken { in_flight: u32, idempotence: bool },
-    /// Followers delayed a send for `request.timeout.ms` or longer, and retries without idempotence left `copies` copies.
+    /// A send timed out waiting for followers (`request.timeout.ms`), and retries without idempotence left `copies` copies.
     TimedOutAndRetried { copies: usize, timeout: Millis },
     /// This many records were skipped because the consumer's position was already past their offsets.
     PositionPassed(usize),
@@ -101,7 +101,7 @@ pub enum Finding {
     /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
     StaleLatestOffset,
 
-    /// Writes or reads (`part`) were unavailable during `period`. `is_longest` is true for their longest outage.
+    /// Writes or reads (`part`) were unavailable during `period`. `is_longest` marks the longest outage of that `part`.
     Outage {
         part: Part,
         period: Period,
@@ -116,10 +116,9 @@ pub enum Finding {
     },
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
-    /// The cause of an outage that outlasts the run. Unlike `Because`, it follows no finding about the outage, so its
-    /// `Part` says whether writes or reads are stopped.
+    /// Why writes or reads (the `Part`) are still stopped when the run ends. Unlike `Because`, it needs no `Outage` before it.
     OngoingOutageCause(Part, WaitCause),
-    /// The remaining time of an outage or record wait, which the preceding causes do not account for.
+    /// The time within an outage or record wait that the `Because` findings before this one leave unexplained.
     OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.
     LeaderLostContact {
@@ -174,7 +173,7 @@ pub enum Finding {
     Handovers { count: usize, time: Millis },
     /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.
     AckedWithout { brokers: BrokerSet, copies: usize },
-    /// The record with the fewest copies at its ack was sent with `acks=all`, and every replica had it by then.
+    /// Even the least replicated record was on every replica at its ack. It was sent with `acks=all`.
     AckedByAll,
     /// This `acks=all` record was acknowledged with only `copies` copies, which met `min.insync.replicas`.
     AckedWithFewer {
@@ -190,7 +189,6 @@ pub enum Finding {
 }
 
 impl Finding {
-    /// The cause of an outage or record wait that this finding states, if it states one.
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
             Finding::Because(cause) | Finding::OngoingOutageCause(_, cause) => Some(cause),

@@ -24,23 +24,22 @@ use crate::outages::ServiceOutages;
 pub struct RunIndex {
     /// The periods in which the producer could get no ack, or the consumer no committed record.
     pub service_outages: ServiceOutages,
-    /// The losses of transaction markers and of records that predate the script. Each has the event in which it happened.
+    /// Lost log entries that have no name like m1 (transaction markers, initial records), each with the event that lost it.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     pub(crate) hanging_transaction: Option<HangingTransaction>,
-    /// The periods in which no controller ran.
     pub(crate) controller_outages: Vec<Period>,
     /// The times at which the consumer received records.
     pub(crate) read_times: Vec<Millis>,
     /// The initial cluster status, then the status after each event that changed it.
     changes: Vec<StatusChange>,
-    /// The time and the result (commit or abort) of each transaction's end, by transaction number.
+    /// When each transaction ended and whether it committed or aborted, by transaction number.
     pub(crate) transaction_ends: Map<u32, (Millis, TransactionState)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct StatusChange {
     /// The number of events up to and including the one that caused this change.
-    events: u32,
+    event_count: u32,
     at: Millis,
     status: ClusterStatus,
 }
@@ -75,7 +74,7 @@ impl RunIndex {
     fn from_events(run: &Run) -> RunIndex {
         let mut status = ClusterStatus::initial(run);
         let mut changes = vec![StatusChange {
-            events: 0,
+            event_count: 0,
             at: Millis(0),
             status: status.clone(),
         }];
@@ -98,7 +97,7 @@ impl RunIndex {
                 && status != changes[changes.len() - 1].status
             {
                 changes.push(StatusChange {
-                    events: event.id.0 + 1,
+                    event_count: event.id.0 + 1,
                     at: event.at,
                     status: status.clone(),
                 });
@@ -117,7 +116,7 @@ impl RunIndex {
 
     /// The status after the first `events` events.
     pub fn after_events(&self, events: u32) -> &ClusterStatus {
-        let count = self.changes.partition_point(|c| c.events <= events);
+        let count = self.changes.partition_point(|c| c.event_count <= events);
         &self.changes[count - 1].status
     }
 
@@ -131,14 +130,15 @@ impl RunIndex {
         self.after_events(u32::MAX)
     }
 
-    /// The coordinator's state of a transaction at `at`: `Began` at any time before its end. The log may lack its marker.
+    /// A transaction's state according to the coordinator, even if the log lacks the marker. `Began` at any time before it ends.
     pub fn transaction_at(&self, transaction: u32, at: Millis) -> TransactionState {
         let end = self.transaction_ends.get(&transaction);
         end.filter(|(ended, _)| *ended <= at)
             .map_or(TransactionState::Began, |(_, state)| *state)
     }
 
-    /// The periods in which `property` keeps one `Some` value, in order. Only the last status of each millisecond counts.
+    /// Splits the run wherever `property` changes, and omits the periods in which it is `None`. For example,
+    /// `|status| status.partition.leader` gives each leader's term. Only the last status of each millisecond counts.
     pub fn spans<T: PartialEq>(
         &self,
         property: impl Fn(&ClusterStatus) -> Option<T>,

@@ -1,4 +1,4 @@
-//! Periods in which a client is blocked, and how periods from several sources combine.
+//! Periods in which a client is blocked, and operations to clip, subtract and merge them.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold, Wait};
@@ -30,7 +30,6 @@ impl Period {
         self.end.unwrap_or(FOREVER)
     }
 
-    /// How much time the two periods share.
     pub(crate) fn overlap(self, other: Period) -> Millis {
         (self.end_or_forever().min(other.end_or_forever())).since(self.start.max(other.start))
     }
@@ -80,7 +79,7 @@ impl Interval {
         self.period().length()
     }
 
-    /// The time halfway through the interval. It is after the run if the interval outlasts the run.
+    /// The time halfway through the interval. For an interval without an end, this is far beyond the end of the run.
     pub fn middle(&self) -> Millis {
         self.start.plus(Millis(self.length().0 / 2))
     }
@@ -90,7 +89,7 @@ impl Interval {
         (self.middle()..=self.end_or_forever()).contains(&at)
     }
 
-    /// The same interval, but starting earlier by `time`, and at zero at the earliest.
+    /// Keeps the end and moves the start earlier, saturating at zero.
     pub fn extended_back(&self, time: Millis) -> Interval {
         Interval {
             start: self.start.since(time),
@@ -109,7 +108,7 @@ impl Interval {
     }
 }
 
-/// Sorts intervals, gives overlapping time to the one that began first, and joins adjacent ones with the same blocker.
+/// Sorts intervals and trims the later of two that overlap: 0..5 and 3..8 become 0..5 and 5..8, or 0..8 if their blockers match.
 pub fn remove_overlaps(mut intervals: Vec<Interval>) -> Vec<Interval> {
     intervals.sort_by_key(|interval| interval.start);
     let mut flat: Vec<Interval> = Vec::new();
@@ -132,7 +131,7 @@ pub fn intervals_of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Inte
     remove_overlaps(holds.map(Interval::from).collect())
 }
 
-/// The parts of `intervals` outside `covered`. Both must be sorted and free of overlaps.
+/// The parts of `intervals` outside `covered`. Each list must be sorted and free of overlaps.
 pub fn subtract_intervals(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
     let mut parts = Vec::new();
     for interval in intervals {
@@ -159,7 +158,7 @@ pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
 pub struct Gap(Vec<Interval>);
 
 impl Gap {
-    /// Joins adjacent intervals into gaps, and splits them at `served`, the times of acks or reads. Both must be sorted.
+    /// Joins adjacent intervals into gaps. An ack or read (a time in `served`) ends a gap. Both slices must be sorted.
     pub fn from_intervals(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {

@@ -30,7 +30,7 @@ pub use limit::Limit;
 pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
 pub use prominence::Prominence;
 
-/// A run's index, and the answer that is derived from it.
+/// What happened in a run, to the cluster (`index`) and to the application (`answer`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
     /// The faults, replica roles, ISR and outages of writes and reads throughout the run.

@@ -50,7 +50,7 @@ impl Limit {
         }
     }
 
-    /// Whether this timeout is at least half as long as the interval, and so can be its cause.
+    /// Whether this timeout is long enough to be reported as the cause of `interval`: at least half the interval's length.
     pub(crate) fn can_explain(self, interval: &Interval) -> bool {
         interval.length().0 / 2 <= self.value.0
     }

@@ -17,9 +17,8 @@ pub struct ClusterStatus {
     pub leaders: BrokerSet,
     /// The ISR as the elected leader knows it. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
-    /// The former leaders, running or down, that have not stepped down or restarted since the controller replaced them.
+    /// The former leaders, running or down, that the controller has replaced. Each stays here until it steps down or restarts.
     pub replaced: BrokerSet,
-    /// The brokers that are not running.
     pub down: BrokerSet,
     /// The brokers that are down after an unclean stop. A broker that was down from the start of the run is not included.
     pub crashed: BrokerSet,
@@ -27,13 +26,12 @@ pub struct ClusterStatus {
     pub stopping: BrokerSet,
     /// The brokers that have started, but do not fetch yet because they have not registered.
     registering: BrokerSet,
-    /// The brokers whose process is paused.
+    /// The brokers whose process is suspended, as in a long GC pause.
     pub frozen: BrokerSet,
     /// The blackholed brokers, whose network traffic is stalled.
     pub silent: BrokerSet,
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
-    /// Whether no controller is running.
     pub controller_down: bool,
     /// The brokers whose links to the controller and to every other replica are cut.
     isolated: BrokerSet,
@@ -43,7 +41,6 @@ pub struct ClusterStatus {
     held: Set<(Node, Node)>,
 }
 
-/// A broker's role for the partition, such as leader or in-sync follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaRole {
     /// The broker is not running.
@@ -52,7 +49,7 @@ pub enum ReplicaRole {
     Leader,
     /// The broker acts as leader, but the controller lists another leader or none.
     Deposed,
-    /// The broker is in the controller's ISR and does not act as leader. It may be elected but not know that yet.
+    /// A follower in the controller's ISR, or a newly elected leader that has not learned of its election yet.
     InSync,
     /// The broker follows, and is not in the controller's ISR.
     OutOfSync,
@@ -120,7 +117,7 @@ impl ClusterStatus {
         self.cuts.contains(&(a, b))
     }
 
-    /// Whether the link between a client and a broker is cut, or holds messages back in either direction.
+    /// Whether the link between `client` (or the controller) and a broker is cut, or holds messages back in either direction.
     pub(crate) fn is_blocked(&self, client: Node, broker: BrokerId) -> bool {
         let broker = Node::Broker(broker);
         self.is_cut(client, broker)
@@ -171,8 +168,7 @@ impl ClusterStatus {
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));
                 }
-                // A `release` step with a count keeps holding the remaining messages, so only one without a count ends
-                // the hold.
+                // `release` with a count lets only that many messages through, so it does not end the hold.
                 Some(&Action::Release {
                     from,
                     to,
@@ -200,7 +196,7 @@ impl ClusterStatus {
                 self.down.remove(broker);
                 self.crashed.remove(broker);
                 self.replaced.remove(broker);
-                // A bounced broker keeps its registration.
+                // A `bounce` step keeps the broker's registration, so only other starts must register again.
                 if !matches!(action, Some(Action::Bounce { .. })) {
                     self.registering.insert(broker);
                 }
@@ -244,14 +240,14 @@ impl ClusterStatus {
                 };
             }
             EventKind::LinkChanged { from, to, state } => {
-                // Releasing held messages also emits `LinkState::Open`, but does not restore a cut link.
+                // Ignore the `LinkState::Open` that a `release` step emits, because a cut link stays cut.
                 let is_release = matches!(
                     action,
                     Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))
                 );
                 if !is_release {
                     self.apply_link_change(from, to, state);
-                    self.isolated = self.isolated_among(replicas);
+                    self.isolated = self.find_isolated_brokers(replicas);
                 }
             }
             _ => return false,
@@ -285,7 +281,7 @@ impl ClusterStatus {
         }
     }
 
-    fn isolated_among(&self, replicas: &[BrokerId]) -> BrokerSet {
+    fn find_isolated_brokers(&self, replicas: &[BrokerId]) -> BrokerSet {
         let is_isolated = |broker: &BrokerId| {
             let others = replicas.iter().filter(|other| *other != broker);
             let mut peers = others.copied().map(Node::Broker).chain([Node::Controller]);
