@@ -1,4 +1,4 @@
-//! Finds the event in which each lost record was lost, so that the views mark the losses that the answer reports.
+//! Finds the event that lost each record, so that a view can show the loss at the right point of the run.
 
 use std::ops::Range;
 
@@ -25,12 +25,11 @@ pub enum UnnamedLoss {
 /// acknowledged or readable, or if it was sent with `acks=0` and no simulation limit ended the run early.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
-        // If no election lost the record, the verdict dates the loss to the run's last event, which may be unrelated.
-        // So search back from there for an event that passes `affects_logs`, but no further than the record's ack or,
-        // without an ack, the event that made it readable.
+        // `lost.event` can be just the run's last event, unrelated to the loss, so search back for a plausible cause.
+        // Stop at the record's ack (without an ack, where it became readable), because the loss cannot be earlier.
         let promise = record.acknowledged.or(record.visible);
         let is_cause = |event: &&Event| {
-            promise.is_some_and(|since| since.event == event.id) || affects_logs(&event.kind)
+            promise.is_some_and(|since| since.event == event.id) || may_cause_loss(&event.kind)
         };
         let cause = run
             .events
@@ -62,7 +61,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
 }
 
 /// Whether an event is of a kind that can remove records from a log, or change which replica leads or can be elected.
-fn affects_logs(kind: &EventKind) -> bool {
+fn may_cause_loss(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::BecameLeader { .. }
@@ -89,8 +88,8 @@ pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
         };
         let elects = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
         let events = || run.events.iter();
-        // The loss is usually the election of a shorter log. Otherwise, a partition without a leader lost its last
-        // copy, or the new leader has other records at these offsets.
+        // Blame the election of a log that ends too early. Failing that, blame the last removal of a copy (the partition
+        // may have no leader), then the last election (the new leader may have other records at these offsets).
         let event = (events().find(elects_shorter_log))
             .or_else(|| events().rfind(drops_copy))
             .or_else(|| events().rfind(elects));
@@ -100,10 +99,10 @@ pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
         )
     };
     let initial = facts.verdict.lost_initial.iter().map(loss);
-    initial.chain(marker_loss(facts)).collect()
+    initial.chain(lost_transaction_marker(facts)).collect()
 }
 
-fn marker_loss(facts: Facts<'_>) -> Option<(EventId, UnnamedLoss)> {
+fn lost_transaction_marker(facts: Facts<'_>) -> Option<(EventId, UnnamedLoss)> {
     let lost = facts.index.hanging_transaction?.lost_marker?;
     let commit = lost.commit;
     Some((lost.election, UnnamedLoss::Marker { commit }))

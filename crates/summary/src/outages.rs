@@ -17,7 +17,7 @@ use crate::facts::Facts;
 use crate::finding::LONG_WAIT;
 use crate::interval::{Gap, Interval, Period};
 
-/// The periods in which writes or reads were interrupted, in order of time.
+/// A run's outages of writes and of reads, each in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServiceOutages {
     /// The periods in which the producer could get no ack. If the `acks` setting or any send uses `all`, only `acks=all`
@@ -27,7 +27,6 @@ pub struct ServiceOutages {
     pub reads: Vec<ServiceOutage>,
 }
 
-/// The two ways in which an application uses the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Service {
     Writes,
@@ -56,7 +55,7 @@ pub struct ServiceOutage {
 pub enum HypotheticalSend {
     /// The send would have waited until the outage ended.
     Waits,
-    /// The send would have gone to an unresponsive or replaced leader, and waited for its request's timeout.
+    /// The send would have gone to an unresponsive or replaced leader, so it could time out after the outage ended.
     WaitsLonger,
     /// The leader would have rejected the send.
     Rejected,
@@ -105,12 +104,12 @@ impl ServiceOutage {
     }
 }
 
-/// The outage that the answer reports: the longest, or the first one in a tie.
+/// The longest outage. The earliest one wins a tie.
 pub(crate) fn longest(outages: &[ServiceOutage]) -> Option<&ServiceOutage> {
     outages.iter().rev().max_by_key(|outage| outage.length())
 }
 
-/// Whether a cause that applies at the end will last until an operator acts. False if a simulation limit ended the run.
+/// Whether an outage with this `cause`, still ongoing when the run ends, is certain to last until an operator acts.
 fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     let (status, settings) = (facts.index.last(), facts.settings());
     let partition = &status.partition;
@@ -135,7 +134,7 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     match cause.cause {
         _ if facts.run.cut_off || cause.limit.is_some() => false,
         Cause::MarkerLost { .. } | Cause::ConsumerStopped { .. } => true,
-        // The run can end while the new leader's metadata is still in transit.
+        // The metadata is only in transit: the controller is up and can reach the leader, so no operator is needed.
         Cause::LateMetadata(leader)
             if !status.controller_down && !status.is_blocked(Node::Controller, leader) =>
         {

@@ -39,15 +39,14 @@ pub struct Prevention {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub change: SettingsChange,
-    /// The answer of the script when it is rerun with the changed settings.
+    /// The outcome of the rerun with the changed settings.
     pub answer: Answer,
     /// The side effects of the change, compared with the original run.
     pub costs: Vec<ChangeCost>,
 }
 
 impl Prevention {
-    /// Runs the whole search for remedies. `verdict` and `answer` are from the run of `script`. Returns `None` if that run
-    /// has no [`Harm`].
+    /// Runs the whole search. `verdict` and `answer` describe the original run of `script`. `None` if it has no [`Harm`].
     pub fn of(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<Prevention> {
         let mut search = PreventionSearch::new(script, verdict, answer)?;
         while search.result().is_none() {
@@ -96,9 +95,9 @@ impl PreventionSearch {
         let Some(Candidate { size, change }) = self.pending.pop_front() else {
             return;
         };
-        if let Some(remedy) = self.try_change(change) {
-            // Only the smallest remedies are wanted, so drop the larger candidates and those that change every setting
-            // that this remedy changes.
+        if let Some(remedy) = self.rerun_with_change(change) {
+            // Keep only minimal remedies: skip candidates with more settings, and other values for the same settings.
+            // For example, once `min.insync.replicas=2` works, 3 is not tried.
             (self.pending).retain(|next| {
                 next.size == size && !next.change.has_all_settings_of(&remedy.change)
             });
@@ -111,7 +110,7 @@ impl PreventionSearch {
         }
     }
 
-    fn try_change(&mut self, change: SettingsChange) -> Option<Remedy> {
+    fn rerun_with_change(&mut self, change: SettingsChange) -> Option<Remedy> {
         let script = change.apply(&self.script)?;
         let run = sim::run_watched(script.scenario(), MAX_RUN_EVENTS, &mut |_, _| {});
         self.events_left = self.events_left.saturating_sub(run.events.len());

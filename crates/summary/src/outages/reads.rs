@@ -21,7 +21,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let leaderless = leaderless.filter(|outage| outage.kind == OutageKind::NoLeader);
     let leaderless = intervals_of_waits(leaderless.map(|outage| &outage.wait));
 
-    let mut waits = subtract_intervals(&consumer_waits(facts), &leaderless);
+    let mut waits = subtract_intervals(&blocked_consumer_intervals(facts), &leaderless);
     // After any leader change the consumer backs off once before it finds the new leader, so short waits are ignored.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
@@ -75,9 +75,9 @@ fn hanging_transaction_outage(
     })
 }
 
-/// The periods in which the consumer's latest request went to a replaced leader or was not answered. They include the time
-/// in which the consumer sent no further request because it had stopped with an exception.
-fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
+/// The periods in which the consumer was waiting for a response that was overdue, was fetching from a replaced leader, or
+/// had stopped with an exception.
+fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
     let run = facts.run;
     let requests: Vec<(Millis, BrokerId)> = (run.messages.iter())
         .filter_map(|record| match (record.message.from, record.message.to) {
@@ -102,15 +102,15 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         let fault = (is_late || end.is_none()).then(|| first_fault_time(facts, &request, broker));
         match fault.flatten() {
             Some(at) if is_late || is_consumer_stuck(facts, broker) => {
-                // The wait starts at the fault, unless the broker was already unreachable when the request was sent.
+                // A fetch that was sent to a reachable broker was a normal long poll until the fault, so count from there.
                 let before = facts.index.at(start);
                 if !before.is_blocked(Node::Consumer, broker) && !before.is_unresponsive(broker) {
                     request.start = at;
                 }
                 waits.push(request);
             }
-            // A slow response without a fault during the request is due to an earlier fault, such as held messages,
-            // unless the configured link latency is high enough to explain it.
+            // No fault began during this request, and the link is too fast to explain the delay. So an earlier fault,
+            // such as a held link, blocked the request from its start.
             None if is_late && facts.settings().link_latency < FETCH_RESPONSE_MARGIN => {
                 waits.push(request)
             }
@@ -148,8 +148,7 @@ fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     has_stopped == Some(true) || facts.index.last().is_blocked(Node::Consumer, broker)
 }
 
-/// The replica that the script makes the consumer read from, if the Kafka release allows follower reads and the replica is
-/// frozen or blackholed at the end of the run.
+/// The replica that the script tells the consumer to read from, if it is frozen or blackholed when the run ends.
 fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     let (status, settings) = (facts.index.last(), facts.settings());
     let replica = settings
@@ -158,8 +157,7 @@ fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     replica.filter(|id| status.is_unresponsive(*id))
 }
 
-/// The time of the first event during `request` that stops the consumer, stops, freezes or blackholes broker `target`, or
-/// cuts or holds the link between them.
+/// When the first fault during `request` hit the consumer, broker `target` or the link between them.
 fn first_fault_time(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
     let link = [Node::Consumer, Node::Broker(target)];
     let is_fault = |event: &&Event| match event.kind {

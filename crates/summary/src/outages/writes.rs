@@ -44,15 +44,11 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
             ..ServiceOutage::new(facts, gap, explain)
         }
     };
-    gaps_counting_as_outages(facts, &writes)
-        .iter()
-        .map(outage)
-        .collect()
+    outage_gaps(facts, &writes).iter().map(outage).collect()
 }
 
-/// Finds the periods without an ack that count as outages of writes. A period needs a partition outage or a fault to explain
-/// it, unless it lasts at least `LONG_WAIT` and does not end with an ack. Periods shorter than `NOTICEABLE` never count.
-fn gaps_counting_as_outages(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
+/// The periods without an ack that are worth reporting as outages. Brief pauses, and acks that are merely slow, are left out.
+fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
     let acked = writes
@@ -61,7 +57,7 @@ fn gaps_counting_as_outages(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
     acks.sort();
 
-    // Waits in the producer's queue or on the network name no cause, so any simultaneous blocker takes precedence.
+    // "Queued" and "on the network" do not say why a send waits, so they go last in `layers`, where earlier entries win.
     let waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
@@ -111,8 +107,8 @@ fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The periods in which followers kept the record of an unacknowledged send uncommitted. The next send would have waited
-/// behind that record, so a failed send does not end the outage. Empty unless [`waits_for_followers`] is true.
+/// The periods in which the record of a failed send was still waiting for followers to replicate it. The next `acks=all`
+/// send would have waited behind that record, so the outage continues after the failure.
 fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
@@ -150,18 +146,18 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
 
 /// The periods in which a follower's fault would have held up an `acks=all` send, even if the script sent nothing.
 fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
-    // Without writes, a stalled follower can stay in the ISR indefinitely. With a write, the leader would have removed
-    // it within `longest`, so a longer stall is ignored, except during a KRaft controller outage.
+    // An idle partition can keep a stalled follower in the ISR indefinitely, but a send would have made the leader remove
+    // the follower within `max_isr_shrink_delay`. So a longer stall does not count as an outage.
     let settings = facts.settings();
-    let longest = (settings.replica_lag_time_max)
+    let max_isr_shrink_delay = (settings.replica_lag_time_max)
         .plus(settings.lag_check_period())
         .plus(NOTICEABLE);
-    // Under KRaft, the ISR cannot shrink while the controller is down, so a stall blocks sends for that whole time.
+    // The exception is a KRaft controller outage: the ISR cannot shrink, so a stall blocks sends for that whole time.
     let outages = (facts.index.controller_outages.iter()).filter(|_| !facts.uses_zookeeper());
     let stalls = faults.iter().flat_map(|fault| {
-        let whole = Some(fault.clone()).filter(|_| fault.length() <= longest);
+        let whole = Some(fault.clone()).filter(|_| fault.length() <= max_isr_shrink_delay);
         let without_controller = outages.clone().filter_map(|outage| {
-            let recovery = (outage.end).map_or(FOREVER, |end| end.plus(longest));
+            let recovery = (outage.end).map_or(FOREVER, |end| end.plus(max_isr_shrink_delay));
             let end = Some(fault.end_or_forever()).filter(|end| *end <= recovery);
             let overlaps = fault.period().overlap(*outage) > Millis(0);
             (fault.clipped(outage.start, end.or(outage.end)?)).filter(|_| overlaps)
@@ -175,10 +171,9 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().end_or_forever());
-    // Outdated metadata can also make a broker act as leader. Count only one that was elected and then replaced.
+    // A broker with outdated metadata can also claim to lead, so require that the controller really replaced it.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
-    // Check the leader's status too: while the controller is down, the blocker is the controller even if the leader is
-    // unresponsive.
+    // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
     if has_deposed_leader
         || (first.partition.leader).is_some_and(|id| first.is_unresponsive(id))

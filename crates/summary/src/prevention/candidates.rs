@@ -19,8 +19,8 @@ pub(super) struct Candidate {
 
 /// The changes of settings to try, smallest first. For each setting, the values closest to the current one come first.
 ///
-/// Every change is tried alone. Combinations use only the newest Kafka release and the changes that are likely to help.
-/// Those favour availability for a [`Harm::Stall`] and durability otherwise, and can enable ELR or reset to `earliest`.
+/// Every change is tried alone. To limit the number of reruns, combinations use only the newest Kafka release and the
+/// changes likely to help: mainly those for availability against a [`Harm::Stall`], and for durability against other harm.
 pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     let (mut helpful, mut opposite) =
         (durability_changes(settings), availability_changes(settings));
@@ -105,12 +105,12 @@ fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
     changes
 }
 
-/// The change that enables idempotence and sets any missing prerequisites. `None` if they are all set already, or if
-/// `enable.idempotence=true` is rejected.
+/// The settings still missing for idempotence to take effect, such as `enable.idempotence=true` and `acks=all`. `None` if
+/// nothing is missing, or if `enable.idempotence=true` is rejected.
 fn idempotence_change(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {
-        // Under Kafka's defaults, enabling idempotence also changes some of its prerequisites.
+        // Try the setting on a copy first, because under Kafka's defaults it also changes some of the prerequisites below.
         names::set(&mut enabled, IDEMPOTENCE_SETTING, "true").ok()?;
     }
     let limit = settings.idempotent_in_flight_limit();

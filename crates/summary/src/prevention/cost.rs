@@ -26,20 +26,17 @@ pub enum ChangeCost {
     Hidden,
     /// The number of additional records whose sends fail. Records in `Refused` and `Unacknowledged` are not counted again.
     FailedSends(u64),
-    /// The least replicated record has fewer copies at its ack than in the original run, or only one if that run had no ack.
+    /// Records are acknowledged with fewer copies: for example, the worst case drops from three copies to one.
     FewerCopies(Copies),
-    /// The new settings weaken durability, for example by a lower `acks`. Reported only without `Data` and `FewerCopies`.
+    /// The new settings risk loss in other failures, as a lower `acks` does. Omitted if `Data` or `FewerCopies` shows the risk.
     Risk,
 }
 
 /// The requests that a [`Slowdown`] affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Traffic {
-    /// The producer's requests.
     Writes,
-    /// The consumer's requests.
     Reads,
-    /// The requests of both clients.
     Both,
 }
 
@@ -84,7 +81,7 @@ impl Slowdown {
     }
 
     /// Whether two slowdowns are so similar that one phrase can describe both.
-    fn resembles(self, other: Slowdown) -> bool {
+    fn is_similar_to(self, other: Slowdown) -> bool {
         let is_same = |a, b| RelativeOutcome::of_durations(a, b) == RelativeOutcome::Same;
         match (self, other) {
             (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
@@ -135,7 +132,7 @@ impl Harm {
             Slowdown::of(before.writes, after.writes),
             Slowdown::of(before.reads, after.reads),
         ) {
-            (Some(writes), Some(reads)) if writes.resembles(reads) => {
+            (Some(writes), Some(reads)) if writes.is_similar_to(reads) => {
                 costs.push(ChangeCost::Slower(Traffic::Both, writes));
             }
             (writes, reads) => {
@@ -171,8 +168,8 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
         || (before.elr_enabled() && !after.elr_enabled())
 }
 
-/// Returns the `harmed` records that are rejected after the change of settings, then the others that get no ack.
-/// A missing ack is ignored if the record is in the final log and had no ack before the change either.
+/// Finds the `harmed` records that a change of settings saves only by failing their sends, as `(refused, unacknowledged)`.
+/// A record that reaches the final log and had no ack in the original run either is no worse off, so it is in neither list.
 fn refused_and_unacknowledged_records(
     harmed: &[u64],
     [before, after]: [&Verdict; 2],

@@ -14,7 +14,7 @@ pub enum Harm {
     Duplicate(Records),
     /// The consumer passed these records without reading them.
     Skip(Records),
-    /// Writes or reads do not resume. The three symptoms usually have one cause, so a remedy must end all that apply.
+    /// Writes or reads do not resume. The fields are symptoms that usually share a cause, so a remedy must clear them all.
     Stall {
         /// Whether writes stay stopped.
         writes: bool,
@@ -46,7 +46,7 @@ impl Harm {
         }
     }
 
-    /// The numbers of the lost, duplicated or skipped records. Records of the initial state are not included.
+    /// The numbers of the lost, duplicated or skipped records, such as 2 for m2. Records that predate the script have none.
     pub fn records(&self) -> &[u64] {
         match self {
             Harm::Loss(records) | Harm::Duplicate(records) | Harm::Skip(records) => records,
@@ -54,8 +54,8 @@ impl Harm {
         }
     }
 
-    /// Whether this damage is certainly absent from the run of `other`. False if that run was cut off, or if a worse outcome
-    /// could conceal this damage, because [`Answer::data`] has only the worst one.
+    /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`] reports only the worst
+    /// problem, so a rerun that loses records, for example, does not prove that duplicates are gone.
     pub fn is_absent_from(&self, other: &Answer) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,

@@ -1,5 +1,5 @@
-//! An answer with the changes of settings that prevent the run's damage, as `highwater run` prints it. `docs/run-json.md`
-//! describes the format.
+//! The JSON that `highwater run` prints: a run's outcome and the changes of settings that prevent its damage.
+//! `docs/run-json.md` describes the format.
 
 use serde::Serialize;
 
@@ -21,7 +21,7 @@ struct RemedyJson {
 }
 
 impl PreventionJson {
-    /// Combines an answer with its remedies. `prevention` is `None` for a run without lasting damage.
+    /// `prevention` is `None` for a run without lasting damage.
     pub fn new(answer: &Answer, prevention: Option<&Prevention>) -> PreventionJson {
         let remedy = |Remedy { change, answer, .. }: &Remedy| RemedyJson {
             set: Vec::from_iter(change.pairs().map(|(name, to)| format!("{name}={to}"))),
