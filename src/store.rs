@@ -35,7 +35,7 @@ pub struct Lab {
     pub playing: Memo<bool>,
     /// The record under the pointer or the keyboard focus.
     pub hovered: RwSignal<Option<u64>>,
-    /// The legend entries of each view on screen. The first view in this list renders one legend with every view's entries.
+    /// One list of legend entries for each view on screen. The first view merges all lists into a single legend.
     pub legends: RwSignal<Vec<Memo<Vec<LegendEntry>>>>,
 }
 

@@ -1,4 +1,4 @@
-//! The gallery's form, and the buttons under each figure. The rest of that page is static.
+//! The interactive parts of the gallery page: the destination form and the buttons under each figure.
 
 use highwater_i18n::say;
 use highwater_lab::link::widget;
@@ -15,11 +15,10 @@ use crate::components::share::picture::SavePictureButton;
 use crate::components::share::{ShareDialog, site_url};
 use crate::i18n::use_text;
 
-/// The id of the element that holds [`DestinationForm`].
+/// The DOM id of the element in which [`DestinationForm`] is mounted.
 pub const DESTINATION_FORM_ID: &str = "destination";
 
-/// The id of the element that holds the buttons of the figure at `index`. That element's `data-figure` and `data-query`
-/// attributes describe the figure.
+/// The DOM id of the element in which a figure's [`FigureButtons`] are mounted. Its `data-*` attributes give their props.
 pub fn figure_buttons_id(index: usize) -> String {
     format!("actions-{index}")
 }
@@ -28,8 +27,7 @@ pub fn figure_buttons_id(index: usize) -> String {
 #[component]
 pub fn DestinationForm() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
-    // Platforms that need a picture get their instructions in the Share dialog instead, because the instructions name
-    // the picture's file.
+    // Hide the instructions if the platform needs a picture: they name one figure's file, so the Share dialog shows them.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
@@ -59,7 +57,7 @@ pub fn FigureButtons(
     let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
     let (destination, text) = (use_destination(), use_text());
     let (id, query) = (StoredValue::new(id), StoredValue::new(query));
-    // The figure's scenario is simulated only when a button is pressed.
+    // A closure, so that the figure's scenario is not simulated until a button is pressed.
     let open = move || EmbedForm::of_widget(&query.read_value(), text.locale());
     let embed = move |narrow| {
         let (session, mut form) = open();
@@ -94,7 +92,7 @@ pub fn FigureButtons(
         form.height.clear();
         Some(view! { <ShareDialog session form gallery_id=id.get_value() on_close /> })
     };
-    // A picture has to be uploaded before its snippet is complete, which the dialog explains.
+    // If the platform needs a picture, the copy button opens the Share dialog, which says to upload the picture first.
     let needs_picture = move || destination.platform.get().needs_picture();
     let copy_in_dialog = move || {
         view! {

@@ -28,7 +28,6 @@ use findings::Findings;
 use input::InputPanel;
 use settings::SettingsPanel;
 
-/// The "My cluster" page: the input on one side, and the findings and settings on the other.
 #[component]
 pub fn ImportPage() -> impl IntoView {
     let text = use_text();

@@ -40,8 +40,8 @@ use state::{Modal, Page, use_page};
 use toolbar::Toolbar;
 use workspace::Workspace;
 
-/// Shows the lab, or the front page while `Page::is_front` holds. Static rendering has no query, so it always gives the
-/// front page. The session and the page state survive a change of language.
+/// Shows the lab or the front page, which share a session that survives a change of language. The prerendered HTML is
+/// always the front page, because there is no query string at build time.
 #[component]
 pub fn LabPage() -> impl IntoView {
     let query = root::query();

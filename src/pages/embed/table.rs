@@ -102,7 +102,7 @@ fn OutcomeHeadingView(
     }
 }
 
-/// Shows the main text of a cell or heading. If it has a `run`, the text is a button whose clicks the parent handles.
+/// With a `run`, this is the button that expands the run's timelines. The enclosing cell handles the click.
 #[component]
 fn LabelOrRunButton(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
     let is_open = move || (widget.open_run_index.get() == run).to_string();

@@ -27,10 +27,10 @@ pub fn OverallResultLabel(answer: ImportAnswer, label: String) -> impl IntoView 
     }
 }
 
-/// Shows the reasons for the result, its causes, the next steps and any questions. The first reason is omitted, because
-/// it is the page's headline.
+/// Explains the overall result, suggests next steps and asks for unknown settings. It skips the report's first reason,
+/// which the page shows as its headline.
 #[component]
-pub fn AnswerReasons(
+pub fn ResultExplanation(
     report: Arc<ImportReport>,
     causes: Vec<CommonCause>,
     on_answer: Callback<Edit>,
@@ -86,7 +86,7 @@ pub fn AnswerReasons(
 fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();
     let coverage = words::describe_zone_tolerance(text, &report);
-    // Zones are sorted worst first, so the zones to list are the first `total`.
+    // `report.zones` is sorted worst first, so the zones at risk are at indexes `0..total`.
     let total = report
         .zones
         .iter()
@@ -99,7 +99,7 @@ fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     }
 }
 
-/// Asks for the value of an unknown setting, with a button for each common value. The settings panel accepts others.
+/// Asks for the value of a setting that the input does not give, with a button for each common value.
 #[component]
 fn SettingQuestion(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let text = use_text();

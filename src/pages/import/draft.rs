@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::import_handover;
 
-/// The size limit for adding text to the text box. Text that does not fit becomes an attachment, because laying out a
-/// very long `<textarea>` freezes the page.
+/// A paste or file that would grow the text box beyond this size becomes an attachment, because laying out a very long
+/// `<textarea>` freezes the page.
 pub const MAX_BOX_BYTES: usize = 100_000;
 
 #[derive(Clone, Copy)]
@@ -42,7 +42,7 @@ impl Draft {
         }
     }
 
-    /// The text box and the attachments, as the import's sources. Reading them tracks their signals.
+    /// The texts to analyse: the content of the text box, unless it is blank, and then each attachment. Reactive.
     pub fn sources(self) -> Vec<Source> {
         let content = self.content.read();
         let typed = (!content.trim().is_empty()).then(|| Source {
@@ -56,7 +56,7 @@ impl Draft {
         untrack(|| Backup(self.content.get(), self.attachments.get(), self.edits.get()))
     }
 
-    /// Stores the input for the next load of the page in this tab. Returns false if the user's input would be lost.
+    /// Stores the draft so that it survives a reload of this tab. Returns false if storing fails and the user has entered text.
     pub fn save(self) -> bool {
         let (is_user_input, backup) = (self.is_user_input.get_value(), self.backup.get_untracked());
         let saved = serde_json::to_string(&(self.snapshot(), is_user_input, &backup));
@@ -82,7 +82,7 @@ impl Draft {
 
     /// Adds a text to the user's input. An example is removed first, so that it cannot affect the findings.
     pub fn add(self, name: String, added: &str) {
-        if added.is_empty() || !self.check_attachment_size(added.len() as u64) {
+        if added.is_empty() || !self.fits_or_set_error(added.len() as u64) {
             return;
         }
         self.drop_example();
@@ -103,7 +103,7 @@ impl Draft {
     pub async fn add_files(self, files: gloo_file::FileList) {
         for file in files
             .iter()
-            .take_while(|file| self.check_attachment_size(file.size()))
+            .take_while(|file| self.fits_or_set_error(file.size()))
         {
             match gloo_file::futures::read_as_bytes(file).await {
                 Ok(bytes) => self.add(file.name(), &normalize::decode(&bytes)),
@@ -138,7 +138,7 @@ impl Draft {
         }
     }
 
-    /// Asks for the next result to be scrolled into view. Pasting or adding a file calls this, but typing does not.
+    /// Makes the page scroll to the next report when it arrives, for example after a paste.
     pub fn request_scroll(self) {
         self.scroll_requested.set_value(true);
     }
@@ -160,8 +160,8 @@ impl Draft {
         self.edits.set(edits);
     }
 
-    /// Returns whether the attachments can grow by `bytes` within the size limit. If not, it also sets `error`.
-    fn check_attachment_size(self, bytes: u64) -> bool {
+    /// Whether the attachments plus `bytes` stay within [`MAX_BYTES`].
+    fn fits_or_set_error(self, bytes: u64) -> bool {
         let used: usize = self
             .attachments
             .read_untracked()

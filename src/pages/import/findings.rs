@@ -7,7 +7,7 @@ use highwater_import::{Edit, ImportReport, ImportSummary, Profile, text as words
 use highwater_lab::link::query::encode;
 use leptos::prelude::*;
 
-use super::answer::AnswerReasons;
+use super::answer::ResultExplanation;
 use super::brokers::BrokerOutageTable;
 use super::paged::Paged;
 use super::partitions::{PartitionGroups, WorstPartitions};
@@ -20,13 +20,13 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // If the input lists no partitions, the report has only invented ones. List those only if the input has a leader
-    // epoch checkpoint file to build a log from.
+    // For an input without partitions, the report makes up example partitions. They are worth listing only if their logs
+    // come from the user's leader epoch checkpoint file.
     let lists_partitions = has_partitions || report.epochs.is_some();
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);
     view! {
-        <AnswerReasons report=report.get_value() causes on_answer />
+        <ResultExplanation report=report.get_value() causes on_answer />
         <WorstPartitions report indexes=examples />
         {has_problems.then(|| view! { <InputWarningList report /> })}
         {has_partitions.then(|| view! { <BrokerOutageTable report /> })}
@@ -53,8 +53,7 @@ fn InputWarningList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     }
 }
 
-/// Lists each distinct combination of topic settings. Each links to the "What if?" page, unless its replication factor is
-/// unknown or that page would reject the settings.
+/// Lists the groups of topics with equal settings, with links that open those settings on the "What if?" page.
 #[component]
 fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();

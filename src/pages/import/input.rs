@@ -60,7 +60,7 @@ fn FilePicker(draft: Draft) -> impl IntoView {
     let picker = NodeRef::<html::Input>::new();
     let open = move |_| {
         if let Some(picker) = picker.get() {
-            // The value is cleared, because choosing the same file again would fire no event.
+            // Clear the previous choice, so that choosing the same file again still fires `change`.
             picker.set_value("");
             picker.click();
         }

@@ -12,7 +12,7 @@ use crate::i18n::use_text;
 
 const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
-/// Lists the partitions at `indexes` in the report's findings. The first is the worst, and its status colours the list.
+/// `indexes` point into `report.findings`, worst partition first. The list takes the colour of the worst status.
 #[component]
 pub fn WorstPartitions(
     report: StoredValue<Arc<ImportReport>>,
@@ -60,8 +60,7 @@ pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView 
         view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
     });
     let group = move |(status, indexes): (Status, Vec<usize>)| {
-        // Groups start closed, because the summary already shows the worst partitions. They start open while the user
-        // filters, or if the input listed no partitions.
+        // Expand only filter results and example partitions, because the summary already shows the worst real partitions.
         let open = !filter.read_untracked().is_empty() || !report.get_value().has_partitions();
         view! { <StatusGroup report status indexes open /> }
     };

@@ -78,7 +78,7 @@ fn Setting(
             }
         }
     };
-    // The replication factor cannot be edited if every partition has a replica list from the input.
+    // The replica lists in the input fix the replication factor, so it is editable only for made-up example partitions.
     let is_fixed = move || {
         row.read().name.ends_with("replication.factor")
             && !report.get().findings.iter().any(|it| it.is_example())

@@ -29,8 +29,8 @@ pub fn link(page: Page) -> String {
             .peek(|session| session.link(Some(page.text().locale().tag())))
 }
 
-/// When this key changes, the URL update pushes a history entry instead of replacing the current one. `None` while a
-/// recording loads: the URL is not updated then, and the loaded recording adds no entry.
+/// Identifies a browser history entry, so that Back reverts an edit or a switch to or from the Messages tab, but not a
+/// move of the playhead. `None` while a recording loads, which pauses URL updates.
 fn history_entry_key(session: &Session) -> Option<(u64, bool)> {
     session
         .wanted_recording()
@@ -51,7 +51,7 @@ pub fn autoplay_if_requested(page: Page) {
     });
 }
 
-/// Writes the session's link to the URL, or no query if the link is too long. Loads the URL's session on Back or Forward.
+/// Keeps the session's link in the address bar, if it fits, and reloads the session from the URL on Back or Forward.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     let current_key = StoredValue::new(lab.peek(history_entry_key));

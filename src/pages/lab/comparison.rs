@@ -54,7 +54,7 @@ pub fn CompareDialog() -> impl IntoView {
     }
 }
 
-/// Shows a row for each configurable timeout named as the cause of a wait. Its buttons run B with half or double the value.
+/// For each configurable timeout that caused a wait in run A, offers to start run B with half or double the value.
 #[component]
 fn TimeoutComparisonRows() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
@@ -111,7 +111,7 @@ pub fn ComparisonActions() -> impl IntoView {
     }
 }
 
-/// Shows where runs A and B first differ and why, or that they do not differ. Shows nothing without a run B.
+/// Shows where and why runs A and B first differ.
 #[component]
 pub fn Difference() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());

@@ -4,7 +4,7 @@ use highwater_i18n::{Key, say};
 use leptos::prelude::*;
 
 use super::comparison::Difference;
-use super::events::{EventsView, WhyNot};
+use super::events::{EventsView, RecordWaitExplanation};
 use super::matrix::MatrixView;
 use super::recording::RecordingView;
 use super::state::{DetailView, use_page};
@@ -43,7 +43,7 @@ pub fn DetailsTab() -> impl IntoView {
     let content = move || match shown.get() {
         DetailView::Difference => view! { <Difference /> }.into_any(),
         DetailView::Recording => view! { <RecordingView /> }.into_any(),
-        DetailView::Records => view! { <WhyNot /><RecordsTable /> }.into_any(),
+        DetailView::Records => view! { <RecordWaitExplanation /><RecordsTable /> }.into_any(),
         DetailView::Events => view! { <EventsView /> }.into_any(),
         DetailView::Inspector => view! { <Inspector /> }.into_any(),
         DetailView::Matrix => view! { <MatrixView /> }.into_any(),

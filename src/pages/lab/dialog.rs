@@ -5,7 +5,6 @@ use leptos::prelude::*;
 use super::state::use_page;
 use crate::components::dialog;
 
-/// The shared [`dialog::Dialog`], with an `on_close` that sets `Page::modal` to `None`.
 #[component]
 pub fn Dialog(title: String, kind: &'static str, children: Children) -> impl IntoView {
     let page = use_page();

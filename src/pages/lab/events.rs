@@ -124,9 +124,9 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
     }
 }
 
-/// Explains why the selected record is not yet acknowledged, committed or visible at the playhead, or says that it is.
+/// Explains why the selected record is not yet acknowledged, committed or visible at the playhead.
 #[component]
-pub fn WhyNot() -> impl IntoView {
+pub fn RecordWaitExplanation() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let reasons = move || {
         let (result, selected) = (lab.run.get(), lab.selected.get()?);

@@ -27,7 +27,7 @@ pub fn accept_drop_and_paste(page: Page) {
         }
     });
     on_window(ev::drop, move |event| {
-        if redirect_to_import(page, &event, event.data_transfer()) {
+        if redirect_if_kafka_text(page, &event, event.data_transfer()) {
             return;
         }
         if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
@@ -36,7 +36,7 @@ pub fn accept_drop_and_paste(page: Page) {
         }
     });
     on_window(ev::paste, move |event| {
-        if redirect_to_import(page, &event, event.clipboard_data()) {
+        if redirect_if_kafka_text(page, &event, event.clipboard_data()) {
             return;
         }
         let Some(data) = event.clipboard_data().filter(|_| !is_typing(&event)) else {
@@ -47,7 +47,7 @@ pub fn accept_drop_and_paste(page: Page) {
         if let Some(file) = data.files().and_then(|files| files.get(0)) {
             open(page, file);
         } else if !pasted.trim().is_empty() {
-            apply_open_result(
+            open_or_show_error(
                 page,
                 &say!(page.text(), Pasted),
                 pasted.as_bytes(),
@@ -74,9 +74,9 @@ pub fn load_recordings(page: Page) {
     });
 }
 
-/// Opens the event's text in "My cluster" if it is Kafka tool output or a config file, and returns whether it did.
-/// Events in an `<input>` are left alone, but those in the script editor are not.
-fn redirect_to_import(
+/// Opens pasted or dropped Kafka tool output or config text on the "My cluster" page, and returns whether it did.
+/// An `<input>`, such as the search field, keeps its normal paste and drop.
+fn redirect_if_kafka_text(
     page: Page,
     event: &web_sys::Event,
     data: Option<web_sys::DataTransfer>,
@@ -95,20 +95,20 @@ fn redirect_to_import(
 fn open(page: Page, file: web_sys::File) {
     let file = gloo_file::File::from(file);
     spawn_local(async move {
-        let fail = |error| apply_open_result(page, &file.name(), &[], Err(error));
+        let fail = |error| open_or_show_error(page, &file.name(), &[], Err(error));
         if file.size() > MAX_FILE_BYTES as u64 {
             return fail(OpenError::TooLarge {
                 max: MAX_FILE_BYTES,
             });
         }
         match gloo_file::futures::read_as_bytes(&file).await {
-            Ok(bytes) => apply_open_result(page, &file.name(), &bytes, open_file::file(&bytes)),
+            Ok(bytes) => open_or_show_error(page, &file.name(), &bytes, open_file::file(&bytes)),
             Err(_) => fail(OpenError::Unreadable),
         }
     });
 }
 
-fn apply_open_result(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
+fn open_or_show_error(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
     if import_handover::open_if_kafka_text(&normalize::decode(content), page.text().locale()) {
         return;
     }

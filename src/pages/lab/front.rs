@@ -27,7 +27,7 @@ pub fn FrontPage() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let is_finished = lab.select(|session| session.progress() == Progress::Finished);
     let revision = lab.select(Session::revision);
-    // The cluster view replaces the answer tiles while playback is unfinished, and then until the next edit or undo.
+    // Remember which revision was played, so that the cluster view stays after playback ends, until the next edit or undo.
     let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
         let now = Some(revision.get());
         now.filter(|_| !is_finished.get() || watched == Some(&now))
@@ -64,7 +64,7 @@ pub fn FrontPage() -> impl IntoView {
     }
 }
 
-/// Shows the Data, Writes and Reads tiles without the cause, because the cause would reveal the puzzle's solution.
+/// Shows the run's outcome for data, writes and reads. The cause is left out, because it would give away the puzzle.
 #[component]
 fn FrontAnswerTiles() -> impl IntoView {
     let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });

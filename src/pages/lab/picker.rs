@@ -17,7 +17,6 @@ use crate::i18n::use_text;
 use crate::recordings::DataFileError;
 use crate::route::Route;
 
-/// A scenario, lesson or recording that the picker lists.
 #[derive(Clone, PartialEq)]
 struct PickerItem {
     kind: DocumentKind,
@@ -45,7 +44,7 @@ pub fn PickerDialog() -> impl IntoView {
         }
         requested == Some(true) || expanded()
     });
-    // The items to show, and whether the match is exact. `None` until the search index has loaded.
+    // The search results, and whether any matches every word of the query. `None` without a search or a loaded index.
     let found = Memo::new(move |_| {
         let search = index.get()?.ok().filter(|_| expanded())?;
         let (documents, exact) = if is_blank() {

@@ -27,7 +27,6 @@ impl Tab {
     }
 }
 
-/// A view inside the Details tab.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum DetailView {
     Difference,
@@ -64,20 +63,18 @@ pub struct Page {
     language: Language,
     chosen_tab: RwSignal<Tab>,
     pub tab: Memo<Tab>,
-    /// The view chosen in the Details tab. If it is `None` or unavailable for this run, the first available view is
-    /// shown.
+    /// The view that the user chose in the Details tab. The tab falls back to its first available view.
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
-    /// Whether the URL at page load, or after Back or Forward, asked for the front page. Cleared once the lab is shown.
+    /// Whether the URL asked for the front page. Cleared once the lab is shown, so that an undo does not switch back.
     pub wants_front: RwSignal<bool>,
-    /// Whether to show the front page: `wants_front` is set, and its scenario is open with no script error and no run B.
+    /// Whether the front page is shown instead of the lab. Another scenario, a script error or a run B switches to the lab.
     pub is_front: Memo<bool>,
     /// The name of the scenario.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
-    /// An error or warning about a file, paste or recording. It is stored with the script that was open at the time,
-    /// and is shown only while that script is open.
+    /// A message about a file, paste or recording, and the script open at the time. A change of script hides the message.
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,
@@ -161,7 +158,7 @@ impl Page {
             .dispatch(Command::ShowMessages(tab == Tab::Messages));
     }
 
-    /// The translations of the current language, read without tracking. For handlers that outlive a change of language.
+    /// The current language's translations, untracked. Call it inside long-lived handlers, because the language can change.
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }

@@ -14,14 +14,14 @@ use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// The delay from the end of a run to the first probe, a send added to test a claim. It exceeds `metadata.max.age.ms`, so
-/// the clients have refreshed their metadata by then.
+/// The delay from the end of a run to the first probe. It exceeds `metadata.max.age.ms`, so that the clients have
+/// refreshed their metadata by then.
 const FIRST_PROBE_DELAY: Millis = Millis(310_000);
 
-/// The number of sends added after a run to test whether writes and reads work. They are a minute apart.
+/// The number of probes: sends added after a run, a minute apart, to test whether writes and reads work.
 const PROBE_ATTEMPTS: usize = 3;
 
-/// How long after an outage ends a retrying send may still wait for its ack. It allows for one back-off and the round trips.
+/// The time that a retrying send needs to get its ack once an outage has ended: one back-off and the round trips.
 const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 
 impl SummarizedRun {
@@ -38,7 +38,7 @@ impl SummarizedRun {
         (!run.cut_off).then(|| SummarizedRun::new(run))
     }
 
-    /// The `acks` that the summary's write outage refers to: `all` if any send used it, or else the scenario's setting.
+    /// The `acks` level for which the summary reports write outages. A probe must use it to meet the same outage.
     fn acks_setting_for_write_outage(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         match calls.any(|call| call.acks == Acks::All) {
@@ -56,9 +56,9 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last step other than a `check` or a wait is a send that names no broker, does not lose its request, and
-    /// uses [`Self::acks_setting_for_write_outage`]. Such a send comes after every fault.
-    fn ends_with_send(&self) -> bool {
+    /// Whether the script itself tested writes after its last fault, by ending with a send like those of
+    /// [`Self::probe_send_step`]. Trailing checks and waits are ignored.
+    fn ends_with_ordinary_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
         let is_ordinary = |send: &Produce| {
@@ -111,14 +111,15 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     let is_written = probes.iter().any(is_written);
     if answer.writes.endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
-    } else if !answer.writes.has_ongoing_outage() && !is_written && before.ends_with_send() {
+    } else if !answer.writes.has_ongoing_outage() && !is_written && before.ends_with_ordinary_send()
+    {
         return Err("writes are said to work, but no later send succeeds".to_owned());
     }
 
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
-    // Ignore added records that wait for a follower's HW. The answer reports a stalled read replica only if it delayed
-    // a record of the original run.
+    // Ignore probes that are unreadable because the consumer's follower has a stale HW. The summary cannot predict this,
+    // as it reports such a follower only if it delayed a record of the original run.
     let is_readable = |probe: &RecordVerdict| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
@@ -164,7 +165,7 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
         .filter_map(|record| Some(record.acknowledged?.at))
         .collect();
     acks.sort();
-    // A gap between acks that begins after the last send is not an outage.
+    // Ignore gaps between acks that begin after the last send, because the steady traffic has ended by then.
     let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
     let measured = waited
         .map(|pair| pair[1].since(pair[0]))
@@ -232,8 +233,8 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks each timeout that the summary names as a cause. Unless it is hard-coded, dividing or multiplying it by about 8
-/// must change the longest outage or the longest wait of writes or reads.
+/// Checks that each configurable timeout that the summary blames for a delay really affects it. A rerun with a value
+/// about 8 times smaller or larger must change the longest outage or wait.
 ///
 /// # Errors
 ///
@@ -247,7 +248,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
         [answer.writes, answer.reads].map(|part| (part.longest_outage, part.longest_wait))
     };
     let answer = &before.summary.answer;
-    // Skip the run if an outage or a wait outlasts it, because a different timeout may change nothing before the run ends.
+    // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be compared.
     if [answer.writes, answer.reads]
         .iter()
         .any(|part| part.delay() == Millis(u64::MAX))
