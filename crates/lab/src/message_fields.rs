@@ -143,7 +143,7 @@ pub fn fields(body: &Body) -> Vec<Field> {
             field("offset (earliest)", response.earliest, Key::FieldEarliest),
             field("offset (latest)", response.latest, Key::FieldLatest),
         ],
-        other => partition_change_fields(other),
+        other => controller_message_fields(other),
     }
 }
 
@@ -155,8 +155,8 @@ fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
     field_or_minus_one("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
 }
 
-/// Lists the fields of AlterPartition and metadata messages. Delegates any other message to [`broker_session_fields`].
-fn partition_change_fields(body: &Body) -> Vec<Field> {
+/// Lists the fields of a message between a broker and the controller.
+fn controller_message_fields(body: &Body) -> Vec<Field> {
     match body {
         Body::AlterPartitionRequest(request) => {
             let members = request
@@ -222,11 +222,11 @@ fn partition_change_fields(body: &Body) -> Vec<Field> {
                 Key::FieldMinIsr,
             ),
         ],
-        other => broker_session_fields(other),
+        other => registration_or_heartbeat_fields(other),
     }
 }
 
-fn broker_session_fields(body: &Body) -> Vec<Field> {
+fn registration_or_heartbeat_fields(body: &Body) -> Vec<Field> {
     match body {
         Body::RegistrationRequest(request) => vec![
             field("brokerId", request.broker, Key::FieldBrokerId),
@@ -368,7 +368,7 @@ pub fn batch_offsets(batch: &Batch) -> String {
     }
 }
 
-/// Formats a batch's records or transaction marker, its leader epoch, and any producer id, producer epoch and base sequence.
+/// Describes a batch without its offsets, as in "m1–m3, partitionLeaderEpoch 0". Appends the producer's fields, if any.
 pub fn batch_content(batch: &Batch) -> String {
     let stamp = batch.producer.map(|stamp| {
         format!(

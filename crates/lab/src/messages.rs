@@ -46,7 +46,7 @@ pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
     )
 }
 
-/// Names a message's sender and receiver in the user's language.
+/// Formats "sender → receiver" in the user's language.
 pub fn route(text: &Text, record: &MessageRecord) -> String {
     say!(
         text,

@@ -173,8 +173,8 @@ pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     }
 }
 
-/// Returns the default instant at which playback pauses to ask a question: just after the last non-produce step that
-/// precedes every record loss. If there is no such step, the script's last step is used.
+/// Returns where playback pauses for a question by default: after the fault, but before any record is lost. The fault is
+/// taken to be the last non-produce step before the first loss, falling back to the script's last step.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

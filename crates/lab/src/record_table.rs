@@ -23,7 +23,7 @@ pub const COLUMNS: [Key; 7] = [
 pub enum CellTone {
     /// No emphasis. Used for routine facts, such as a record's offset.
     Plain,
-    /// The cell reports a neutral result, or that an event such as a commit did not happen.
+    /// A "no", or a send that expects no acknowledgement (`acks=0`).
     Muted,
     /// The cell reports a success.
     Good,
@@ -66,7 +66,7 @@ impl RecordCell {
     }
 }
 
-/// Returns a line for each fact that applies but has no column: reordered, skipped by the consumer, deleted by retention.
+/// Returns notes on a record, one per line, if it was reordered, skipped by the consumer or deleted by retention.
 pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
     let all = [
         (record.reordered, Key::CellReordered),
@@ -116,7 +116,8 @@ pub fn cells(
         appends
             .reduce(|a, b| format!("{a}\n{b}"))
             .map_or_else(no, |all| RecordCell::new(all, CellTone::Plain)),
-        timeout_cell(text, record, impact).unwrap_or_else(|| response_cell(text, record, baseline)),
+        timeout_cell(text, record, impact)
+            .unwrap_or_else(|| acknowledgement_cell(text, record, baseline)),
         since(record.committed, Key::CellYes, CellTone::Plain),
         since(record.visible, Key::CellYes, CellTone::Plain),
         since(record.lost, Key::CellLost, CellTone::Bad),
@@ -137,7 +138,7 @@ fn timeout_cell(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<
     })
 }
 
-fn response_cell(
+fn acknowledgement_cell(
     text: &Text,
     record: &RecordVerdict,
     baseline: Option<&RecordVerdict>,

@@ -14,9 +14,10 @@ use words::normalize;
 
 /// The maximum number of scenarios, and of lessons, that a search returns. Recordings have no limit.
 const MAX_RESULTS_PER_KIND: usize = 6;
-/// A result must reach both fractions: the first of the best score of its kind, the second of the best score overall.
-/// The second is lower so that lessons, which have more text and score higher, do not push out every scenario.
-const MIN_RELATIVE_SCORES: (f32, f32) = (0.3, 0.15);
+/// A result is dropped if it scores below this fraction of the best result of the same [`DocumentKind`].
+const KIND_SCORE_CUTOFF: f32 = 0.3;
+/// Like [`KIND_SCORE_CUTOFF`], but across all kinds. It is lower so that wordy lessons do not push out every scenario.
+const OVERALL_SCORE_CUTOFF: f32 = 0.15;
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM_WEIGHT: f32 = 0.6;
 /// Scales down a query term that is in no title, keyword or synonym list. Such a term is seldom the topic of the query,
@@ -43,7 +44,7 @@ pub enum DocumentKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Document {
     pub kind: DocumentKind,
-    /// The id by which links name the scenario, lesson or recording.
+    /// The id that a link uses, such as `state-e` in `?scenario=state-e`.
     pub id: String,
     /// The document's name in the scenario picker.
     pub title: String,
@@ -70,8 +71,8 @@ pub struct IndexFile {
 pub struct SearchResults<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
-    /// Whether some document has every term or a synonym of it, and no word was misspelled or unknown. Stop words, word
-    /// prefixes and unknown Chinese characters do not make a match inexact.
+    /// Whether a document matches every term of the query, and the query has no misspelled or unknown word. Synonyms and
+    /// word prefixes count as matches. Stop words and unknown Chinese characters are ignored.
     pub exact: bool,
 }
 
@@ -127,14 +128,13 @@ impl SearchIndex {
         }
     }
 
-    /// Every document, in the order of the index.
     pub fn documents(&self) -> &[Document] {
         &self.documents
     }
 
-    /// Returns a term's inverse document frequency, given its score in each document. Recordings are not counted: they
-    /// have no body text, so they would make every word look rare.
-    fn rarity(&self, weights: &[f32]) -> f32 {
+    /// `weights` holds a term's score in each document. Recordings are not counted: they have no body text, so they would
+    /// make every word look rare.
+    fn inverse_document_frequency(&self, weights: &[f32]) -> f32 {
         let pairs = self.documents.iter().zip(weights);
         let counted = pairs.filter(|(document, _)| document.kind != DocumentKind::Recording);
         let with_term = counted.clone().filter(|(_, weight)| **weight > 0.0).count();
@@ -144,7 +144,8 @@ impl SearchIndex {
     /// Returns the best matches for `query`, best first. Drops weak matches and limits the number of scenarios and lessons.
     pub fn find(&self, query: &str) -> SearchResults<'_> {
         let query = self.vocabulary.parse_query(query);
-        // For each document: its score, and the summed rarity of the terms that it has.
+        // One `(score, found)` per document. `found / all_terms` is the fraction of the query that the document matches,
+        // with rare terms counting more.
         let mut totals = vec![(0.0, 0.0); self.documents.len()];
         let mut all_terms = 0.0;
         for term in &query.terms {
@@ -154,7 +155,8 @@ impl SearchIndex {
                     .fields
                     .iter()
                     .any(|one| one.title.contains(&term.phrase));
-            let rarity = self.rarity(&weights) * if is_topic { 1.0 } else { BODY_ONLY_TERM_WEIGHT };
+            let rarity = self.inverse_document_frequency(&weights)
+                * if is_topic { 1.0 } else { BODY_ONLY_TERM_WEIGHT };
             all_terms += rarity;
             for ((score, found), weight) in totals.iter_mut().zip(weights) {
                 *score += rarity * weight;
@@ -177,8 +179,8 @@ impl SearchIndex {
         let mut documents: Vec<&Document> = Vec::new();
         for (score, document) in &ranked {
             let best = ranked.iter().find(|(_, other)| other.kind == document.kind);
-            let is_close = best.is_some_and(|(best, _)| *score >= best * MIN_RELATIVE_SCORES.0)
-                && *score >= ranked[0].0 * MIN_RELATIVE_SCORES.1;
+            let is_close = best.is_some_and(|(best, _)| *score >= best * KIND_SCORE_CUTOFF)
+                && *score >= ranked[0].0 * OVERALL_SCORE_CUTOFF;
             let same_kind = documents.iter().filter(|other| other.kind == document.kind);
             if is_close
                 && (document.kind == DocumentKind::Recording

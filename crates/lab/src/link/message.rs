@@ -26,8 +26,8 @@ pub enum HostRequest {
     Set(&'static str, String),
 }
 
-/// Parses a message from the host page into its requests, in order. Returns `None` if it lacks [`PREFIX`], is too long,
-/// has no requests or too many, or has a malformed one. The values of settings are not validated here.
+/// Parses a message from the host page into its requests, in order. One invalid request rejects the whole message.
+/// The values of settings are not validated here.
 pub fn read(text: &str) -> Option<Vec<HostRequest>> {
     let parts = text
         .strip_prefix(PREFIX)

@@ -73,8 +73,8 @@ fn is_trailing_punctuation(c: char) -> bool {
     c.is_whitespace() || ")]}>.,;:'\"!?*…。，、；：！？）」』】》”’".contains(c)
 }
 
-/// Returns the value of the free-text parameter `name`, percent-decoded once and with its trailing punctuation intact.
-/// Empty if the parameter is missing.
+/// Returns the value of a free-text parameter such as `caption`, or "" if it is missing. Skips the repairs that
+/// [`parameters`] makes, because prose may contain a literal `%` or end in punctuation.
 pub fn plain(address: &str, name: &str) -> String {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     let mut pairs = query.split('&').filter_map(|part| part.split_once('='));

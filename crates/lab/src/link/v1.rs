@@ -29,8 +29,7 @@ const NAMES: &[&str] = &[
 const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
 /// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
-/// The keyword in `open=all`, which makes the Messages view draw all idle polling. The other items of the `open`
-/// parameter are the times of idle periods to expand.
+/// `open=all` makes the Messages view draw all idle polling. Other `open` values are the times of idle periods to expand.
 const OPEN_ALL_KEYWORD: &str = "all";
 /// The languages that the `lang` parameter accepts, alone or with subtags, as in `ko-KR`.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];

@@ -13,7 +13,7 @@ use crate::figure::FigureSpec;
 use crate::toggle::Toggle;
 pub use errors::error_messages;
 
-/// The settings that the `controls` attribute can list, in the order of [`Toggle::ALL`]. It also accepts aliases and `none`.
+/// The setting names that the `controls` attribute accepts, besides their aliases and `none`. Ordered as [`Toggle::ALL`].
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -78,8 +78,7 @@ pub enum Height {
     Fixed(u32),
     /// Two heights in px, for a wide and for a narrow page column. They apply until the reader presses "Show all".
     Fitted([u32; 2]),
-    /// The widget is as tall as its content, so a page cannot reserve its space. Used, for example, to measure a figure in
-    /// the Share dialog.
+    /// The widget is as tall as its content, which is unknown until it loads. The Share dialog uses this to measure a figure.
     Content,
 }
 
@@ -102,8 +101,8 @@ pub struct WidgetOptions {
 }
 
 impl WidgetOptions {
-    /// The widget's height in px in a wide and in a narrow page column, until the reader presses "Show all". It does not
-    /// depend on the run, so the host page can reserve the space before the widget loads. [`Height::Content`] gives 0.
+    /// The height in px that the host page reserves before the widget loads, as `[wide column, narrow column]`. The widget
+    /// keeps this height until the reader presses "Show all". [`Height::Content`] reserves 0.
     pub fn collapsed_heights(&self) -> [u32; 2] {
         let two_diagrams =
             self.figure.parts.has(FigurePart::Cluster) && self.figure.has_timelines_or_messages();
@@ -119,7 +118,7 @@ impl WidgetOptions {
     }
 }
 
-/// Splits a caption that begins with `•` into lines that each begin with `•`. Any other caption is returned whole.
+/// Splits a bulleted caption into lines: "• a • b" gives "• a" and "• b". A caption with no leading `•` stays one line.
 pub fn caption_lines(caption: &str) -> Vec<String> {
     match caption.strip_prefix('•') {
         Some(items) => items
@@ -287,8 +286,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     }
 }
 
-/// Parses `list`, the value of the attribute `name`, as figure parts. Skips and reports each word that does not name a
-/// [`FigurePart`] belonging to one of `views`.
+/// Parses the `show` or `hide` attribute. A word that names no [`FigurePart`] of `views` is skipped and reported in `options`.
 fn parse_parts(
     options: &mut WidgetOptions,
     name: &str,

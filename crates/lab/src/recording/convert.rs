@@ -34,8 +34,7 @@ pub fn file(trace: &Trace) -> String {
     serde_json::to_string(&from_trace(trace)).expect("strings and numbers always serialize")
 }
 
-/// Builds the index of the recordings. Recordings with the same title and Kafka version get "(ELR on)" or "(ELR off)"
-/// appended to the title.
+/// Builds the index of the recordings. Appends "(ELR on)" or "(ELR off)" to titles that repeat within a Kafka version.
 pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
     let entry = |trace: &Trace| {
         let same_title = traces

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// The path of the index that lists all recordings, relative to the site root.
 pub const INDEX_PATH: &str = "traces/index.json";
 
-/// Returns the path of a recording's file, relative to the site root.
+/// Returns `traces/<id>.json`, relative to the site root.
 pub fn path(id: &str) -> String {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_');
     format!("traces/{}.json", utf8_percent_encode(id, ESCAPED))

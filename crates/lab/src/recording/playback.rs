@@ -60,8 +60,8 @@ impl TraceScript {
                 latency: latency.plus(Millis(place)),
             },
         });
-        // A leading `then` step runs at 0 ms only because it is first. Make that time explicit before inserting steps
-        // above it.
+        // A `then` step runs at 0 ms if it is first, but otherwise waits for the cluster to settle. Pin the first step to
+        // 0 ms, because `delays` is about to be inserted above it.
         if let Some(Step {
             when: when @ When::Settled,
             ..

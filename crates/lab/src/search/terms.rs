@@ -19,8 +19,8 @@ pub struct Term {
 #[derive(Debug)]
 pub struct ParsedQuery {
     pub terms: Vec<Term>,
-    /// False if a word of the query is neither known nor the start of a known word. Unknown Chinese characters, Korean
-    /// particles and single Korean syllables do not make it false.
+    /// Whether every word was recognized, in full or as a prefix: true for "trunc", false for the typo "trunkate". Unknown
+    /// Chinese characters, Korean particles and single Korean syllables are ignored.
     pub is_exact: bool,
 }
 
@@ -73,8 +73,8 @@ impl Vocabulary {
                 // are in a synonym list.
                 WritingSystem::Hangul if !is_first => 0,
                 _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
-                // Most Chinese words have two characters. Do not pair this character with the next if the next starts a
-                // synonym or an ignored word.
+                // Most Chinese words have two characters, so the next arm tries a pair. Prevent that if the pair would take
+                // the first character of a synonym or stop word.
                 WritingSystem::Han
                     if self.starts_with_synonym_or_stop_word(&join(&words[at + 1..])) =>
                 {
@@ -126,8 +126,8 @@ impl Vocabulary {
         longest_prefix_word_count(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
-    /// Returns how many leading `words` occur as a phrase in the documents, stopping at the first Korean or Chinese word.
-    /// This keeps "min.insync.replicas" one term.
+    /// Counts the leading `words` that occur together in a document, so that "min.insync.replicas" stays one term.
+    /// Stops at a Korean or Chinese word.
     fn known_phrase_word_count(&self, words: &[(WritingSystem, String)]) -> usize {
         let is_latin = |(system, _): &&(WritingSystem, String)| {
             matches!(system, WritingSystem::Letters | WritingSystem::Digits)
@@ -147,8 +147,7 @@ impl Vocabulary {
         self.known_words().find(|word| word.starts_with(start))
     }
 
-    /// Returns the known word that is [`nearest`] to `typed`. Only words with the same first letter, at least four bytes and
-    /// a length within one byte of `typed` are considered.
+    /// Returns the [`nearest`] known word that has the same first letter as `typed` and about the same length.
     fn correct_spelling(&self, typed: &str) -> Option<&str> {
         let initial = typed.chars().next()?;
         let similar = |word: &&str| {
@@ -166,7 +165,7 @@ impl Vocabulary {
     }
 }
 
-/// Finds the longest of `phrases` that is a prefix of `text`, and returns its number of words, or 0 if there is none.
+/// Returns the number of words in the longest of `phrases` that `text` starts with, or 0 if none matches.
 fn longest_prefix_word_count<'a>(text: &str, phrases: impl Iterator<Item = &'a String>) -> usize {
     let prefixes = phrases.filter(|phrase| text.starts_with(phrase.as_str()));
     let lengths = prefixes.map(|phrase| phrase.split_whitespace().count());

@@ -54,7 +54,7 @@ pub fn join(words: &[(WritingSystem, String)]) -> String {
     [" "].into_iter().chain(spaced).collect()
 }
 
-/// Converts text to its lower-case word stems, each between spaces.
+/// Converts text to the form that searches compare: "Truncates LOGS" becomes " truncat log ".
 pub fn normalize(text: &str) -> String {
     join(&split(text))
 }

@@ -242,8 +242,8 @@ impl Session {
         }
     }
 
-    /// Replaces run A with the run of `script`, and reruns B. The playhead stays in place if it is still within the run.
-    /// In the Story view, it moves to its default unless the user has placed it.
+    /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays where it is, if that is
+    /// still within the run.
     pub(super) fn run_script(&mut self, script: Script) {
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());

@@ -4,8 +4,8 @@ use highwater_core::scenario::Script;
 
 use crate::link::query::encode;
 
-/// Links to the What if page omit the settings with these name prefixes. They only affect how one script is simulated, and
-/// that page runs its own scripts.
+/// Name prefixes of the settings that only tune the simulation of one script. The What if page runs its own scripts, so
+/// links to it omit these settings.
 const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "isr",
     "settle",
@@ -15,8 +15,8 @@ const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "record.bytes",
 ];
 
-/// Builds the URL query that opens the What if page with a script's settings, except `fetch` and others that only affect
-/// how one script is simulated. Returns an empty string if the script sets nothing else.
+/// Builds the query that passes a script's cluster and client settings to the What if page, such as
+/// `?replicas=1,2,3,4&client=sarama`. Empty if there are none to pass.
 pub fn query(script: &Script) -> String {
     let mut query = "?".to_owned();
     let text = script.to_string();

@@ -18,8 +18,8 @@ pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
 }
 
 fn error_message(text: &Text, error: &LinkError) -> String {
-    // An error in the version parameter `v` usually means that the link was cut short or is from a newer Highwater
-    // release. `LinkError::message` explains both.
+    // A bad version `v` is seldom the author's typo: the link was cut short or is from a newer release. Use the link's
+    // error message, which explains these causes.
     if error.part == "v" {
         return error.message(text);
     }
