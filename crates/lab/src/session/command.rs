@@ -37,7 +37,7 @@ pub enum Command {
         /// The value, in script syntax.
         value: String,
     },
-    /// Changes several settings as one edit, as the command line's `--set` does.
+    /// Changes several settings as a single undo step.
     ChangeSettings(SettingsChange),
     /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
@@ -64,7 +64,7 @@ pub enum Command {
     CloseB,
     /// Moves the playhead to the first point where the outcomes of runs A and B differ.
     FirstDifference,
-    /// Moves the playhead to the next difference between runs A and B, wrapping around after the last.
+    /// Moves the playhead to the next difference in outcome between runs A and B, wrapping around after the last.
     NextDifference,
 
     /// Starts computing the outcome matrix (the outcome of each combination of the main settings), or discards it.
@@ -85,7 +85,7 @@ pub enum Command {
     First,
     /// Moves the playhead to the end.
     Last,
-    /// Starts, pauses or resumes playback. It starts from the beginning if it has finished or the playhead was never moved.
+    /// Starts, pauses or resumes playback. A finished run, or one whose playhead was never moved, plays from the beginning.
     PlayPause,
     /// Advances playback by this many milliseconds of real time.
     Tick(f64),
@@ -100,15 +100,15 @@ pub enum Command {
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes playback move by [hop](super::hops) (`true`) in every view. With `false`, the Story and Charts views move by
-    /// scene. The Story view sends it when the user expands or collapses a scene.
+    /// Makes the Story and Charts views play one [captioned event](super::hops) at a time (`true`) instead of a whole scene
+    /// at a time. The Story view sends `true` while the user has a scene expanded.
     ShowHops(bool),
 
     // View
     ShowMessages(bool),
     /// Shows (`true`) or collapses idle polling in the Messages view.
     ShowIdle(bool),
-    /// Highlights the record with this number (1 for m1). `None`, or a number that run A lacks, clears the selection.
+    /// Highlights a record: `Some(1)` selects m1. `None`, or a record that is not in run A, clears the selection.
     Select(Option<u64>),
     /// Expands or collapses the idle period that starts at this time.
     ToggleFold(Millis),

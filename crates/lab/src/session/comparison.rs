@@ -25,9 +25,8 @@ pub fn toggles_as_overrides(toggles: Toggles) -> Overrides {
     Vec::from(Toggle::ALL.map(|toggle| (toggle.name().to_owned(), toggle.value(&settings))))
 }
 
-/// Finds the event in `result` that explains the difference `of`, which appears in that run at `moment`. If a send's
-/// response differs, this is the last event up to `moment` (or the run's end) that completed, parked or refused the send, or
-/// lost one of its messages. Otherwise, or if there is no such event, it is the event of `moment`.
+/// Finds the event in `result` that explains a difference between runs A and B. This is usually the event at `moment`, where
+/// the difference appears. For a differing produce response, it is the event that decided it, such as a refused append.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -63,7 +62,7 @@ fn setting_values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>)
 }
 
 impl Session {
-    /// Runs `script` as run B, even if its steps differ from run A's. When either run is next rerun, B takes A's steps.
+    /// Runs `script` as run B, even if its steps differ from run A's. B reverts to A's steps when either run is recomputed.
     pub fn run_script_as_b(&mut self, script: Script) {
         let (a, b) = (&self.result, self.cache.get_or_run(&script));
         let differs = |name: &&str| a.script.get(name) != script.get(name);
@@ -93,9 +92,8 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Returns the [`unchanged_answer_remark`] that compares run B with the run `before`. Returns `None` unless exactly one
-    /// of B's overrides differs from the settings of `before`, and that setting is a [`Toggle`].
-    fn remark_on_run_b(&self, before: &RunResult) -> Option<Remark> {
+    /// Returns a note for a user who changed a single [`Toggle`] in run B and got the same outcome as in the run `before`.
+    fn unchanged_run_b_remark(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {
             [(name, ..)] => unchanged_answer_remark(Toggle::from_name(name)?, before, &b.result),
@@ -162,7 +160,7 @@ impl Session {
             self.begin_edit();
             let before = self.compared().map_or(&self.result, |b| &b.result).clone();
             self.set_compared(Some(Arc::new(next)));
-            self.remark = self.remark_on_run_b(&before);
+            self.remark = self.unchanged_run_b_remark(&before);
             if self.first_difference_instant().is_some() {
                 self.seek(self.default_focus().1);
                 self.player.reset(false);
@@ -170,7 +168,7 @@ impl Session {
         }
     }
 
-    /// Swaps the runs' settings: A takes the values that B overrides, and B takes A's previous values.
+    /// Swaps the settings of runs A and B, and rewrites the script's text to match the new A.
     pub(super) fn swap_runs(&mut self) {
         let Some(overrides) = self.overrides().filter(|_| self.errors.is_empty()) else {
             self.error = Some(CommandError::InvalidScript);

@@ -10,10 +10,9 @@ use highwater_i18n::{Text, say};
 
 use super::state::Session;
 
-/// The maximum number of events per run that [`explain_events_at`] describes.
-const MAX_EXPLAINED_EVENTS: usize = 6;
+const MAX_SENTENCES_PER_RUN: usize = 6;
 
-/// Returns a sentence for each event that a timeline marks in the millisecond `at`, up to a limit per run. `timelines` must
+/// Returns a sentence for each event drawn on the timelines in the millisecond `at`, up to a limit per run. `timelines` must
 /// hold run A's timeline, then run B's if there is one.
 pub fn explain_events_at(
     text: &Text,
@@ -30,8 +29,7 @@ pub fn explain_events_at(
                 .event(*id)
                 .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
         };
-        // If the timeline marks nothing but script steps at `at`, add the run's other significant events of that
-        // millisecond.
+        // A script step alone does not say what it caused, so add the significant events that the timeline does not draw.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
                 instant.at == at && session.until().is_none_or(|until| *instant <= until)
@@ -41,7 +39,7 @@ pub fn explain_events_at(
         let narrator = Narrator::new(text, &result.run);
         for event in ids
             .iter()
-            .take(MAX_EXPLAINED_EVENTS)
+            .take(MAX_SENTENCES_PER_RUN)
             .filter_map(|id| result.event(*id))
         {
             let sentence = narrator.because(event).text;
@@ -55,7 +53,7 @@ pub fn explain_events_at(
     sentences
 }
 
-/// The maximum number of records that `describe_for_screen_reader` describes individually. It only counts the rest.
+/// The screen reader text describes this many records individually, and gives only a count of the rest.
 const MAX_DESCRIBED_RECORDS: usize = 12;
 
 /// Describes run A for screen readers: `intro`, the outcomes of the first records, and the final partition state.

@@ -70,15 +70,14 @@ impl Session {
         let (before, playhead) = (self.result.clone(), self.playhead);
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
-        // Skip `Remark::Prevented` during a comparison, where the user compares A with B instead of with the
-        // previous run.
+        // `Remark::Prevented` refers to the previous run, so skip it while the user is comparing A with B.
         let prevented =
             prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());
         self.remark = prevented.or_else(|| unchanged_answer_remark(toggle?, &before, &self.result));
     }
 
-    /// Keeps the playhead in the equivalent scene after a rerun. `playhead` is its position in the old run, `before`.
-    /// Applies only if the user has placed it, and playback is paused and [moves by scene](Session::moves_by_scene).
+    /// Keeps the user's place after a rerun has shifted the timing: a playhead that the user left in, say, the scene of a
+    /// crash stays in that scene. `playhead` is the position in the old run, `before`.
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
         if self.player.playing || !self.player.positioned || !self.moves_by_scene() {
             return;

@@ -17,7 +17,7 @@ impl Session {
     pub(super) fn act(&mut self, action: Action) {
         let at = self.action_time(matches!(action, Action::Produce(_)));
         if self.result.script.depends_on_placement() {
-            return self.add_statement(print_action(&action), at);
+            return self.insert_and_play_action(print_action(&action), at);
         }
         let mut scenario = Scenario::clone(&self.scenario);
         let index = script::add(&mut scenario, &self.result.times, action, at);
@@ -30,15 +30,15 @@ impl Session {
             *wait = false;
         }
         let text = rewrite::with_steps(&self.text, &scenario.steps);
-        self.play_new_step(text, |_| index);
+        self.load_and_play_step(text, |_| index);
     }
 
     /// Like [`Session::act`], for an action such as `kill zone:a`.
     pub(super) fn act_on_zone(&mut self, action: String) {
-        self.add_statement(action, self.action_time(false));
+        self.insert_and_play_action(action, self.action_time(false));
     }
 
-    fn add_statement(&mut self, action: String, at: Millis) {
+    fn insert_and_play_action(&mut self, action: String, at: Millis) {
         let (text, index) = statements::insert_action(
             &self.text,
             &self.current_script(),
@@ -46,13 +46,13 @@ impl Session {
             action,
             at,
         );
-        self.play_new_step(text, |script| script.statements()[index].steps.start);
+        self.load_and_play_step(text, |script| script.statements()[index].steps.start);
     }
 
-    /// Runs the script `text` and plays it from the added step, whose index `new_step` finds in the parsed script. A
-    /// built-in scenario or recording loses its title. If `text` is invalid, records the first error and keeps the current
-    /// script.
-    fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
+    /// Loads the edited script `text` and plays it from the added step, whose index `new_step` returns. If `text` is invalid,
+    /// reports the first error and keeps the current script.
+    fn load_and_play_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
+        // The title of a built-in scenario or recording no longer describes the edited script.
         if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);
         }
@@ -83,8 +83,7 @@ impl Session {
         if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
-        // While scenes are playing, add the step after the current one, so that it cannot undo an ack that the user has
-        // seen.
+        // During playback, add the step after the current scene, so that it cannot undo an ack that the user has seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
         let now = if self.player.playing && (self.moves_by_scene() || self.shows_story()) {
             scene_end.max(self.playhead)

@@ -36,7 +36,7 @@ pub struct Hop {
     pub instant: Instant,
     /// The event that the caption describes.
     pub event: EventId,
-    /// The event's importance, which decides how long its caption stays on screen.
+    /// Decides how long the caption stays on screen.
     pub weight: Weight,
 }
 
@@ -79,7 +79,7 @@ impl Hops {
                 candidates.truncate(1);
             }
             hops.extend(
-                departure_hop(run, first)
+                message_departure_hop(run, first)
                     .filter(|hop| hops.last().is_some_and(|last| last.instant < hop.instant)),
             );
             hops.extend(candidates.into_iter().map(|(event, weight)| Hop {
@@ -105,8 +105,8 @@ fn is_send(event: &Event) -> bool {
     matches!(event.kind, EventKind::ProduceCalled { .. })
 }
 
-/// Returns the period from the second send until just before the last, in which only sends and major events become hops. It
-/// is empty unless the run [has steady traffic](has_steady_traffic).
+/// Returns the repetitive middle of a run with [many sends](has_steady_traffic), from the second send to the last. Playback
+/// stops only for sends and major events in this period. Empty for a run with few sends.
 fn steady_traffic(run: &Run) -> Range<Millis> {
     let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
     match sends[..] {
@@ -121,9 +121,8 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     run.after(last.unwrap_or(event).id)
 }
 
-/// If a message caused `event`, returns a hop at the time it was sent, so that the user sees it travel. Returns `None` if
-/// the message is not drawn, or was sent in the same millisecond as `event`.
-fn departure_hop(run: &Run, event: &Event) -> Option<Hop> {
+/// Returns an extra playback stop at the sending of the message that caused `event`, so that the user sees the message travel.
+fn message_departure_hop(run: &Run, event: &Event) -> Option<Hop> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {
         return None;

@@ -22,7 +22,7 @@ const FORMER_TITLES: [(&str, &str); 8] = [
 pub struct LibraryEntry {
     /// The scenario's id, as used in links. It must not change once published.
     pub id: &'static str,
-    /// The text of the scenario's file in `scenarios/`.
+    /// The script in `scenarios/<id>.hw`.
     pub text: &'static str,
     /// The translation key of the name shown in the scenario picker.
     pub name: Key,
@@ -148,7 +148,6 @@ pub fn entries() -> impl Iterator<Item = &'static LibraryEntry> {
     ENTRIES.iter()
 }
 
-/// Finds a built-in scenario by the id that links use.
 pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     entries().find(|entry| entry.id == id)
 }
@@ -157,7 +156,6 @@ pub fn default_entry() -> &'static LibraryEntry {
     &ENTRIES[0]
 }
 
-/// Iterates over all built-in scenarios, starting with those in [`FEATURED_IDS`].
 pub fn entries_featured_first() -> impl Iterator<Item = &'static LibraryEntry> {
     let others = entries().filter(|entry| !FEATURED_IDS.contains(&entry.id));
     FEATURED_IDS.into_iter().filter_map(find).chain(others)

@@ -44,7 +44,7 @@ impl Session {
     /// Returns the URL query that reopens the current script and view. With no `language`, it opens in the reader's
     /// language.
     pub fn link(&self, language: Option<&str>) -> String {
-        let mut view = self.script_as_link_view();
+        let mut view = self.encode_script_for_link();
         let (selected, playhead) = self.default_focus();
         if self.playhead != playhead {
             view.playhead = Some(match self.playhead.position {
@@ -62,8 +62,7 @@ impl Session {
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
         (view.messages, view.idle) = (self.messages, self.idle);
-        // Write `view=story` if the link has a playhead or an expanded idle period, because such a link would otherwise
-        // open Steps.
+        // A link with a playhead or an expanded idle period opens in the Steps view by default, so write `view=story`.
         let style = query::style(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
         view.style = self
@@ -89,9 +88,9 @@ impl Session {
         session
     }
 
-    /// Returns a link [`View`] with only `content` and `settings` set. It uses the first of these that reproduces the exact
-    /// script: a recording id, a built-in scenario's id with settings, or the script text.
-    fn script_as_link_view(&self) -> View {
+    /// Encodes the open script as a link's `content` and `settings`. To keep the link short, it prefers the id of a recording
+    /// or built-in scenario, and includes the script's text only if no id reproduces it exactly.
+    fn encode_script_for_link(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
             Origin::Recording(recorded)
@@ -147,12 +146,12 @@ impl Session {
             let mut read = link::read(&opened.original);
             self.apply_link_settings(&mut read);
             self.apply_link_view(&mut read);
-            self.store_link_errors(&opened, read);
+            self.finish_recording_link(&opened, read);
         }
     }
 
-    /// Stores a link's errors and clears [`Session::wanted_recording`].
-    fn store_link_errors(&mut self, opened: &Opened, read: Link) {
+    /// Stores the link's errors, and clears [`Session::wanted_recording`] so that the recording is not fetched again.
+    fn finish_recording_link(&mut self, opened: &Opened, read: Link) {
         self.opened = Some(Arc::new(Opened {
             original: opened.original.clone(),
             mistakes: read.mistakes,
@@ -169,7 +168,7 @@ impl Session {
         let mut read = link::read(&opened.original);
         let instead = nearest(id, known.iter().copied()).map(str::to_owned);
         read.refuse("recording", id, Expected::Name, instead);
-        self.store_link_errors(&opened, read);
+        self.finish_recording_link(&opened, read);
     }
 
     /// Applies the link's settings to the recording that the link opened.
@@ -205,7 +204,7 @@ impl Session {
         }
     }
 
-    /// Runs the script without its invalid lines, or an empty script if it is still invalid. The editor's text is unchanged.
+    /// Runs the script without its invalid lines, falling back to an empty script. The editor's text is unchanged.
     pub(super) fn run_valid_lines(&mut self) {
         let valid = lines::without_invalid(self.text.to_string());
         self.run_script(Script::parse(&valid).unwrap_or_default());
@@ -266,8 +265,7 @@ impl Session {
         self.expand_idle_periods(read);
     }
 
-    /// Switches from the default Story view to Steps, which can show an instant inside a scene. Does nothing if the
-    /// view was chosen explicitly.
+    /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly chosen view is kept.
     pub fn prefer_steps_view(&mut self) {
         if self.style.is_none() && query::style(self) == Style::Story {
             self.style = Some(Style::Steps);
@@ -317,8 +315,7 @@ fn apply_settings(read: &mut Link, settings: &mut Settings, mut done: impl FnMut
     read.view.settings = wanted;
 }
 
-/// Returns the link's `voters` value if it is valid for a cluster with these settings. Records an error if it is
-/// invalid.
+/// Returns the link's `voters` value if it is valid for a cluster with these settings, or else adds an error to `read`.
 fn validate_voters(read: &mut Link, settings: &Settings) -> Option<String> {
     let mut wanted = read.view.settings.iter();
     let value = wanted.find(|one| one.name == names::VOTERS)?.value.clone();

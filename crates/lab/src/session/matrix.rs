@@ -17,8 +17,7 @@ pub struct Matrix {
     script: Script,
     /// Every combination of the four main settings, in table order.
     pub all: Vec<Toggles>,
-    /// The answers computed so far, in the order of `all`. `None` for a combination of settings that the script does not
-    /// allow.
+    /// The outcomes computed so far, in the order of `all`. `None` where the script is invalid with those settings.
     pub done: Vec<Option<Answer>>,
 }
 
@@ -37,7 +36,7 @@ impl Matrix {
         self.done.len() >= self.all.len()
     }
 
-    /// Computes the answer for the next combination of settings.
+    /// Computes one more cell, by running the script with the next combination of settings.
     pub fn step(&mut self) {
         if let Some(toggles) = self.all.get(self.done.len()) {
             let change = SettingsChange::from_iter(toggles_as_overrides(*toggles));
@@ -45,16 +44,15 @@ impl Matrix {
         }
     }
 
-    /// The script's answer under `toggles`. `None` if it is not computed yet, or if the script does not allow those
-    /// settings.
+    /// The script's outcome with `toggles`. `None` if it is not computed yet, or the script is invalid with those settings.
     pub fn answer(&self, toggles: Toggles) -> Option<&Answer> {
         self.done
             .get(self.all.iter().position(|other| *other == toggles)?)?
             .as_ref()
     }
 
-    /// Discards the computed cells, unless `script` differs from the previous one only in its [`Toggles`] and has the same
-    /// combinations of them.
+    /// Discards the computed cells if an edit has made them stale. Changing only the [`Toggles`] normally keeps the cells,
+    /// because each cell overrides those settings.
     pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
         if now.all != self.all
@@ -80,7 +78,7 @@ pub struct MatrixCell {
     pub data: String,
     /// A line for each of copies, writes and reads whose severity is [`Severity::Warning`] or worse.
     pub warnings: Vec<String>,
-    /// The colour of `data`, which is the same as in the answer's Data tile.
+    /// The colour of `data`. It matches the Data tile in the run's summary.
     pub tone: CellTone,
 }
 

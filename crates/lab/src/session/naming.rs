@@ -18,13 +18,13 @@ pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry
     is_same.then_some(entry)
 }
 
-/// Whether a scenario has the initial state and the steps of the built-in `entry`. The last parsed entry is cached,
-/// because this runs whenever a setting changes.
+/// Whether a scenario has the initial state and the steps of the built-in `entry`.
 fn has_original_steps(entry: &'static library::LibraryEntry, scenario: &Scenario) -> bool {
+    // Cache the parsed entry, because this function runs whenever a setting changes.
     thread_local! {
-        static PARSED: RefCell<(&'static str, Scenario)> = RefCell::default();
+        static LAST_PARSED_ENTRY: RefCell<(&'static str, Scenario)> = RefCell::default();
     }
-    PARSED.with_borrow_mut(|(id, own)| {
+    LAST_PARSED_ENTRY.with_borrow_mut(|(id, own)| {
         if *id != entry.id {
             (*id, *own) = (entry.id, parse(entry.text).unwrap_or_default());
         }

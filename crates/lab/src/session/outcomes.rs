@@ -34,7 +34,7 @@ struct RowOrColumn {
     /// The name of the row or column in error messages, such as `rows[2]`.
     place: String,
     entry: TableEntry,
-    /// Whether the entry names its own scenario or script, instead of only changing the settings of the widget's run.
+    /// Whether `entry` names a scenario or script, instead of only changing the widget's settings.
     has_own_scenario: bool,
     settings: Vec<Setting>,
     /// The run with only this row's or column's scenario and settings applied.
@@ -64,10 +64,11 @@ impl Outcomes {
                     .map(|column| run_grid_cell(row, column))
                     .collect(),
             };
-            let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(reset_view)));
+            let ready = sessions
+                .map(|sessions| runs.extend(sessions.into_iter().map(reset_view_and_comparison)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
         });
-        // A conflict between a row's and a column's setting usually repeats in every row, so report it only once.
+        // If the rows and a column both set `acks`, for example, every row has the same error. Report it only once.
         mistakes.dedup_by(|a, b| {
             a.expected == Expected::Once && (&a.expected, &a.found) == (&b.expected, &b.found)
         });
@@ -95,8 +96,8 @@ impl Outcomes {
     }
 }
 
-/// Validates and runs one row that the author typed, and returns its entry and label. A pasted link in the row is converted
-/// to parameters. `place` names the row in an error.
+/// Validates a table row that the user typed, by running it. Returns the parsed row, with any pasted link converted to
+/// parameters, and its label. `place` is the row's name in error messages.
 pub fn validate_table_row(
     text: &Text,
     base: &Session,
@@ -104,7 +105,7 @@ pub fn validate_table_row(
     written: &str,
 ) -> Result<(TableEntry, String), LinkError> {
     let row = RowOrColumn::run(base, place, TableEntry::parse(written));
-    let row = row.map_err(|error| prefix_error_with_place(place, error))?;
+    let row = row.map_err(|error| with_error_location(place, error))?;
     let label = row.label(text);
     Ok((row.entry, label))
 }
@@ -128,13 +129,13 @@ fn run_rows_or_columns(
         let place = format!("{attribute}[{number}]");
         match RowOrColumn::run(base, &place, one) {
             Ok(variant) => variants.push(variant),
-            Err(error) => mistakes.push(prefix_error_with_place(&place, error)),
+            Err(error) => mistakes.push(with_error_location(&place, error)),
         }
     }
     variants
 }
 
-fn prefix_error_with_place(place: &str, error: LinkError) -> LinkError {
+fn with_error_location(place: &str, error: LinkError) -> LinkError {
     LinkError {
         part: format!("{place} {}", error.part).trim_end().into(),
         place: 0,
@@ -142,8 +143,8 @@ fn prefix_error_with_place(place: &str, error: LinkError) -> LinkError {
     }
 }
 
-/// Runs a grid cell with the settings of its row and its column. Fails if the settings are invalid together. Also fails if
-/// both name a scenario or assign the same setting, because one heading would then be wrong.
+/// Runs a grid cell with the combined settings of its row and column. The row and the column must not both choose the
+/// scenario or the same setting: with `acks=1` in one and `acks=all` in the other, one heading would be wrong.
 fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, LinkError> {
     let (first, second) = match column.has_own_scenario {
         true => (column, row),
@@ -156,12 +157,10 @@ fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, Lin
         Some(Setting { name, value }) => Err(LinkError::new(name, 0, value, Expected::Once)),
         None => with_settings(&first.session, &second.settings),
     };
-    result
-        .map_err(|error| prefix_error_with_place(&format!("{} {}", row.place, column.place), error))
+    result.map_err(|error| with_error_location(&format!("{} {}", row.place, column.place), error))
 }
 
-/// Resets a session to the default view of the whole run, and ends its comparison.
-fn reset_view(mut session: Session) -> Session {
+fn reset_view_and_comparison(mut session: Session) -> Session {
     session.apply(Command::CloseB);
     (session.messages, session.style) = (false, None);
     session.player.reset(false);
@@ -171,7 +170,7 @@ fn reset_view(mut session: Session) -> Session {
 }
 
 impl RowOrColumn {
-    /// Runs an entry: its own scenario or script if it names one, and otherwise `base` with the entry's settings.
+    /// Simulates one row or column. `base` supplies the scenario if `entry` has only settings.
     fn run(base: &Session, place: &str, entry: TableEntry) -> Result<RowOrColumn, LinkError> {
         let entry = entry.resolved()?;
         let (query, has_own_scenario) = (entry.query(), entry.has_own_scenario());
@@ -204,12 +203,12 @@ impl RowOrColumn {
         let name = self
             .has_own_scenario
             .then(|| naming::name(text, &self.session));
-        let parts = name.into_iter().chain(self.describe_changes(text));
+        let parts = name.into_iter().chain(self.describe_settings(text));
         parts.collect::<Vec<_>>().join(" · ")
     }
 
     /// Describes each setting that the row or column assigns, such as `acks=1`.
-    fn describe_changes(&self, text: &Text) -> Vec<String> {
+    fn describe_settings(&self, text: &Text) -> Vec<String> {
         let describe = |Setting { name, value }: &Setting| match Toggle::from_name(name) {
             Some(toggle) => toggle.describe(text, &self.session.scenario.settings),
             None => highwater_i18n::kafka_names::setting(text, name, value),

@@ -10,7 +10,7 @@ use highwater_core::sim::Run;
 
 /// The minimum real time in ms for which a [turning point](is_turning_point) stays on screen, at normal speed.
 const TURNING_POINT_PAUSE_MS: f64 = 900.0;
-/// The minimum real time in ms that the wait for a broker session or replica lag timeout takes to play, at normal speed.
+/// Playback spends at least this much real time, at normal speed, waiting for a broker session or replica lag timeout.
 const MIN_TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
 /// The parts of a run that playback shows slowly, even when `Session::speed_up_to_fit` speeds up the rest. They are the
@@ -22,7 +22,6 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// Finds a run's [turning points](is_turning_point), and the broker session and replica lag timeouts that expire in it.
     pub fn new(run: &Run) -> Pace {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
         Pace {
@@ -35,8 +34,8 @@ impl Pace {
         }
     }
 
-    /// The minimum real time in ms, at normal speed, between consecutive frames at the simulated times `from` and `to`. A
-    /// turning point counts only if it is at `from`.
+    /// The minimum real time that playback must take, at normal speed, to advance one frame from the simulated time `from` to
+    /// `to`. A frame that covers half of a timeout, for example, takes at least half of `MIN_TIMEOUT_PLAYBACK_MS`.
     pub fn min_playback_ms(&self, from: Millis, to: Millis) -> f64 {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {
@@ -52,12 +51,12 @@ impl Pace {
     }
 }
 
-/// Whether an event stops a broker, truncates records from a log or, after 0 ms, changes the leader or shrinks the ISR.
+/// Whether playback should pause on an event: a broker stop, a log truncation, a leader change or an ISR shrink.
 pub(super) fn is_turning_point(event: &Event) -> bool {
     match &event.kind {
         EventKind::BrokerStopped { .. } => true,
         EventKind::Truncated { from, to, .. } => to < from,
-        // Every run begins with an election at 0 ms.
+        // Ignore the initial election at 0 ms, because every run has it.
         _ if event.at.0 == 0 => false,
         EventKind::BecameLeader { .. } => true,
         EventKind::PartitionChanged { before, after, .. } => {

@@ -10,12 +10,10 @@ use highwater_i18n::{Text, say};
 use super::{Outcomes, RowOrColumn};
 use crate::session::Session;
 
-/// The relative width of each column of a grid, in which every cell is a run.
 const GRID_COLUMN_RELATIVE_WIDTH: u32 = 44;
 
 impl Outcomes {
-    /// Builds the table's text, with the results (data, copies, writes, reads) that `drawn` selects, or all if it selects
-    /// none.
+    /// Builds the table's text. `drawn` selects among the data, copies, writes and reads results. Selecting none shows all four.
     pub fn table(&self, text: &Text, drawn: Parts) -> OutcomeTable {
         let words =
             |run: &Session, part| answer::format_table_cell(text, run.result.answer(), part);
@@ -69,10 +67,10 @@ impl Outcomes {
         }
     }
 
-    /// Builds a grid with a cell for each run. The ISR is shown in the column headings if it is the same within each column,
-    /// or else in the row headings if it is the same within each row, or else in the cells.
+    /// Builds a grid with a cell for each run. To avoid repetition, the ISR moves from the cells to the column or row headings
+    /// when it depends only on the column or the row.
     fn grid_table(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
-        // Lead every cell with a result in which the runs differ. Prefer data, then writes, reads and copies.
+        // Sort the results that differ between runs first, because a cell's first result is its main text. Copies loses ties.
         let first = self.runs[0].result.answer();
         let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
         parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
@@ -89,7 +87,7 @@ impl Outcomes {
             label: variant.label(text),
             settings: match variant.entry.label.is_empty() {
                 true => String::new(),
-                false => variant.describe_changes(text).join(" · "),
+                false => variant.describe_settings(text).join(" · "),
             },
             isr: isr.cloned().unwrap_or_default(),
         };
@@ -117,14 +115,13 @@ impl Outcomes {
     }
 }
 
-/// Builds the cell that shows a run's result for `part`: data, copies, writes or reads.
 fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeCell {
     let words = answer::format_table_cell(text, answer, part);
     OutcomeCell {
         run,
         value: words.value,
         notes: Vec::from_iter(Some(words.note).filter(|note| !note.is_empty())),
-        // Show rejected writes as a warning, as the other views do, even if writes never resume.
+        // Rejected writes are only a warning even if writes never resume, to match the other views.
         severity: match part == Part::Writes && answer.rejection.is_some() {
             true => Severity::Warning,
             false => words.severity,
@@ -132,8 +129,8 @@ fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeC
     }
 }
 
-/// Builds a grid cell that lists a run's result for each of `parts`, which must not be empty. The first decides the colour.
-/// Copies is omitted if it is not first and `answer.copies` is `None`.
+/// Builds a grid cell for one run. `parts[0]`, which must exist, gives the main text and colour, and the other parts become
+/// notes. A run with no acknowledged record has no copies note.
 fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line = |part, value: &str| {
@@ -184,7 +181,7 @@ fn describe_isr(text: &Text, session: &Session) -> String {
             .into_iter()
             .flatten(),
     );
-    // Add a note if every ISR member is down at the end. Without ELR, the last member stays in the ISR after it fails.
+    // Without ELR, the last member stays in the ISR after it fails. Say that it is down, or the ISR would look healthy.
     let is_down = |id| index.last().down.contains(id);
     if !last.isr.is_empty() && last.isr.iter().all(is_down) {
         return say!(text, TableAllDown, value = isr);
