@@ -29,7 +29,7 @@ use crate::session::{Session, naming};
 pub const TEXT_COLUMN_WIDTHS: [u32; 2] = [700, 358];
 /// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
 pub const NARROW_PICTURE_WIDTH: u32 = 390;
-/// The extra height in px for the feedback on an answered question, on a desktop and on a phone.
+/// The height in px to reserve for the feedback that appears once the reader answers a question: `[desktop, phone]`.
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 
 /// The scenario and its options are too long to encode in a URL.
@@ -89,8 +89,8 @@ impl Embed {
         }
     }
 
-    /// Applies the author's hosting options to the URLs in the snippet and in the picture. Ignores the author's own copy
-    /// of the widget files unless [`Embed::can_self_host`] is true.
+    /// Points the URLs in the snippet and in the picture at the hosts that the author chose. A self-hosted widget folder is
+    /// used only if [`Embed::can_self_host`] is true.
     pub fn with_hosting(self, hosting: &Hosting) -> Embed {
         let mut addresses = hosting.addresses(&self.local_site);
         addresses.folder.take_if(|_| !self.can_self_host());
@@ -103,7 +103,7 @@ impl Embed {
         !(self.form.platform.needs_picture() || self.form.kind.is_lesson() || self.is_recording)
     }
 
-    /// Whether two embeds have the same lab link query, kind of figure, display options and time range.
+    /// Whether two embeds draw the same figure, even if their platform or hosting options differ.
     pub fn has_same_figure(&self, other: &Embed) -> bool {
         let [own, other] = [self, other].map(|embed| {
             let form = &embed.form;
@@ -135,18 +135,18 @@ impl Embed {
 
     /// The URL of the figure's own page, for use as an iframe's `src`.
     pub fn frame_url(&self) -> String {
-        self.frame_url_with(self.form.snippet_theme(), self.height_attribute())
+        self.build_frame_url(self.form.snippet_theme(), self.height_attribute())
     }
 
-    /// The URL of the Share dialog's preview, which uses `page_theme` if the snippet's theme is `auto`. Except for a
-    /// lesson, the URL sets the height that the author typed, or else the content's height.
+    /// Like [`Embed::frame_url`], but for the Share dialog's preview: it loads from the current site, and `page_theme` replaces
+    /// the `auto` theme. A widget's height defaults to that of its content.
     pub fn preview_url(&self, page_theme: Option<&str>) -> String {
         let theme = match self.form.snippet_theme() {
             "auto" => page_theme.unwrap_or("auto"),
             theme => theme,
         };
         let local = self.clone().with_hosting(&Hosting::default());
-        local.frame_url_with(theme, self.author_height().or(Some("content".to_owned())))
+        local.build_frame_url(theme, self.custom_height().or(Some("content".to_owned())))
     }
 
     /// Whether the snippet shows the live figure, and not only a picture of it.
@@ -163,8 +163,7 @@ impl Embed {
         fallback || (platform.needs_picture() && !self.is_netlify_embed())
     }
 
-    /// The picture's file name. It has the lesson's or scenario's name, a hash of the widget's URL query and the picture's
-    /// width, and `.svg` or `.png`.
+    /// Returns `highwater-NAME-HASH.png` or `.svg`. The hash distinguishes pictures of one scenario with different options.
     pub fn picture_file_name(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
         let url = self.widget_url(self.form.attributes());
@@ -196,7 +195,7 @@ impl Embed {
         session: &Session,
     ) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
-        attributes.extend(self.author_height().map(|height| ("height", height)));
+        attributes.extend(self.custom_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_url(attributes));
         let mut session = session.with_link_view(&options.link);
         session.apply_widget_options(&mut options);
@@ -234,14 +233,14 @@ impl Embed {
         }
     }
 
-    fn author_height(&self) -> Option<String> {
+    fn custom_height(&self) -> Option<String> {
         Some(self.form.height.trim().to_owned()).filter(|height| !height.is_empty())
     }
 
     /// Returns the value of the `height` attribute: the typed height, or else the measured heights plus a margin, as
     /// `desktop,phone`. `None` if there is neither.
     fn height_attribute(&self) -> Option<String> {
-        self.author_height().or_else(|| {
+        self.custom_height().or_else(|| {
             let measured = self.measured?;
             let [wide, narrow] = [0, 1].map(|column| {
                 let feedback =
@@ -272,7 +271,7 @@ impl Embed {
         Some((name, self.lesson_step()?.number.to_string()))
     }
 
-    /// The `<highwater-lab>` attributes for the display options. A lesson has its slug, theme and step or question.
+    /// The snippet's `<highwater-lab>` attributes. A lesson gets only `lesson`, `theme`, and `step` or `question`.
     fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.form.attributes();
         if let Some(step) = self.lesson_step() {
@@ -302,13 +301,13 @@ impl Embed {
     fn picture_link_url(&self) -> String {
         match self.form.kind {
             FigureKind::Table => {
-                self.frame_url_with(self.form.figure.theme.name(), Some("content".to_owned()))
+                self.build_frame_url(self.form.figure.theme.name(), Some("content".to_owned()))
             }
             _ => self.page_url(),
         }
     }
 
-    fn frame_url_with(&self, theme: &str, height: Option<String>) -> String {
+    fn build_frame_url(&self, theme: &str, height: Option<String>) -> String {
         if let Some(step) = self.lesson_step() {
             let only = self.lesson_scope_attribute();
             let only = only.map(|(name, number)| format!("&only={name}-{number}"));

@@ -1,4 +1,4 @@
-//! Plays a run back, either one scene at a time or one [hop](super::hops) at a time.
+//! Plays a run back, either one scene at a time or one [hop](super::hops) (a captioned event) at a time.
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
@@ -15,18 +15,18 @@ use super::state::Session;
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
 const PAUSE_BEFORE_IDLE_SKIP_MS: f64 = 1_000.0;
-/// The real time in ms that the [hops](super::hops) of one scene share at most, in [`Session::scene_frame_ms`].
+/// The target real time in ms for playing a whole scene at normal speed. It is divided evenly among the scene's frames.
 const MAX_SCENE_MS: f64 = 1_700.0;
-/// The maximum real time in ms that [`Session::scene_frame_ms`] gives to one [hop](super::hops).
-const MAX_SCENE_HOP_MS: f64 = 400.0;
+/// Caps each frame's part of [`MAX_SCENE_MS`], so that a scene with few frames ends sooner instead of playing slowly.
+const MAX_SCENE_FRAME_MS: f64 = 400.0;
 /// The real time in ms for which the end of a scene stays on screen, at normal speed.
 const SCENE_END_PAUSE_MS: f64 = 1_200.0;
 
 /// The content of the caption that playback shows at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Caption {
-    /// For run A and run B, the index of the current scene and whether the playhead has reached its end. `None` if there
-    /// is no run B, or before the run's first scene.
+    /// `(scene index, whether the scene has ended)` at the playhead, for run A and run B. An entry is `None` if its run does
+    /// not exist or has not reached its first scene.
     Scenes([Option<(usize, bool)>; 2]),
     /// A caption for one event, when playback moves by [hop](super::hops) instead of by scene.
     Hop {
@@ -34,7 +34,7 @@ pub enum Caption {
         events: [Option<EventId>; 2],
         /// Whether to add the event's explanation. While playback runs, only a [`Weight::Major`] hop gets one.
         explained: bool,
-        /// The simulated time since the previous hop, if the playhead is at a hop and that time is at least [`LONG_PAUSE`].
+        /// The simulated idle time that playback skipped to reach this event. Set only for a gap of [`LONG_PAUSE`] or more.
         skipped: Option<Millis>,
     },
 }
@@ -95,8 +95,7 @@ impl Session {
         })
     }
 
-    /// Whether the cluster view draws messages in transit. It does during playback, even if paused. Otherwise it does only
-    /// if the session moves by [hop](super::hops) and a hop remains after the playhead.
+    /// True during playback, even if paused, and while the user is partway through stepping from event to event.
     pub fn shows_messages_in_transit(&self) -> bool {
         self.player.progress.is_some() || !(self.moves_by_scene() || self.is_finished())
     }
@@ -122,8 +121,7 @@ impl Session {
         earlier.fold(self.begin(), Instant::max)
     }
 
-    /// Returns the scene ends on either side of the playhead: the last at or before it, and the first after it. The scenes
-    /// of both runs count.
+    /// Returns the last scene end at or before the playhead and the first one after it, across runs A and B.
     pub(super) fn scene_ends_around_playhead(&self) -> (Option<Instant>, Option<Instant>) {
         let ends = || self.runs().map(|run| run.scenes.ends_around(self.playhead));
         (
@@ -143,7 +141,7 @@ impl Session {
         let next = self
             .runs()
             .filter_map(|run| run.hops.split(self.playhead).1.first());
-        next.map(|hop| self.position_of_hop(hop))
+        next.map(|hop| self.playhead_for_hop(hop))
             .fold(self.last(), Instant::min)
     }
 
@@ -153,7 +151,7 @@ impl Session {
             .min(self.instant_after_events_at(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
             let past = run.hops.split(now).0.iter();
-            past.map(|hop| self.position_of_hop(hop))
+            past.map(|hop| self.playhead_for_hop(hop))
                 .rfind(|stop| *stop < now)
         });
         previous.fold(self.begin(), Instant::max)
@@ -161,7 +159,7 @@ impl Session {
 
     /// Returns the playhead position for `hop`. In an A/B comparison, this is after all events with the hop's
     /// timestamp, because the two runs may order those events differently.
-    fn position_of_hop(&self, hop: &Hop) -> Instant {
+    fn playhead_for_hop(&self, hop: &Hop) -> Instant {
         if self.compared.is_some() {
             self.instant_after_events_at(hop.instant.at)
         } else {
@@ -177,12 +175,12 @@ impl Session {
             .unwrap_or_default()
     }
 
-    /// The last hop of `run` at or before the playhead.
+    /// The last [hop](super::hops) of `run` at or before the playhead.
     fn current_hop(&self, run: &RunResult) -> Option<Hop> {
         run.hops.split(self.playhead).0.last().copied()
     }
 
-    /// The weight of the current hop, if it is in the playhead's millisecond. With two runs, the higher weight counts.
+    /// The importance of the [hop](super::hops) just reached: the higher of runs A and B. `None` between hops.
     fn current_hop_weight(&self) -> Option<Weight> {
         let hops = self.runs().filter_map(|run| self.current_hop(run));
         hops.filter(|hop| hop.instant.at == self.playhead.at)
@@ -261,8 +259,8 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. One call goes no further than the Next button would, unless
-    /// [`Session::speed_up_to_fit`] has sped playback up.
+    /// Advances playback by `elapsed` ms of real time. Stops at the Next button's target, so that a large `elapsed` cannot
+    /// skip a caption. That limit is lifted once [`Session::speed_up_to_fit`] has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
@@ -275,20 +273,20 @@ impl Session {
                 return self.player.progress = Some(progress + left / duration);
             }
             left -= (1.0 - progress) * duration;
-            self.show_next_frame();
+            self.move_to_next_frame();
             if self.playhead >= stop && self.player.speedup <= 1.0 {
                 return;
             }
         }
     }
 
-    /// The real time in ms until playback stops by itself, or 0 if it is not running. Excludes the extra time that
-    /// [`Pace`](super::pace::Pace) requires.
+    /// The real time in ms until playback stops by itself, or 0 if it is not running. Excludes the
+    /// [slowdowns](super::pace) at events such as leader changes, so playback can take longer.
     pub fn remaining_playback_ms(&self) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
             total += copy.base_frame_ms() * (1.0 - copy.player.progress.unwrap_or(0.0));
-            copy.show_next_frame();
+            copy.move_to_next_frame();
         }
         total / self.player.speed
     }
@@ -303,7 +301,7 @@ impl Session {
         stop.map_or(self.last(), |stop| stop.min(self.last()))
     }
 
-    fn show_next_frame(&mut self) {
+    fn move_to_next_frame(&mut self) {
         let (next, end) = (self.next_frame(), self.playback_end());
         let is_last = next >= end.min(self.instant_after_events_at(end.at));
         (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
@@ -312,14 +310,14 @@ impl Session {
         }
     }
 
-    /// The minimum real time in ms until the next frame at normal speed, as each run's [`Pace`](super::pace::Pace) requires.
+    /// The current frame's minimum real duration in ms, which [slows playback](super::pace) at events such as leader changes.
     pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.min_playback_ms(from, to));
         times.fold(0.0, f64::max)
     }
 
-    /// The real time in ms until the next frame, before [`Session::min_frame_ms`] and the user's speed are applied.
+    /// The current frame's real duration in ms at normal speed. [`Session::min_frame_ms`] may lengthen it.
     fn base_frame_ms(&self) -> f64 {
         let time = if self.moves_by_scene() {
             self.scene_frame_ms()
@@ -344,7 +342,6 @@ impl Session {
         }
     }
 
-    /// The real time in ms until the next frame when playback moves by scene, before any speed factor is applied.
     fn scene_frame_ms(&self) -> f64 {
         let (previous, next) = self.scene_ends_around_playhead();
         if previous == Some(self.playhead) && self.playhead > self.begin() {
@@ -355,6 +352,6 @@ impl Session {
             until(next.unwrap_or(self.end())) - previous.map_or(0, until)
         };
         let hops = self.runs().map(count).sum::<usize>() + 1;
-        MAX_SCENE_HOP_MS.min(MAX_SCENE_MS / hops as f64)
+        MAX_SCENE_FRAME_MS.min(MAX_SCENE_MS / hops as f64)
     }
 }

@@ -19,8 +19,8 @@ pub(super) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// An extra speed factor that `Session::speed_up_to_fit` sets. It does not shorten the minimum times of `Pace`.
-    /// Seeking resets it to 1.
+    /// An extra speed factor that fits playback into a time limit. It does not affect the [slowdowns](super::pace) at events
+    /// such as leader changes. Seeking resets it to 1.
     pub speedup: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,
@@ -45,7 +45,7 @@ impl Default for Player {
 }
 
 impl Player {
-    /// Stops playback, sets `positioned`, and resets every other field except `speed`.
+    /// Stops playback and discards its progress, but keeps the speed that the user chose.
     pub fn reset(&mut self, positioned: bool) {
         *self = Player {
             speed: self.speed,

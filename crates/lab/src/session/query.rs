@@ -74,12 +74,11 @@ pub fn timeline_options(session: &Session, panels: Parts) -> TimelineOptions {
     }
 }
 
-/// Builds the session's Story view, with all of its parts.
 pub fn story(text: &Text, session: &Session) -> Story {
     story_from_timelines(text, session, &timelines(session), Parts::ALL)
 }
 
-/// Builds the Story view with only the given `parts`, from the session's already built [`timelines`].
+/// Like [`story`], but reuses the result of [`timelines`] and draws only the given `parts`.
 pub fn story_from_timelines(
     text: &Text,
     session: &Session,
@@ -101,7 +100,6 @@ pub fn story_from_timelines(
     Story::new(&sources, session.shown(), session.until(), parts, text)
 }
 
-/// Builds the session's Steps view with only the given `panels`.
 pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     Steps::new(
         &sources(text, session, &timelines(session)),
@@ -110,7 +108,6 @@ pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     )
 }
 
-/// Builds the session's Charts view with only the given `panels`.
 pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     Charts::new(
         &sources(text, session, &timelines(session)),
@@ -119,8 +116,7 @@ pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     )
 }
 
-/// Returns the parts to draw in a figure's cluster view. If `parts` asks for the tree layout, applies
-/// [`Parts::with_tree_layout`], except during an A/B comparison, which has no room for a tree.
+/// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no room for the tree layout.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
     parts.tree &= session.compared().is_none();
     match parts.tree {

@@ -35,8 +35,7 @@ pub fn with_settings(text: &str, settings: &Settings) -> String {
     });
     let text = format!("{header}{body}");
     if let Some(script) = placed {
-        // The script uses zones or voters. Keep its step lines as written, so that the parser expands them again under the
-        // new settings.
+        // Keep the step lines as written, because a line such as `kill zone:a` must be expanded again under the new settings.
         return match script.get(names::VOTERS) {
             Some(voters) if voters != "none" => lines::with_setting(&text, names::VOTERS, &voters),
             _ => text,

@@ -1,5 +1,5 @@
-//! Caches recent runs, so that an undo needs no new simulation. Run B is also reused when the user changes a setting of
-//! run A that B overrides.
+//! Caches recent runs, so that an undo needs no new simulation. The cache also helps A/B comparisons: if run B overrides
+//! `acks`, changing run A's `acks` reuses run B.
 
 use std::sync::Arc;
 
@@ -21,12 +21,12 @@ impl RunCache {
         let result = known
             .cloned()
             .unwrap_or_else(|| RunResult::of_script(script.clone()));
-        self.insert_as_newest(&result);
+        self.insert_and_evict(&result);
         result
     }
 
-    /// Makes `result` the newest entry, then evicts the oldest runs until the cache is within its limits or only it remains.
-    fn insert_as_newest(&mut self, result: &Arc<RunResult>) {
+    /// Never evicts `result` itself, even if it alone exceeds [`MAX_EVENTS`].
+    fn insert_and_evict(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());
         while self.0.len() > 1 && (self.0.len() > MAX_RUNS || self.event_count() > MAX_EVENTS) {

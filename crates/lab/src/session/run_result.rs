@@ -38,7 +38,7 @@ pub struct RunResult {
     pub hops: Hops,
     /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which playback shows slowly.
     pub pace: Pace,
-    /// The simulated time at which each step started. A step that never ran has its `at` time, or else the previous step's.
+    /// The simulated start time of each step. [`script::times`] estimates it for a step that never ran.
     pub times: Vec<Millis>,
 }
 
@@ -113,8 +113,8 @@ impl RunResult {
         self.event(self.moments.at(instant)?.1)
     }
 
-    /// The instant just after the last significant event before the script's `check` step. `None` unless the script has
-    /// exactly one `check` step, that step ran, and a significant event precedes it.
+    /// The moment that the script's author marked with a `check` step: just after the last significant event before that step.
+    /// `None` if there is no such event, or if the script has several `check` steps.
     pub fn marked_instant(&self) -> Option<Instant> {
         let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
         let mut checks = steps.filter(|(step, _)| step.action == Action::Check);

@@ -1,7 +1,7 @@
 //! Inserts a step into a scenario at a given simulated time.
 //!
-//! An `after` or `then` step is timed relative to the previous step. If such a step directly follows the new one, it
-//! becomes an `at` step with its start time in the last run, so that the insertion does not shift it.
+//! An `after` or `then` step is timed relative to the previous step, so inserting a step before it would shift it. To
+//! prevent that, it becomes an `at` step with its start time in the last run.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Scenario, Step, When};

@@ -100,8 +100,7 @@ pub struct Session {
     pub messages: bool,
     /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
-    /// The timeline view that the user chose: Story, Steps or Charts. With `None`, the number of sends in the run
-    /// decides.
+    /// The timeline view that the user chose: Story, Steps or Charts. `None` means the run's [default](Style::for_run).
     pub style: Option<Style>,
 }
 
@@ -180,7 +179,7 @@ impl Session {
         &self.errors
     }
 
-    /// The scenario of run A. If the editor's text is invalid, it comes from the last valid text or from the valid lines.
+    /// The scenario of run A. While the editor's text is invalid, this is the last valid scenario, or else the text's valid lines.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
@@ -206,7 +205,6 @@ impl Session {
         self.matrix.as_ref()
     }
 
-    /// The error of the most recently rejected command, unless it has been cleared.
     pub fn error(&self) -> Option<&CommandError> {
         self.error.as_ref()
     }
@@ -268,7 +266,7 @@ impl Session {
         (self.selected, self.playhead) = self.default_focus();
     }
 
-    /// Moves the playhead to its default, unless it [has been placed](Session::is_playhead_placed).
+    /// Moves the playhead to its default, but keeps a position that the user, a link or playback chose.
     pub(super) fn reset_playhead_unless_placed(&mut self) {
         if !self.player.positioned {
             self.playhead = self.clamp(self.default_focus().1);

@@ -33,7 +33,8 @@ pub(super) fn insert_action(
     if let Some(next) = entries.get_mut(place) {
         next.when = When::At(next.at);
     }
-    // Add `no-wait` to a `start` step. A later step would otherwise interrupt its wait, which would be reported as a timeout.
+    // A `start` step normally waits for its broker. Add `no-wait`, because a later step could cut the wait short, and the run
+    // would report that as a timeout.
     if action.starts_with("start ") && !action.contains("no-wait") {
         action += " no-wait";
     }

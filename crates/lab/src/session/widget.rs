@@ -176,7 +176,7 @@ impl Session {
         self.instant_after_events_at(self.clock.time_at(from.saturating_add(scaled)))
     }
 
-    /// The positions of the visible time range's start and end on the slider's time scale.
+    /// The start and end of the visible time range, as positions on [`Session::clock`].
     fn slider_range(&self) -> (Tenths, Tenths) {
         match self.shown() {
             Some((from, to)) => (self.clock.y(from), self.clock.y(to)),
@@ -199,7 +199,7 @@ fn suggest_attribute(mistake: &LinkError) -> LinkError {
     mistake
 }
 
-/// The most common link parameters. The error for an unknown attribute lists them before the widget's own.
+/// The lab link parameters that the error for an unknown widget attribute lists as valid, along with [`widget::NAMES`].
 const COMMON_LINK_PARAMETERS: &[&str] = &["scenario", "script", "at", "lang", "acks"];
 
 #[cfg(test)]
