@@ -162,7 +162,6 @@ impl Rules {
         (0..attempt.moves.len()).map_while(steps_before).collect()
     }
 
-    /// Whether the goal at `index` holds at the instant `at`, which may be before the end of the run.
     pub fn is_goal_met_at(&self, index: usize, result: &RunResult, at: Instant) -> bool {
         let goal = self.goals.get(index);
         goal.is_some_and(|goal| query::holds(result, at, goal) == Ok(true))

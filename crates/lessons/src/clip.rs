@@ -10,7 +10,7 @@ use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
-/// The maximum wall-clock ms for playing a challenge's move, or a lesson step's outcome unless [`LessonClip::hops`] is set.
+/// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many wall-clock ms.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 
 /// A view in which a lesson step can show its run.
@@ -50,7 +50,7 @@ impl From<Cue> for Instant {
 pub struct LessonClip {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
-    /// The instant at which the timelines view starts. Ignored unless that is the main view.
+    /// The instant at which the timelines view starts. Used only if the timelines view is the main view.
     pub from: Option<Cue>,
     /// The instant at which playback waits for the reader. In a step without playback it equals `outcome` and `end`.
     pub pause: Cue,
@@ -62,14 +62,14 @@ pub struct LessonClip {
     pub record: Option<u64>,
     /// The main view, then the views that start collapsed.
     pub views: Vec<View>,
-    /// The figure parts to show in the cluster view. They also apply to the timelines view if that is the main view.
+    /// The parts to draw, such as the followers or the HW. They apply to the cluster view and to whichever view is the main one.
     pub parts: Parts,
     /// The parts that would reveal the answer. The cluster view hides them until the reader has answered.
     pub spoilers: Vec<FigurePart>,
     /// Whether the step shows playback captions and lists the run's settings. A step that compares two runs does neither.
     pub narrate: bool,
-    /// Whether playback stops at each captioned event, such as a request or an append, instead of at each scene. If set,
-    /// playback is not sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
+    /// Whether playback advances one captioned event (a "hop"), such as a request or an append, at a time. Such a step is not
+    /// sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
     pub hops: bool,
     /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
     pub metrics: Vec<String>,
@@ -95,7 +95,7 @@ impl LessonClip {
         }
     }
 
-    /// Builds the step's session, with run B if any. The playhead is at `outcome` if `answered`, and otherwise at `pause`.
+    /// Builds the step's session. A second script becomes run B. The playhead is at `pause`, or at `outcome` once `answered`.
     pub fn session(&self, answered: bool) -> Session {
         let mut session = self.sandbox();
         if let Some(Ok(other)) = self.scripts.get(1).map(|script| Script::parse(script)) {
@@ -118,8 +118,8 @@ impl LessonClip {
         session
     }
 
-    /// Whether `view` must be withheld until the reader has answered. The inspector always must, and the timelines and
-    /// messages views must if there are `spoilers`. The cluster view hides the `spoilers` itself.
+    /// Whether `view` could reveal the answer, and so stays locked until the reader has answered. The cluster view is never
+    /// locked, because it hides the `spoilers` itself.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,
@@ -130,7 +130,7 @@ impl LessonClip {
 
     /// Builds a session of the first script for the reader to change. It starts at `pause` and can play the whole run.
     pub fn sandbox(&self) -> Session {
-        // `Session::default` simulates the default scenario. The site build needs hundreds of sessions, so clone one.
+        // Clone a cached session, because `Session::default` runs a simulation and the site build needs hundreds of sessions.
         static NEW: LazyLock<Session> = LazyLock::new(Session::default);
         let mut session = NEW.clone();
         session.apply(Command::OpenText(

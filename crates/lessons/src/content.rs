@@ -16,7 +16,6 @@ pub enum Page {
     Index(Vec<Chapter>),
     Lesson(Lesson),
     Challenge(Challenge),
-    /// The summary page after the core lessons or after the whole course.
     Recap(Recap),
 }
 
@@ -51,7 +50,7 @@ pub struct Entry {
 pub struct QuestionSolution {
     /// The number of the question's step, from 1.
     pub step: usize,
-    /// The heading of the question's step, which may have `code` in backticks.
+    /// The heading of the question's step.
     pub heading: String,
     /// The question as the reader sees it, without its choices.
     pub prompt: String,
@@ -82,7 +81,6 @@ pub struct Lesson {
     pub chapter: String,
     /// Its steps; at least one.
     pub steps: Vec<Step>,
-    /// The page to read next.
     pub next: Link,
     /// Links to prerequisite lessons, and to recordings of real clusters that show the same behaviour.
     pub related: Vec<Link>,
@@ -99,7 +97,6 @@ pub struct Step {
     /// The label of the button that starts playback. `None` if the step has no playback. A step with a question has this
     /// button only if it sets `press` in `lesson.toml`.
     pub action: Option<String>,
-    /// The time range of a run that the step plays, and the views that show it.
     pub clip: LessonClip,
     /// A sentence that lists the run's non-default Kafka settings. `None` if there are none, if the step compares two
     /// runs, or if [`LessonClip::narrate`] is false.
@@ -133,7 +130,7 @@ pub struct Prediction {
 pub struct TraceLine {
     /// The run, choice or time that it is about. May be empty.
     pub label: String,
-    /// The sentence. It describes an event and its cause, a difference between two runs, or why a choice is wrong.
+    /// A description of an event and its cause, of a difference between two runs, or of why a choice is wrong.
     pub text: String,
     /// The rule in Kafka's source or in a KIP.
     pub sources: Vec<Link>,
@@ -155,7 +152,6 @@ pub struct Challenge {
     pub parts: Parts,
     /// The reference solution, as a query string.
     pub solution: String,
-    /// The page to read next.
     pub next: Link,
 }
 
@@ -168,7 +164,7 @@ pub enum RecapScope {
 }
 
 impl RecapScope {
-    /// Both scopes, in the order of their recap pages.
+    /// Every scope, in the order of the recap pages.
     pub const ALL: [RecapScope; 2] = [RecapScope::Core, RecapScope::Course];
 
     /// The name of the recap page's folder in the site's `lessons/`.
@@ -193,9 +189,7 @@ pub struct Recap {
     pub scope: RecapScope,
     /// Each covered lesson with its takeaway, which is the block quote in the lesson's last step.
     pub lessons: Vec<(Entry, String)>,
-    /// The printable card of recommended settings, if the course has one.
     pub card: Option<Card>,
-    /// The page to read next.
     pub next: Link,
 }
 

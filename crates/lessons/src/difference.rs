@@ -4,9 +4,8 @@ use highwater_summary::answer::Availability;
 use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Answer, Part, Severity};
 
-/// Returns up to three parts to show. `Data` comes first if both runs have the same data loss. Next is the most serious
-/// part that differs, where `Data` counts only if a run has a loss or a warning. Last comes the trade-off, if any: a part
-/// that clearly favours the other run.
+/// Returns up to three parts to show, in this order: a data loss that both runs share, the most serious difference, and a
+/// trade-off that clearly favours the other run. For example, run A loses data (`Data`), but run B blocks writes (`Writes`).
 pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     let diff = AnswerDiff::new(a, b);
     let is_harmful = |part| {
@@ -18,8 +17,8 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
         Part::Writes => are_outages_far_apart(a.writes, b.writes),
         Part::Reads => are_outages_far_apart(a.reads, b.reads),
     };
-    // Skip `Data` if neither run has a loss or a warning, so that an outage is shown instead of "nothing lost" beside
-    // "nothing lost so far".
+    // Skip a harmless difference in `Data`, such as "nothing lost" beside "nothing lost so far", because it would take the place
+    // of a difference that matters, such as an outage.
     let mut differing = (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter())
         .filter(|part| diff.differs(*part) && (*part != Part::Data || is_harmful(*part)));
     let main = differing.next();
@@ -30,7 +29,7 @@ pub fn parts_to_compare(a: &Answer, b: &Answer) -> Vec<Part> {
     parts.into_iter().flatten().collect()
 }
 
-/// Whether exactly one outage is endless, or neither is and one [`Availability::delay`] is more than twice the other.
+/// Whether one run is clearly less available: its delay is more than twice as long, or only its outage never ends.
 fn are_outages_far_apart(a: Availability, b: Availability) -> bool {
     if a.endless || b.endless {
         return a.endless != b.endless;

@@ -57,7 +57,6 @@ impl Progress {
             })
     }
 
-    /// Grades the saved response to a question.
     pub fn grade(&self, slug: &str, solution: &QuestionSolution) -> Grade {
         let mut picks = match self.saved_response(slug, solution.step) {
             Some(Response::Picked(picks)) => picks,
@@ -82,7 +81,7 @@ impl Progress {
             .count()
     }
 
-    /// Returns the missed and the skipped questions. Skipped means unanswered, with the step opened or the lesson done.
+    /// Returns the questions that the reader missed or skipped. A question that the reader has not reached yet is not skipped.
     pub fn questions_to_retry(&self, entry: &Entry) -> Vec<QuestionSolution> {
         let (slug, seen) = (&entry.slug, self.seen(&entry.slug));
         let due = |solution: &&QuestionSolution| match self.grade(slug, solution) {
@@ -132,8 +131,8 @@ impl Progress {
         };
     }
 
-    /// Returns the unfinished lesson or challenge to resume, and its last opened step, or else step 1. Prefers the entry
-    /// that was visited last, then a started one, then a core one. Returns `None` if all are finished.
+    /// Returns the unfinished lesson or challenge to resume, and the step to open, from 1. Prefers the entry that was visited
+    /// last, then a started one, then a core one. Returns `None` if all are finished.
     pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
         let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
         let entry = unfinished.min_by_key(|entry| {

@@ -33,7 +33,7 @@ pub enum RasterError {
 /// A renderer that loads the system's fonts once.
 pub struct Rasterizer {
     fonts: Arc<Database>,
-    /// A copy of `fonts`, with the same ids, without "Serif" and "Mono" families. Font fallback searches it first.
+    /// `fonts` without the "Serif" and "Mono" families, so that font fallback can try sans-serif first. Font ids are the same.
     sans_serif: Arc<Database>,
 }
 

@@ -13,7 +13,6 @@ pub struct Diagnostic {
     pub file: String,
     /// The line, from 1; `None` for the whole file.
     pub line: Option<usize>,
-    /// The error message, without the file and line.
     pub message: String,
 }
 

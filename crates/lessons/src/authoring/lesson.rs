@@ -25,7 +25,7 @@ pub struct Lesson {
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
-    /// The cluster recordings that back this lesson, as pairs of id and Kafka version.
+    /// The id and Kafka version of each recording of a real cluster that shows the same behaviour as this lesson.
     pub(super) recordings: Vec<(String, String)>,
     pub(super) prose: BTreeMap<Locale, Prose>,
 }
@@ -81,7 +81,7 @@ impl Lesson {
         })
     }
 
-    /// Returns the scripts of a step's runs, each titled with the lesson's title. The lab shows that title.
+    /// Returns the scripts of a step's runs with the lesson's title as their `title` line, so that the lab names the lesson.
     pub(super) fn titled_scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
         let printed = print(&Scenario {
             title: self.prose[&locale].title.replace('`', ""),

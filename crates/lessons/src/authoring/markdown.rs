@@ -13,7 +13,7 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
-/// The longest code span, in bytes, that fits the narrowest phone. Spans up to this length without spaces never wrap.
+/// The longest code span, in bytes, that fits on one line of the narrowest phone. A longer span must be allowed to wrap.
 const MAX_NOWRAP_CODE_LEN: usize = 36;
 
 /// The wordings of each glossary term, by its id.
@@ -53,7 +53,7 @@ impl Terms {
         while let Some((start, wording, id)) = self.find(text, marked) {
             events.extend([
                 Event::Text(text[..start].to_owned().into()),
-                // Not a <button>: browsers may wrap on either side of one, even before a comma or inside `acks=all`.
+                // Use a <span>, because browsers may break the line next to a <button>, even before a comma or inside `acks=all`.
                 Event::InlineHtml(
                     format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#)
                         .into(),

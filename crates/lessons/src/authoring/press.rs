@@ -1,4 +1,4 @@
-//! The main button of a lesson step. It is labelled with a script action, such as a send or a crash, and starts playback.
+//! The button that starts a lesson step's playback. Its label names an action of the script, such as "Send m2".
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerId;
@@ -10,10 +10,10 @@ use highwater_lab::session::RunResult;
 
 use crate::query::{Mismatch, anchor};
 
-pub struct ButtonPress {
-    /// The instant just before the button's script step. For a zone failure, it is just before the first broker is killed.
+pub struct ActionButton {
+    /// The instant just before the button's action happens. For a zone failure, that is before the zone's first broker is killed.
     pub before: Instant,
-    button: ButtonAction,
+    action: ButtonAction,
 }
 
 enum ButtonAction {
@@ -23,13 +23,14 @@ enum ButtonAction {
     CutPower(BrokerId),
     CutAllPower,
     Unplug(BrokerId),
-    /// Any other action. Its label is the usual description of the script step.
+    /// An action without a label of its own. The button shows the text of [`describe_action`].
     Other(Action),
 }
 
-impl ButtonPress {
-    /// Builds the button for the latest script step at or before the event `name`. Fails if its action has no button.
-    pub fn resolve(result: &RunResult, name: &str) -> Result<ButtonPress, Mismatch> {
+impl ActionButton {
+    /// Builds the button for the last script action at or before the event `name`, such as the `kill 1` before `stopped 1`. Fails
+    /// if that kind of action cannot be a button.
+    pub fn resolve(result: &RunResult, name: &str) -> Result<ActionButton, Mismatch> {
         let wrong = || {
             Mismatch::new(
                 name,
@@ -58,7 +59,7 @@ impl ButtonPress {
         let event = failed_zone
             .and_then(|(_, first)| result.event(first))
             .unwrap_or(event);
-        let button = match run.scenario.steps[index].action {
+        let action = match run.scenario.steps[index].action {
             Action::Kill(_) if let Some((zone, _)) = failed_zone => {
                 ButtonAction::FailZone(zone.to_owned())
             }
@@ -81,11 +82,11 @@ impl ButtonPress {
             at: event.at,
             position: event.sequence,
         };
-        Ok(ButtonPress { before, button })
+        Ok(ActionButton { before, action })
     }
 
     pub fn label(&self, text: &Text) -> String {
-        match &self.button {
+        match &self.action {
             ButtonAction::Send(number) => {
                 say!(text, LessonPressSend, record = format!("m{number}"))
             }

@@ -59,7 +59,7 @@ impl Course {
                     entries: vec![entry.clone()],
                 }),
             }
-            let next = next_link(entry, &listed[index + 1..], text);
+            let next = next_page_link(entry, &listed[index + 1..], text);
             if let Some(lesson) = self.lesson(&entry.slug) {
                 let prose = &lesson.prose[&text.locale()];
                 let needed = entries
@@ -175,9 +175,8 @@ pub fn up_next_link(entry: &Entry, text: &Text) -> Link {
     link_to(entry, say!(text, LessonNextUp, name = entry.title))
 }
 
-/// Returns the link to the page to read next. A core lesson links to the next core lesson, and the last one to the core
-/// recap. Any other page links to the following page, and the last one to the course recap.
-fn next_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
+/// A core lesson skips ahead to the next core lesson, or to the core recap if it is the last.
+fn next_page_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
     let core = later.iter().find(|entry| current.core && entry.core);
     core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)))
         .or_else(|| current.core.then(|| recap::link_to(RecapScope::Core, text)))
@@ -214,7 +213,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         optional: step.optional,
         feedback_html: section.feedback.clone(),
         trace: [
-            // The step's own trace could reveal the answer, so it is shown with the solution instead.
+            // Move the step's trace lines into the solution, because they could reveal the answer.
             std::mem::take(&mut trace),
             events(lesson, step, &key.because, text),
             narration::full_reasons(text, result, key),

@@ -70,7 +70,7 @@ pub struct AnswerKey {
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
     /// The parts of the cluster view that already print the answer when the question is asked.
-    pub printed_in: &'static [FigurePart],
+    pub spoilers: &'static [FigurePart],
 }
 
 impl AnswerKey {
@@ -147,7 +147,7 @@ pub fn resolve(
         reveal,
         because,
         choices,
-        printed_in: printed_in(ask, result, until, at),
+        spoilers: spoilers(ask, result, until, at),
     };
     if key.mode() == Mode::One && key.solution().len() != 1 {
         source.error_at(
@@ -162,9 +162,9 @@ pub fn resolve(
     Some(key)
 }
 
-/// Returns the parts of the cluster view that would reveal the answer by showing the queried value. The list is empty if
-/// the value changes between `asked` and `outcome`, because the view then shows only the old value.
-fn printed_in(
+/// Returns the parts of the cluster view that already show the answer at `asked`, such as the HW marker for `hw of 1`. If the
+/// value changes by `outcome`, the view shows only the old value, so no part is returned.
+fn spoilers(
     ask: &Ask,
     result: &RunResult,
     asked: Instant,
@@ -220,10 +220,10 @@ impl Builder<'_> {
             };
         let kinds = [
             kind(&ask.offset, Self::offset_question),
-            kind(&ask.record, Self::record_question),
+            kind(&ask.record, Self::which_record_question),
             kind(&ask.fate, Self::kept_or_lost_question),
-            kind(&ask.answer, Self::response_question),
-            kind(&ask.broker, Self::broker_question),
+            kind(&ask.answer, Self::produce_or_fetch_question),
+            kind(&ask.broker, Self::leader_question),
             kind(&ask.brokers, Self::broker_set_question),
             kind(&ask.duration, Self::duration_question),
             kind(&ask.value, Self::number_question),
@@ -260,7 +260,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn record_question(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn which_record_question(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
         let records: Vec<&RecordVerdict> = match self.among {
             [] => self.result.verdict.records.iter().collect(),
             names => names
@@ -283,8 +283,8 @@ impl Builder<'_> {
             .concat();
             candidate(Pick::Record(Some(record.record)), holds(record), reasons)
         });
-        let counterexample = actual.map(|record| Reason::Message(records::has(record, fact)));
-        let reasons = counterexample.into_iter().chain(proof.clone()).collect();
+        let direct = actual.map(|record| Reason::Message(records::counterexample(record, fact)));
+        let reasons = direct.into_iter().chain(proof.clone()).collect();
         let none = candidate(Pick::Record(None), actual.is_none(), reasons);
         let decided = event.map_or(self.at, |event| self.result.run.after(event));
         Ok((
@@ -316,7 +316,7 @@ impl Builder<'_> {
             None => return Err(Mismatch::new(name, "a record that is either kept or lost")),
         };
         let lost = record.lost.is_some();
-        let direct = records::fate(self.result, record).map(Reason::Message);
+        let direct = records::kept_or_lost(self.result, record).map(Reason::Message);
         let reasons: Vec<Reason> = direct.into_iter().chain(reasons).collect();
         let choices = vec![
             candidate(Pick::Kept, !lost, reasons.clone()),
@@ -325,7 +325,7 @@ impl Builder<'_> {
         Ok((QuestionKind::Fate, choices, decided))
     }
 
-    fn response_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn produce_or_fetch_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         if name.starts_with("step ") {
             return self.fetch_response_question(name);
         }
@@ -335,7 +335,12 @@ impl Builder<'_> {
             .ok_or_else(|| Mismatch::new(name, "a record with an outcome"))?;
         let choices = self.literals(outcome_word(outcome), |word| {
             check_response(word, &OUTCOMES)?;
-            Ok(reason::answer(self.result, record, since.event, word))
+            Ok(reason::produce_response(
+                self.result,
+                record,
+                since.event,
+                word,
+            ))
         })?;
         Ok((
             QuestionKind::Answer,
@@ -350,7 +355,7 @@ impl Builder<'_> {
         let (event, actual) = reply.ok_or_else(|| Mismatch::new(step, "a `consume` step"))?;
         let choices = self.literals(actual, |word| {
             check_response(word, &[value::RECORDS, value::NO_RECORDS, "no leader"])?;
-            Ok(reason::reply(self.result, event, word))
+            Ok(reason::fetch_response(self.result, event, word))
         })?;
         Ok((
             QuestionKind::Reply,
@@ -389,7 +394,7 @@ impl Builder<'_> {
             candidate(
                 Pick::Duration(*guess),
                 Some(distance(guess)) == nearest,
-                vec![reason::duration(*guess, actual)],
+                vec![reason::wrong_duration(*guess, actual)],
             )
         });
         Ok((QuestionKind::Duration, choices.collect(), self.at))
@@ -459,7 +464,7 @@ impl Builder<'_> {
         ))
     }
 
-    fn broker_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn leader_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
         let Value::Broker(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`leader`"));
         };

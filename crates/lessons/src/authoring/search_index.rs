@@ -73,7 +73,7 @@ fn lesson_document(page: &Page) -> Option<Document> {
     })
 }
 
-/// Joins the id, `more` and the document's keywords from `keywords.txt` into one string.
+/// Returns the document's id, the words in `more`, and its keywords from `keywords.txt` as one string.
 fn document_keywords(kind: &str, id: &str, more: &str) -> String {
     let label = format!("{kind}/{id}:");
     let listed = non_comment_lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));

@@ -5,7 +5,7 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
-use super::press::ButtonPress;
+use super::press::ActionButton;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
 use crate::clip::{LessonClip, View};
@@ -20,7 +20,7 @@ pub struct Step {
     pub question: Option<AnswerKey>,
     /// Whether the question is left out of the score.
     pub optional: bool,
-    pub press: Option<ButtonPress>,
+    pub press: Option<ActionButton>,
 }
 
 impl Step {
@@ -46,7 +46,9 @@ impl Step {
                 source.error_at(event, "`press` replaces `until` in a step with a question");
                 return None;
             }
-            Some(event) => Some(source.take(event, ButtonPress::resolve(result, event.get_ref()))?),
+            Some(event) => {
+                Some(source.take(event, ActionButton::resolve(result, event.get_ref()))?)
+            }
             None => None,
         };
         let before_press = press.as_ref().map(|press| press.before);
@@ -89,8 +91,7 @@ impl Step {
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
         let mut spoilers = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
-        let printed = question.iter().flat_map(|question| question.printed_in);
-        spoilers.extend(printed.copied());
+        spoilers.extend(question.iter().flat_map(|question| question.spoilers));
         let views = resolve_views(spec, show.len() == 2, source);
         let (pause, outcome, end) = match &question {
             Some(key) => (
@@ -164,7 +165,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
         None if whole_run && spec.panel.is_some() => vec![View::Timelines, View::Cluster],
         None => vec![View::Cluster, View::Timelines],
     };
-    // A comparison omits the timelines view, because it interleaves both runs and a newcomer would read them as one.
+    // Drop the timelines view from a comparison, because it interleaves the two runs and a newcomer would read them as one.
     if compares {
         views.retain(|view| !matches!(view, View::Cluster | View::Timelines));
         views.insert(0, View::Cluster);
@@ -172,7 +173,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
     views
 }
 
-/// Parses part names, such as `followers leo hw`. If one is not in `views`, reports it to `source` and returns no parts.
+/// Parses part names, such as `followers leo hw`. If any is not a part of `views`, reports it to `source` and returns no parts.
 fn parse_figure_parts(
     names: Option<&Expression>,
     views: &[PartView],

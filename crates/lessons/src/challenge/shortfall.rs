@@ -15,7 +15,7 @@ use super::{Attempt, Rules, present};
 use crate::query::eval::{self, outcome_word};
 use crate::query::{Condition, Value, anchor, response_label};
 
-/// The reason that a goal is not met.
+/// An explanation of why an attempt misses one of the challenge's goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shortfall {
     /// Says what happened instead of the goal, and which move to undo if one is to blame. May have `code` in backticks.

@@ -178,8 +178,8 @@ fn unavailable(result: &RunResult) -> &'static str {
     }
 }
 
-/// Whether `fact`, one of [`FACTS`], is true of a record by the time `when`. The facts `unknown` and `kept` ignore `when`
-/// and refer to the end of the run. `refused`, `lost` and `duplicated` are true only if they still hold at the end.
+/// Whether a record has reached the state `fact`, one of [`FACTS`], by the time `when`. `unknown` and `kept` describe the end of
+/// the run and ignore `when`. `refused`, `lost` and `duplicated` must also still hold at the end.
 pub fn has_fact(record: &RecordVerdict, fact: &str, when: Millis) -> bool {
     let by =
         |since: Option<highwater_core::sim::verdict::Since>| since.is_some_and(|s| s.at <= when);

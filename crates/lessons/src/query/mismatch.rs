@@ -6,7 +6,7 @@
 pub struct Mismatch {
     /// The input.
     pub found: String,
-    /// A description of valid input.
+    /// The words that follow "expected" in the message, such as "a number".
     pub expected: String,
 }
 

@@ -113,7 +113,7 @@ pub fn response_label(text: &Text, word: &str) -> String {
     }
 }
 
-/// Formats a time in ms below one second, and otherwise in seconds to a tenth. A no-break space precedes the unit.
+/// Formats a duration as "500 ms", "1.5 s" or "8 s", with a no-break space. Seconds are rounded to a tenth.
 fn format_duration(Millis(time): Millis) -> String {
     let tenths = time.saturating_add(50) / 100;
     match (tenths / 10, tenths % 10) {

@@ -15,7 +15,7 @@ use super::message::{Message, members, word};
 use crate::query::{Value, value};
 
 /// Explains why the produce response for a record is not `pick`, the reader's choice. `None` if no message fits the case.
-pub fn answer(
+pub fn produce_response(
     result: &RunResult,
     record: &RecordVerdict,
     answered: EventId,
@@ -148,7 +148,7 @@ fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Opt
 }
 
 /// Explains why the response to a `consume` step is not `pick`, the reader's choice. `None` if no message fits the case.
-pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Option<Message> {
+pub fn fetch_response(result: &RunResult, answered: &Event, pick: &str) -> Option<Message> {
     let EventKind::QueryAnswered { step, answer } = &answered.kind else {
         return None;
     };

@@ -68,7 +68,7 @@ pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Opti
     })
 }
 
-/// Explains why broker `of` is, or is not, in the ELR if `what` is `elr`, and otherwise in the ISR.
+/// Explains why broker `of` is, or is not, in the set that `what` names: `isr` or `elr`.
 pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Option<Message> {
     let state = result.run.at(at);
     let partition = &state.cluster().controller.partition;
@@ -161,24 +161,24 @@ fn eligible(
     ))
 }
 
-/// Explains why `guess` is too high for the query `what`, whose correct value is `key`. Returns `None` for a guess that is
-/// too low, and for any query other than `leader_epoch`, `partition_epoch` and the `IsrShrinksPerSec` metric.
-pub fn number(
+/// Explains why `guess` is above the `actual` value of the query `what`: "Reaching leader epoch 3 would take 2 more increments."
+/// Handles only `leader_epoch`, `partition_epoch` and the `IsrShrinksPerSec` metric.
+pub fn number_too_high(
     result: &RunResult,
     at: Instant,
     what: &str,
     guess: u64,
-    key: u64,
+    actual: u64,
 ) -> Option<Message> {
     if let Some(of) = what.strip_prefix("metric IsrShrinksPerSec of ") {
-        return shrinks(result, at, BrokerId(of.trim().parse().ok()?), guess, key);
+        return shrinks(result, at, BrokerId(of.trim().parse().ok()?), guess, actual);
     }
     let name = match what {
         "leader_epoch" => "leader epoch",
         "partition_epoch" => "partition epoch",
         _ => return None,
     };
-    let missing = guess.checked_sub(key).filter(|missing| *missing > 0)?;
+    let missing = guess.checked_sub(actual).filter(|missing| *missing > 0)?;
     if what == "leader_epoch"
         && let Some(same) = same_leader(result, at, missing)
     {

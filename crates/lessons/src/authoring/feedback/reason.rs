@@ -33,7 +33,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether the reason says why the reader's choice is wrong. The other reasons only cite an event or a record's facts.
+    /// Whether the reason says why the reader's choice is wrong, rather than only describing an event or a record.
     pub fn is_direct(&self) -> bool {
         !matches!(self, Reason::Event(_) | Reason::Record(_))
     }
@@ -174,7 +174,7 @@ fn leo(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset
             matches!(k, EventKind::FetchParked { by: Node::Broker(by), offset, until, .. }
                 if *by == of && *offset == key && *until > at.at)
         }),
-        // The follower's latest append or the latest change to its network link, whichever is later.
+        // Cite the follower's last append, or a later change to its network link, which may be why nothing more arrived.
         last(result, at, |k| {
             appended(k)
                 || matches!(k, EventKind::LinkChanged { from: Node::Broker(from), .. } if *from == of)
@@ -265,7 +265,7 @@ fn hw(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset)
 
 /// Explains why `fact`, such as `committed`, is not true of a record at `at`.
 pub fn fact(result: &RunResult, record: &RecordVerdict, fact: &str, at: Instant) -> Vec<Reason> {
-    if let Some(message) = records::lacks(record, fact) {
+    if let Some(message) = records::too_few_appends(record, fact) {
         return vec![Reason::Message(message), Reason::Record(record.record)];
     }
     let asked = match fact {
@@ -297,7 +297,7 @@ pub fn event_of_fact(record: &RecordVerdict, fact: &str) -> Option<EventId> {
 }
 
 /// Explains why the produce response for a record is not `pick`, the response that the reader chose.
-pub fn answer(
+pub fn produce_response(
     result: &RunResult,
     record: &RecordVerdict,
     answered: EventId,
@@ -322,7 +322,7 @@ pub fn answer(
         position: event.sequence,
     });
     let held = |fact| waited.map_or_else(Vec::new, |at| lacks(result, record, &[fact], at));
-    let own = answers::answer(result, record, answered, pick);
+    let own = answers::produce_response(result, record, answered, pick);
     let mut reasons: Vec<Reason> = own.map(Reason::Message).into_iter().collect();
     reasons.extend(match pick {
         // This error precedes the append, so an append rules it out.
@@ -340,8 +340,8 @@ pub fn answer(
 }
 
 /// Explains why the response to a `consume` step is not `pick`, the response that the reader chose.
-pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Vec<Reason> {
-    let own = answers::reply(result, answered, pick);
+pub fn fetch_response(result: &RunResult, answered: &Event, pick: &str) -> Vec<Reason> {
+    let own = answers::fetch_response(result, answered, pick);
     let own = own.map(Reason::Message).into_iter();
     own.chain([Reason::Event(answered.id)]).collect()
 }
@@ -354,18 +354,18 @@ pub fn led_since(result: &RunResult, record: &RecordVerdict) -> Option<Reason> {
     (led.id > appended).then_some(Reason::Event(led.id))
 }
 
-/// Explains why the reader's choice `picked` is not the leader, and how `key` became leader. `None` means "no leader".
+/// Explains why the reader's choice `picked` is not the leader, and how `actual` became leader. `None` means "no leader".
 pub fn leader(
     result: &RunResult,
     at: Instant,
     picked: Option<BrokerId>,
-    key: Option<BrokerId>,
+    actual: Option<BrokerId>,
 ) -> Vec<Reason> {
     let mut reasons = Vec::from_iter(brokers::leader(result, at, picked).map(Reason::Message));
     if let Some(picked) = picked {
         let state = result.run.at(at);
         let down = state.cluster().broker(picked).is_some_and(|b| !b.is_up());
-        // If the broker is down, cite the event that stopped it. If not, cite the one that left it in neither ISR nor ELR.
+        // Cite the event that ruled the picked broker out: it stopped, or it ended up in neither the ISR nor the ELR.
         reasons.extend(if down {
             first_of([last(
                 result,
@@ -382,12 +382,12 @@ pub fn leader(
     reasons.extend(first_of([
         last(result, at, |k| {
             matches!(k, EventKind::PartitionChanged { before, after, .. }
-                if after.leader == key && before.leader != after.leader)
+                if after.leader == actual && before.leader != after.leader)
         }),
         last(
             result,
             at,
-            |k| matches!(k, EventKind::BecameLeader { broker, .. } if Some(*broker) == key),
+            |k| matches!(k, EventKind::BecameLeader { broker, .. } if Some(*broker) == actual),
         ),
     ]));
     // One event can both remove the picked broker and elect the leader.
@@ -400,8 +400,7 @@ fn eligible(partition: &PartitionState, broker: BrokerId) -> bool {
     partition.isr.contains(broker) || partition.elr.contains(broker)
 }
 
-/// Explains that the reader's `guess` is shorter or longer than the `actual` duration.
-pub fn duration(guess: Millis, actual: Millis) -> Reason {
+pub fn wrong_duration(guess: Millis, actual: Millis) -> Reason {
     let key = if guess < actual {
         Key::FeedbackTooShort
     } else {
@@ -414,9 +413,9 @@ pub fn duration(guess: Millis, actual: Millis) -> Reason {
     Reason::Message(Message::new(key, slots))
 }
 
-/// Explains why an epoch or a metric is not `guess`. `key` is the correct value.
-pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
-    let own = brokers::number(result, at, what, guess, key).map(Reason::Message);
+/// Explains why the query `what`, an epoch or a metric, returns `actual` and not `guess`.
+pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, actual: u64) -> Vec<Reason> {
+    let own = brokers::number_too_high(result, at, what, guess, actual).map(Reason::Message);
     let changed = last(result, at, |k| {
         matches!(k, EventKind::PartitionChanged { .. })
     });

@@ -11,9 +11,8 @@ fn name(record: &RecordVerdict) -> (u16, Value) {
     (slot::record, Value::Records(vec![record.record]))
 }
 
-/// Explains that the record is kept because the leader has it, or lost because the leader lacks it. Returns `None` if
-/// there is no leader.
-pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
+/// Explains why a record is kept or lost: the leader has it, or lacks it. Returns `None` if there is no leader.
+pub fn kept_or_lost(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     let (key, at) = match record.lost {
         Some(since) => (Key::FeedbackNotKept, result.run.after(since.event)),
         None => (Key::FeedbackNotLost, result.run.end()),
@@ -25,8 +24,8 @@ pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     ))
 }
 
-/// Explains why "none of them" is wrong by citing `record`. The caller must pass a record of which `fact` is true.
-pub fn has(record: &RecordVerdict, fact: &str) -> Message {
+/// Refutes the choice "none of them" by citing `record`, which must be in the state `fact`, such as `visible`.
+pub fn counterexample(record: &RecordVerdict, fact: &str) -> Message {
     let key = match fact {
         "visible" => Key::FeedbackOneVisible,
         "duplicated" => Key::FeedbackOneDuplicated,
@@ -35,9 +34,9 @@ pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     Message::new(key, [name(record)])
 }
 
-/// Explains that `fact` is false because the record was never appended or, for `duplicated`, was appended only once.
-/// Returns `None` if neither applies, and always for the facts `refused` and `unknown`.
-pub fn lacks(record: &RecordVerdict, fact: &str) -> Option<Message> {
+/// Explains why a record is not in the state `fact`, if its number of appends is the reason. For `duplicated`, for example: "The
+/// leader appended m2 only once."
+pub fn too_few_appends(record: &RecordVerdict, fact: &str) -> Option<Message> {
     let key = match (record.appended.len(), fact) {
         (_, "refused" | "unknown") => return None,
         (0, _) if record.is_refused() => Key::FeedbackRejected,
