@@ -179,7 +179,7 @@ impl Session {
         &self.errors
     }
 
-    /// The scenario of run A. While the editor's text is invalid, this is the last valid scenario, or else the text's valid lines.
+    /// The scenario of run A. If the editor's text is invalid, this is the last valid scenario or the text's valid lines.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
