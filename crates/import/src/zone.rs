@@ -28,7 +28,7 @@ pub struct ZoneLoss {
 }
 
 impl ZoneLoss {
-    /// Whether the zone has any [`outages`](Self::outages), or the quorum would or might lack a majority without it.
+    /// Whether losing the zone would or might cause partition [`outages`](Self::outages) or cost the quorum its majority.
     pub fn may_cause_outage(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
     }
@@ -65,7 +65,8 @@ pub(crate) fn simulate_zone_losses(
         }
     }
 
-    // Zones use their own simulator, so that an unknown setting which matters only to them does not change the answer.
+    // A simulator records which unknown settings affect its results. Use a new one here, so that a setting which matters
+    // only when a zone fails does not change the cluster's overall assessment.
     let mut simulator = Simulator::new(profiles);
     let zone = |(name, (nodes, hosted)): (&str, (Vec<u32>, Vec<usize>))| {
         let hosted = hosted.into_iter().map(|index| (index, &findings[index]));

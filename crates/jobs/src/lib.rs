@@ -10,15 +10,15 @@ use highwater_checker::{Query, Search, SearchReport};
 use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
-/// The state limit of a What if search with four or more replicas. It keeps a search to several seconds.
+/// With four or more replicas, a What if search gives up after this many states, so that it takes only several seconds.
 const MAX_WHAT_IF_STATES: u64 = 1_500_000;
-/// The state limit of a [`Request::Search`]. It keeps the search within the memory that browsers give to WebAssembly.
+/// A [`Request::Search`] gives up after this many states, to stay within the memory that browsers give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;
 
 /// A job to start.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// Computes the What if table for the cluster settings in the query.
+    /// Computes the What if table, which shows how the cluster in the query copes with each kind of failure.
     WhatIf(Query),
     /// A custom search.
     Search(Query),

@@ -153,8 +153,7 @@ impl ControlSet {
 
     fn add_controller_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
-            // If the script has KRaft voters, offer to restart the controller only while a majority of them run.
-            // Otherwise the user must restart a voter.
+            // A KRaft controller needs a majority of its voters, so offer no restart until the user has restored that majority.
             let voters = &snapshot.zones.voters;
             if voters.is_empty()
                 || voters.iter().filter(|(_, is_running)| *is_running).count() > voters.len() / 2

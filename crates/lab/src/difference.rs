@@ -13,8 +13,7 @@ use crate::session::comparison::{ComparedRun, reason};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ComparisonSummary {
-    /// The heading, which gives the time of the first difference in outcome. If there is none, it says that a run was cut
-    /// off, names the part of [`RunResult::answer`] that differs (such as writes), or says that the outcomes are the same.
+    /// The heading, such as "First difference at {time}." or "A and B have the same outcome."
     pub title: String,
     /// A sentence that describes the first difference between the runs.
     pub sentence: String,

@@ -1,5 +1,4 @@
-//! Explains the effect of a changed setting: the problem that it prevented, or why the run's
-//! [answer](RunResult::answer) stayed the same.
+//! Explains the effect of a changed setting: the problem that it prevented, or why the run's outcome stayed the same.
 
 use std::mem::discriminant;
 
@@ -18,9 +17,9 @@ use crate::toggle::Toggle;
 pub enum Remark {
     /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of the change.
     Prevented(Harm, Vec<ChangeCost>),
-    /// The run's [answer](RunResult::answer) is the same, but a record's outcome or waiting time changed.
+    /// The run's overall outcome is the same, but one record's outcome or waiting time changed.
     Record(RecordChange),
-    /// The setting change affected neither the run's [answer](RunResult::answer) nor any record.
+    /// The change affected neither the run's overall outcome nor any record.
     NoEffect(NoEffect),
 }
 
@@ -32,8 +31,8 @@ pub struct NoEffect {
     pub reason: Key,
 }
 
-/// Returns a remark if the worst [`Harm`] of the run `before` is absent from the run `after`. `None` if `after` was cut off
-/// or has worse damage to its data.
+/// Reports that a setting change prevented the worst [`Harm`] of the run `before`, such as a lost record. `None` unless
+/// the run `after` proves it: a run that was cut off, or that damages its data in a worse way, does not count.
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark> {
     let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {
@@ -48,11 +47,9 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
     Some(Remark::Prevented(harm, costs))
 }
 
-/// Returns the remark for a change of `toggle` that left the run's [answer](RunResult::answer) the same. It names the first
-/// record whose outcome changed, or else the first whose waiting time changed, or else why the change had no effect.
-///
-/// Returns `None` if the toggle kept its value, a run was cut off, or the answer changed. If no record changed,
-/// a different cause of the final outage also gives `None`.
+/// Explains a change of `toggle` that left the overall outcome ([`RunResult::answer`]) the same, by naming a record that
+/// was affected or the reason why none was. `None` if the outcome changed or a run was cut off. Never reports "no effect"
+/// for runs that end unavailable for different reasons.
 pub fn unchanged_answer_remark(
     toggle: Toggle,
     before: &RunResult,

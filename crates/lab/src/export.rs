@@ -42,8 +42,8 @@ impl Export {
     /// Draws the session's current view, or the table of outcomes if `options` has one.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // As in a widget, timelines replace the Messages view while a prediction question is unanswered. They also replace
-        // it if `parts` has neither all the timelines nor the sequence diagram (`FigurePart::Requests`).
+        // As in a widget, draw timelines instead of the Messages view while a prediction question is unanswered. Do the same if
+        // the figure selects only some timelines and does not ask for the sequence diagram (`FigurePart::Requests`).
         let parts = options.figure.parts;
         let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
         session.messages &=
@@ -69,7 +69,7 @@ impl Export {
             (drawing, legend) = figures::draw(&session, text, options, width);
             (title, about) =
                 title_and_description(&session, text, &name, legend, options.figure.answer);
-            let sentences = alt::describe_run(text, &session, &options.figure);
+            let sentences = alt::alt_text_sentences(text, &session, &options.figure);
             alt = alt::compose_alt_text(
                 &with_trailing_colon(&title),
                 &options.figure.caption,
@@ -133,7 +133,6 @@ impl Export {
     }
 }
 
-/// Draws one line of a caption. A bulleted line gets a hanging indent.
 fn draw_caption_line(line: &str, width: u32) -> Figure {
     const INDENT: u32 = 12;
     let Some(item) = line.strip_prefix("• ") else {
@@ -148,8 +147,8 @@ fn draw_caption_line(line: &str, width: u32) -> Figure {
     figure
 }
 
-/// Returns the text of the picture's last line, a link to the lab. If `page` is an absolute URL, the text includes the
-/// address, because some sites remove the link around a picture.
+/// Returns the picture's last line, such as "Try it live in Highwater → example.org/lab". It spells out the address if
+/// `page` is an absolute URL, because some sites remove the link around a picture.
 fn lab_link_text(text: &Text, page: &str) -> String {
     let words = say!(text, PictureInvitation);
     match page.split_once("://") {
@@ -164,14 +163,14 @@ fn with_trailing_colon(name: &str) -> String {
     format!("{name}{}", if has_mark { "" } else { ":" })
 }
 
-/// Returns the picture's title and its description for screen readers. Both omit the run's outcome while a prediction
-/// question is unanswered, or if `has_answer` is false.
+/// Returns the picture's title and its description for screen readers. An unanswered prediction question replaces the
+/// run's outcome in both texts, so that they do not reveal the solution.
 fn title_and_description(
     session: &Session,
     text: &Text,
     name: &str,
     legend: String,
-    has_answer: bool,
+    shows_outcome: bool,
 ) -> (String, String) {
     if let Some(question) = session.question() {
         let question = question.wording(text);
@@ -180,7 +179,7 @@ fn title_and_description(
             question,
         );
     }
-    if !has_answer {
+    if !shows_outcome {
         return (name.to_owned(), legend);
     }
     let name = with_trailing_colon(name);
@@ -196,8 +195,7 @@ fn title_and_description(
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }
 
-/// Lists a scenario's settings for display. Each [`Toggle`] that its Kafka release has comes first. Any other
-/// setting is listed only if it differs from its default.
+/// Lists the main settings ([`Toggle`]) that exist in the scenario's Kafka release, then all other non-default settings.
 pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = (Toggle::ALL.into_iter())
         .filter(|toggle| toggle.exists_in(&scenario.settings))
@@ -209,8 +207,8 @@ pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// Returns the [`settings_for_display`] that all the scenarios share. If `parts` hides the settings, returns only their
-/// Kafka release, and only if they all use the same one and it is not the default.
+/// Returns the [`settings_for_display`] that all the scenarios share. Even a figure that hides its settings names a shared
+/// non-default release, such as "Kafka 3.9".
 pub fn shared_settings_for_display<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,

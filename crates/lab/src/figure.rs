@@ -51,13 +51,12 @@ impl Default for FigureSpec {
 }
 
 impl FigureSpec {
-    /// Whether the figure has timelines or the sequence diagram, rather than only the cluster view.
     pub fn has_timelines_or_messages(&self) -> bool {
         self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
     }
 
-    /// Shows or hides a part. Showing the sequence diagram hides the timelines, and showing a timeline hides the
-    /// sequence diagram. A request to hide the last diagram or the last table column is ignored.
+    /// Shows or hides a part. The sequence diagram and the timelines exclude each other, so showing one hides the other.
+    /// The last diagram and the last table column cannot be hidden.
     pub fn set_part(&mut self, part: FigurePart, shown: bool) {
         let mut parts = self.parts;
         parts.set(part, shown);

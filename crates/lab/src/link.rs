@@ -25,7 +25,7 @@ pub const LONGEST: usize = 8_000;
 /// A changelog of the model fixes after which a published link can give a different result.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// The id of the front page's scenario. It opens when the URL has no lab parameters, and the puzzle is based on it.
+/// The scenario that opens when the URL has no lab parameters. The puzzle also starts from this scenario.
 pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles";
 
 /// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends `&v=1`.
@@ -44,7 +44,6 @@ pub fn opens_front_page(query: &str) -> bool {
         .all(|p| is_neutral(&p.name) || tracking::is_tracking(&p.name))
 }
 
-/// Returns the front page scenario's query if `query` [opens that page](opens_front_page), and otherwise `query`.
 pub fn query_or_front_page(query: &str) -> String {
     if opens_front_page(query) {
         format!("?scenario={FRONT_PAGE_SCENARIO_ID}&v=1")
@@ -61,8 +60,8 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Returns the URL that a link's `lesson` and `step` name, relative to the course index, or `None` if it has neither.
-/// The URL is empty if `lesson` is missing or malformed. The parser rejects both parameters, so they are read from `errors`.
+/// Returns the lesson URL, relative to the course index, for a link with `lesson` or `step`: `lesson=isr&step=2` gives
+/// `isr/?step=2`, and a missing or malformed `lesson` gives "". The lab rejects both parameters, so they are in `errors`.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     errors.iter().find(|error| error.names_a_lesson())?;
     let value = |name| {
@@ -149,7 +148,8 @@ pub struct View {
 pub struct Link {
     /// The scenario and display state, built from the link's valid parameters.
     pub view: View,
-    /// An error for each parameter that is invalid or cannot be applied, and one if a link with a script has no `v`.
+    /// An error for each parameter that is invalid or cannot be applied. A script without the `v` (version) parameter is an
+    /// error too, because the link may have been cut off.
     pub mistakes: Vec<LinkError>,
     /// Each parameter's canonical name and its 1-based character position in the link.
     pub places: Vec<(String, usize)>,

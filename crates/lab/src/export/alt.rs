@@ -32,18 +32,17 @@ pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String
     alt
 }
 
-/// Returns the alt text's sentences: one for the brokers' offsets if the picture shows them, then one for each scene
-/// that ends within the displayed time range. Returns none during a comparison.
-pub(super) fn describe_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
-    // The title of a comparison already states the outcome of both runs, unless the picture hides the outcome.
+/// Describes what the picture shows: the brokers' offsets, then one sentence for each [`Scene`] (group of events).
+pub(super) fn alt_text_sentences(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
+    // The alt text of a comparison is only its title and caption. The title normally states the outcome of both runs.
     if session.compared().is_some() {
         return Vec::new();
     }
     let result = session.result();
     let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
-    // Stop at an unanswered question, because later scenes would reveal its solution. If the picture has only the cluster
-    // view and no outcome, it shows a single moment, so stop at the playhead instead.
+    // Describe no more than the reader can see. A picture of only the cluster view ends at the playhead, and any other ends at
+    // an unanswered prediction question, whose solution later scenes would reveal.
     let moment =
         (!figure.answer && !figure.has_timelines_or_messages()).then(|| session.playhead());
     let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));

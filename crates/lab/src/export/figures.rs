@@ -1,4 +1,4 @@
-//! Draws the main content of an exported picture: the verdict or question, the cluster view and the diagram.
+//! Draws the main content of an exported picture: the run's outcome or question, the cluster view and the diagram.
 
 use highwater_diagram::charts::ChartDrawing;
 use highwater_diagram::cluster;
@@ -53,10 +53,10 @@ pub fn draw(
     let mut blocks = vec![match session.question() {
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
         None if !options.figure.answer => Figure::default(),
-        None => each_run(&mut |side| draw_verdict(text, session, results[side], run_width)),
+        None => each_run(&mut |side| draw_outcome_summary(text, session, results[side], run_width)),
     }];
     if parts.has(FigurePart::Cluster) {
-        // Label the cluster view with its time only if the picture also shows the run's outcome, timelines or messages.
+        // A cluster view on its own needs no time label, because the picture then shows nothing from another time.
         let moment = match !options.figure.answer && !options.figure.has_timelines_or_messages() {
             true => String::new(),
             false => say!(text, ClusterAt, time = millis(session.playhead().at)),
@@ -81,7 +81,8 @@ pub fn draw(
             )
         }));
     }
-    // A figure that asks for the sequence diagram gets all three timelines instead while its question is unanswered.
+    // Timelines replace the sequence diagram while a prediction question is unanswered. A figure of the sequence diagram
+    // selects no timelines of its own, so draw all three.
     let panels = match parts.has(FigurePart::Requests) {
         true => Parts::ALL,
         false => parts,
@@ -131,14 +132,14 @@ pub fn draw(
     (Figure::column(GAP, blocks), descriptions[0].join(" "))
 }
 
-fn draw_verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
+fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
     let mut cause = answer::explain_cause(text, result.answer());
     if result.answer().reasons == [Finding::SendHint] {
         // Omit the hint to send a record, because a picture has no controls.
         cause.clear();
     } else if session.progress() != Progress::Finished {
-        // Prefix the cause with "End result", because the playhead is at an earlier instant.
+        // The picture shows the run before its end, so label the cause "End result".
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();

@@ -21,7 +21,7 @@ const SVG_SEARCH_BYTES: usize = 4096;
 /// Returns the link stored in an exported picture, or `None` if it has none. An image optimiser may strip the link.
 pub fn link(bytes: &[u8]) -> Option<String> {
     let link = match is_svg(bytes) {
-        true => svg_metadata(&String::from_utf8_lossy(bytes))?,
+        true => svg_metadata_text(&String::from_utf8_lossy(bytes))?,
         false => png::text(bytes, png::LINK)?,
     };
     // Other programs write `<metadata>` too, so check that the text looks like a lab link.
@@ -30,7 +30,7 @@ pub fn link(bytes: &[u8]) -> Option<String> {
     is_link.then(|| link.to_owned())
 }
 
-fn svg_metadata(svg: &str) -> Option<String> {
+fn svg_metadata_text(svg: &str) -> Option<String> {
     let (_, rest) = svg.split_once("<metadata")?;
     let (_, rest) = rest.split_once('>')?;
     let (escaped, _) = rest.split_once("</metadata>")?;

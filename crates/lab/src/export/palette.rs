@@ -1,7 +1,7 @@
 //! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times smaller than an RGBA
 //! one.
 
-/// The minimum distance between two palette colours, measured in the channel in which they differ most.
+/// Any two palette colours differ by at least this much in red, green or blue, so that similar shades share one entry.
 const MIN_COLOUR_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
 /// The size of the colour histogram. A pixel's bucket is given by the upper 6 bits of its red, green and blue.

@@ -11,8 +11,8 @@ use crate::session::Session;
 pub struct TableEntry {
     /// The heading that the author gave the row or column. May be empty.
     pub label: String,
-    /// The run, as link parameters separated by spaces or as a whole link. If it names no scenario or script, its
-    /// settings apply to the figure's own run.
+    /// The run's link parameters, such as `scenario=state-b acks=1`, or a whole link. Settings alone, such as `acks=1`, apply
+    /// to the figure's own run.
     pub run: String,
 }
 
@@ -58,18 +58,18 @@ impl TableEntry {
         }
         TableEntry {
             label: String::new(),
-            run: write_run_parameters(view),
+            run: format_run_parameters(view),
         }
     }
 
-    /// Replaces each link in `run` with its scenario and settings. Fails if `run` is empty, a link is invalid, or any other
-    /// word has no `=`.
+    /// Replaces each link in `run` with its scenario and settings: `?scenario=state-b&at=5&v=1` becomes `scenario=state-b`.
+    /// Fails if `run` is empty, or has a word that is neither a valid link nor `name=value`.
     pub fn resolved(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             Some((address, _)) if !address.contains('=') => {
                 let read = link::read(&link::query_or_front_page(&widget::read(word).link));
                 let mistake = read.mistakes.into_iter().next();
-                mistake.map_or(Ok(write_run_parameters(read.view)), Err)
+                mistake.map_or(Ok(format_run_parameters(read.view)), Err)
             }
             _ if word.contains('=') => Ok(word.to_owned()),
             _ => Err(LinkError::new("", 0, word, Expected::NameAndValue)),
@@ -81,12 +81,12 @@ impl TableEntry {
         Ok(TableEntry { run, ..self })
     }
 
-    /// Converts a [resolved](TableEntry::resolved) entry to the query of a lab link.
+    /// Returns the query of a lab link, such as `?acks=1&elr=on&v=1`. Call [`TableEntry::resolved`] first.
     pub(crate) fn query(&self) -> String {
         format!("?{}&v=1", self.run.replace(' ', "&"))
     }
 
-    /// Whether a [resolved](TableEntry::resolved) entry names its own scenario or script.
+    /// Whether the entry names a scenario or script, rather than only settings. Call [`TableEntry::resolved`] first.
     pub fn has_own_scenario(&self) -> bool {
         let places = link::read(&self.query()).places;
         places.iter().any(|(name, _)| name == "scenario")
@@ -98,8 +98,8 @@ impl TableEntry {
         format!("{}\n{}", base.run, TableEntry::write_all(rows))
     }
 
-    /// Parses the output of [`TableEntry::save`]. `base` is the figure's current run. If it differs from the saved one, each
-    /// row without its own scenario gets the saved run's parameters, except those it overrides, so its result is unchanged.
+    /// Parses the output of [`TableEntry::save`]. A row such as `acks=all` depends on the figure's run, so if that run (`base`)
+    /// has changed since the save, the row gets the saved run's scenario and other settings and keeps its result.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);
@@ -117,7 +117,7 @@ impl TableEntry {
 }
 
 /// Writes a link's scenario and settings as space-separated `name=value` parameters.
-fn write_run_parameters(view: View) -> String {
+fn format_run_parameters(view: View) -> String {
     let query = link::write(&View {
         content: view.content,
         settings: view.settings,
