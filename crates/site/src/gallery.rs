@@ -17,7 +17,7 @@ use crate::document::PageMetadata;
 use crate::site::{self, Site};
 use figure::GalleryFigure;
 
-/// The relative URL of the site root, from the gallery and from an example post.
+/// The URL of the site root, relative to `gallery/en/` or `embed-examples/en/`.
 const SITE_ROOT: &str = "../../";
 
 /// Writes the gallery and the example posts in every language. Returns the paths of the figures' SVG files.
@@ -36,7 +36,7 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
             }
         }
         write_page(site, locale, &figures)?;
-        fill_example_post(site, locale, &figures)?;
+        insert_example_post_figures(site, locale, &figures)?;
     }
     Ok(pictures)
 }
@@ -86,7 +86,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
 }
 
 /// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds that gallery figure.
-fn fill_example_post(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
+fn insert_example_post_figures(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
     let path = format!("embed-examples/{}/index.html", locale.folder());
     let mut post =
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;

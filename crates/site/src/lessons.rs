@@ -52,7 +52,7 @@ fn write_language(
         {
             page.preview = Some(write_pictures(site, lesson, text)?.to_owned());
         }
-        // `</` and `<!` are escaped, because they could end or corrupt the `<script>` element.
+        // Escape `</` and `<!`, because they could end or corrupt the `<script>` element that holds this JSON.
         let json = serde_json::to_string(&content)?
             .replace("</", r"<\/")
             .replace("<!", r"<\u0021");

@@ -24,8 +24,7 @@ pub struct Shell {
     pub chinese: String,
     /// The inline script that `trunk serve` adds to reload the page.
     pub live_reload: Option<String>,
-    /// Overrides the lab's URL, which is the site root by default. An empty string means that there is no lab to link
-    /// to.
+    /// Overrides the lab's URL, which is the site root by default. An empty string hides the link to the lab.
     pub lab_url: Option<String>,
 }
 
@@ -102,8 +101,7 @@ impl Shell {
         self.lab_url.as_deref().unwrap_or(route.root()).to_owned()
     }
 
-    /// The widget's files whose names contain a content hash.
-    pub fn widget_files(&self) -> [&str; 5] {
+    pub fn hashed_widget_files(&self) -> [&str; 5] {
         let Module { js, wasm } = &self.widget;
         [js, wasm, &self.stylesheet, &self.korean, &self.chinese].map(String::as_str)
     }
@@ -112,7 +110,7 @@ impl Shell {
     pub fn hashed_files(&self) -> impl Iterator<Item = &str> {
         let modules = [&self.lab, &self.pages, &self.worker].into_iter();
         let files = modules.flat_map(|module| [module.js.as_str(), module.wasm.as_str()]);
-        files.chain(self.widget_files())
+        files.chain(self.hashed_widget_files())
     }
 
     /// The module that makes a page interactive, if it needs one.
@@ -139,8 +137,8 @@ fn attribute_values(html: &str, prefix: &str) -> Result<Vec<String>> {
     Ok(values)
 }
 
-/// Concatenates Trunk's copies of `sources`, deletes them and returns the result. Serving many small files would delay
-/// the first paint.
+/// Returns the concatenated content of Trunk's copies of `sources` in `output`, and deletes the copies. The site serves one
+/// bundle instead, because many small files would delay the first paint.
 fn concat_and_remove_files(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
     let mut content = Vec::new();
     for source in sources {

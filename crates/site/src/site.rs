@@ -63,7 +63,7 @@ impl Site {
             .with_context(|| format!("cannot write {}", path.display()))
     }
 
-    /// Writes `body` as a complete document at the page's URL.
+    /// Renders a page and writes it to the file that its URL maps to, such as `gallery/en/index.html`.
     pub fn write_page<V: IntoView + 'static>(
         &self,
         page: PageMetadata,
@@ -76,7 +76,7 @@ impl Site {
         self.write(&path, self.render_page(page, self.shell.clone(), body))
     }
 
-    /// Renders `body` as a complete document.
+    /// Returns the HTML of a whole page, with `body` inside a [`Document`].
     pub fn render_page<V: IntoView + 'static>(
         &self,
         page: PageMetadata,
@@ -100,7 +100,8 @@ impl Site {
     }
 }
 
-/// Removes Leptos's hydration markers, which would show as text in `<title>` and `<textarea>`. The app does not hydrate.
+/// Removes Leptos's `<!>` markers, which would show as text in `<title>` and `<textarea>`. Only hydration needs them, and the
+/// app does not hydrate.
 fn without_hydration_markers(html: &str) -> String {
     html.replace("<!>", "")
 }

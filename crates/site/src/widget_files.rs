@@ -33,7 +33,7 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     )?;
     let unhashed = ["embed.js", "boot.js", "favicon.svg"].into_iter();
     let pictures = pictures.iter().map(String::as_str);
-    for name in unhashed.chain(shell.widget_files()).chain(pictures) {
+    for name in unhashed.chain(shell.hashed_widget_files()).chain(pictures) {
         add(name, fs::read(site.path(name)))?;
     }
     for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {

@@ -1,4 +1,4 @@
-//! Computes a run's [`Answer`]: its effect on data, copies, writes and reads, with the causes and the full verdict.
+//! Computes a run's [`Answer`]: whether data was lost, how many copies it had, how long writes and reads stopped, and why.
 
 mod copies;
 mod data;
@@ -58,7 +58,7 @@ pub struct Answer {
     pub new_leader: Option<BrokerId>,
     /// The number of copies that the least replicated record had at its ack. `None` if no record was acknowledged.
     pub copies: Option<Copies>,
-    /// The record number and `acks` of the record that `copies` describes, if that `acks` differs from the setting.
+    /// The number and `acks` of the least replicated record, if it was sent with an `acks` other than the run's setting.
     pub acks_exception: Option<(u64, Acks)>,
     /// The longest period in which the producer could get no ack, and the longest wait from a send to its ack.
     pub writes: Availability,
@@ -68,17 +68,17 @@ pub struct Answer {
     pub failed: u64,
     /// Whether every failed send was [rejected](is_rejection) and never appended. Also true if no send failed.
     pub all_rejected: bool,
-    /// The broker's error for the last send that failed during an endless outage caused by an ISR below min ISR.
+    /// The last error with which a broker rejected a send, if the ISR fell below `min.insync.replicas` and writes never resumed.
     pub rejection: Option<KafkaError>,
-    /// The main blocker of the longest outage of writes. See [`ServiceOutage::blocker`].
+    /// The condition that blocked the producer longest during the longest outage of writes. See [`ServiceOutage::blocker`].
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether a record was acknowledged during the longest outage of writes, which thus blocked only `acks=all` sends.
+    /// Whether the longest outage of writes blocked only `acks=all` sends, as shown by an ack that arrived during the outage.
     pub only_acks_all: bool,
     /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
     pub cut_off: bool,
     /// Whether a transaction is open at the end and will time out later. Its abort will unblock `read_committed` consumers.
     pub(crate) awaits_transaction_timeout: bool,
-    /// The few findings that explain the worst problem and any outage that outlasts the run. Without either, at most a note.
+    /// A short explanation of the worst problem, and of any outage that never ends. An uneventful run has at most one note.
     pub reasons: Vec<Finding>,
     /// The detailed findings: each problem with its causes, then notes.
     pub full: FullVerdict,
@@ -98,9 +98,8 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The error with which the broker last rejected a send during the final partition outage. Returns `None` unless `outage` is
-/// endless and is caused by an ISR below `min.insync.replicas`.
-fn last_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError> {
+/// Computes [`Answer::rejection`]. `outage` is the longest outage of writes.
+fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError> {
     let is_below_min_isr = outage.causes.iter().any(|found| {
         matches!(
             found.cause,
@@ -130,12 +129,12 @@ fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
 }
 
 impl Answer {
-    /// Computes the answer of a run. A caller that has a [`Summary`] should use its `answer` instead.
+    /// Computes a whole [`Summary`] of `run` and keeps only `answer`. If you already have the `Summary`, read that field instead.
     pub fn of(run: &Run) -> Answer {
         Answer::with_verdict(run, &sim::verdict(run))
     }
 
-    /// Like [`Answer::of`], but reuses `verdict`, which must be the verdict of `run`.
+    /// Like [`Answer::of`], for a caller that has already computed `sim::verdict(run)`.
     pub fn with_verdict(run: &Run, verdict: &Verdict) -> Answer {
         Summary::new(run, verdict, &Impact::new(run, verdict)).answer
     }
@@ -164,7 +163,7 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: services[0].availability,
             reads: services[1].availability,
-            rejection: write_outage.and_then(|outage| last_rejection(facts, outage)),
+            rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             all_rejected: failed.clone().all(is_rejected),
             failed: failed
@@ -180,7 +179,7 @@ impl Answer {
         }
     }
 
-    /// The severity of one part of this answer, which decides its colour.
+    /// How good or bad `part` turned out. The UI chooses the part's colour from this.
     pub fn severity(&self, part: Part) -> Severity {
         match part {
             Part::Data => self.data.severity(),

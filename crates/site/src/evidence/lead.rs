@@ -35,8 +35,7 @@ pub fn AgreementSummary<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     view! { <p class="evidence-answer">{sentence}</p> }
 }
 
-/// A table of a real cluster's logs beside the model's. It has a row for each [`Moment`] at which the real cluster's logs,
-/// leader or set of running brokers changed.
+/// A table of a real cluster's logs beside the model's, with a row for each recorded change of logs, leader or running brokers.
 #[component]
 pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();
@@ -76,7 +75,7 @@ pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     }
 }
 
-/// Describes the moment at index `at`. Names a new acknowledgement if there is one, else a new leader, else the script step.
+/// Returns the row heading for `history.moments[at]`: a new ack, else a new leader, else the script's actions.
 fn describe_moment(text: &Text, history: &History, at: usize) -> String {
     let (before, moment) = (&history.moments[at - 1].state, &history.moments[at]);
     let acks = moment.state.acks.iter();

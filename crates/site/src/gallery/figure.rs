@@ -25,9 +25,9 @@ struct FigureEntry {
     script: Option<String>,
     query: String,
     #[serde(default)]
-    rows: Vec<TableVariant>,
+    rows: Vec<RowOrColumn>,
     #[serde(default)]
-    columns: Vec<TableVariant>,
+    columns: Vec<RowOrColumn>,
     #[serde(flatten)]
     languages: BTreeMap<String, FigureText>,
 }
@@ -35,13 +35,13 @@ struct FigureEntry {
 /// The script and settings of one row or column, in a figure that shows a table of outcomes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct TableVariant {
+struct RowOrColumn {
     script: Option<String>,
     #[serde(default)]
     settings: String,
 }
 
-impl TableVariant {
+impl RowOrColumn {
     fn to_table_entry(&self, label: &str) -> TableEntry {
         let mut run = String::new();
         if let Some(script) = &self.script {
@@ -65,7 +65,7 @@ struct FigureText {
     height: String,
 }
 
-/// A figure in one language.
+/// A gallery figure, translated into one language.
 pub struct GalleryFigure {
     pub id: String,
     /// The query string with which `embed.html` shows this figure.

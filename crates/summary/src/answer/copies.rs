@@ -14,7 +14,7 @@ use crate::facts::Facts;
 pub struct Copies {
     /// The number of brokers, running or stopped, whose log had the record when the leader sent the ack.
     pub fewest: usize,
-    /// The number of replicas that were assigned to the partition at that ack, but at least `fewest`.
+    /// The partition's replication factor when the ack was sent, raised to `fewest` if more brokers than that had the record.
     pub replicas: usize,
 }
 
@@ -57,7 +57,7 @@ fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)
     let run = facts.run;
     let records = facts.verdict.records.iter();
     let mut acks: Vec<(EventId, u64)> = records
-        .filter_map(|record| Some((ack_response_event(run, record)?, record.record)))
+        .filter_map(|record| Some((ack_sent_event(run, record)?, record.record)))
         .collect();
     acks.sort();
     let mut logs: Map<BrokerId, ReplayedLog> = Map::new();
@@ -71,8 +71,7 @@ fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)
                 EventKind::Truncated {
                     broker, from, to, ..
                 } => {
-                    // A truncation to a higher offset means that the follower discarded its whole log to continue
-                    // there.
+                    // A truncation to a higher offset means that the follower emptied its log and restarted it at `to`.
                     let end = if to > from { Offset(0) } else { to };
                     logs.entry(broker).or_default().truncate(end)
                 }
@@ -89,8 +88,8 @@ fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)
     counts.min_by_key(|(copies, ..)| *copies)
 }
 
-/// The event in which the leader sent a record's ack or, if that is not found, the event in which the producer received it.
-fn ack_response_event(run: &Run, record: &RecordVerdict) -> Option<EventId> {
+/// The event in which the leader sent a record's ack. Falls back to the event in which the producer received the ack.
+fn ack_sent_event(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let received = record.acknowledged?.event;
     let response = || {
         let trigger = run.events.get(received.0 as usize)?.cause.trigger?;

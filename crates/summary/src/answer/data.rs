@@ -1,4 +1,4 @@
-//! The Data part of the answer: the worst thing that happened to a record.
+//! Classifies the worst thing that happened to any record in a run.
 
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::kafka::log::Log;
@@ -7,7 +7,7 @@ use highwater_core::kafka::record::Payload;
 use crate::facts::Facts;
 use crate::finding::{Records, Severity};
 
-/// The outcome for the records. The variants are in order from worst to best.
+/// The worst thing that happened to any record in a run. The variants are in order from worst to best.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Data {
     /// Records are gone although they were acknowledged, readable, or sent with `acks=0`.
@@ -18,10 +18,10 @@ pub enum Data {
         initial: u64,
         /// Whether all of `records` had been acknowledged.
         acknowledged: bool,
-        /// The first broker that still has the most of `records` at the end, and any that has the same ones. If no broker
-        /// has any, the brokers that still have the first lost record of the initial state.
+        /// The brokers from which the most of `records` could be recovered at the end. All of them hold the same ones, `kept`.
+        /// If none of `records` survives, the brokers that still hold the first lost record of the initial state.
         kept_by: BrokerSet,
-        /// Those of `records` that every broker in `kept_by` still has.
+        /// The lost records that are still in the log of every broker in `kept_by`.
         kept: Records,
     },
     /// An election dropped a transaction's commit or abort marker, so the transaction never ends.
@@ -33,14 +33,14 @@ pub enum Data {
     },
     /// A simulation limit ended the run early, and nothing had been lost by then.
     Incomplete,
-    /// These records are in the log more than once. The number counts the copies of the one that was appended most often.
+    /// These records are in the log more than once. The `usize` is the number of copies of the most often appended record.
     Duplicated(Records, usize),
     /// These records are in the log after a record that was sent later.
     Reordered(Records),
     /// The consumer passed these records without reading them.
     Skipped(Records),
-    /// The producer cannot tell whether these records were written. Excludes `acks=0` records. The number counts those that
-    /// are in the final log or were deleted by retention.
+    /// The producer cannot tell whether these records were written. Excludes `acks=0` records. The `usize` is how many of them
+    /// did survive: they are in the final log, or only retention deleted them.
     Unknown(Records, usize),
     /// Nothing is lost so far, but the run ends without an acting leader, and the next election may lose records.
     NothingLostYet,
@@ -53,7 +53,7 @@ pub enum Data {
 }
 
 impl Data {
-    /// Classifies a run for which `record_problem::find_all` finds nothing. The result is `NothingLostYet` or better.
+    /// Classifies a run with no loss, duplicate or other record problem. The result is `NothingLostYet` or better.
     pub(super) fn without_record_problems(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
         if facts.has_no_records() {
@@ -81,7 +81,7 @@ impl Data {
         };
         let (mut kept_by, mut kept) = (BrokerSet::new(), Vec::new());
         for broker in &facts.final_cluster().brokers {
-            let held = lost_records_in(&broker.log, &records);
+            let held = lost_records_still_in(&broker.log, &records);
             if held.len() > kept.len() {
                 (kept_by, kept) = (BrokerSet::from_iter([broker.id]), held);
             } else if held == kept && (!held.is_empty() || has_initial(&broker.log)) {
@@ -105,7 +105,6 @@ impl Data {
         }
     }
 
-    /// The severity of this outcome, which decides its colour.
     pub fn severity(&self) -> Severity {
         match self {
             Data::Lost { .. } | Data::MarkerLost { .. } => Severity::Loss,
@@ -116,7 +115,7 @@ impl Data {
     }
 }
 
-fn lost_records_in(log: &Log, lost: &[u64]) -> Records {
+fn lost_records_still_in(log: &Log, lost: &[u64]) -> Records {
     let mut held = Vec::new();
     for batch in log.batches() {
         if let Payload::Records { first } = batch.payload {

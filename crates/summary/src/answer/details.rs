@@ -1,4 +1,4 @@
-//! Lists the findings of the full verdict: each problem with its causes, the most serious first.
+//! Builds the [`FullVerdict`], which lists each problem of a run with its causes, the most serious first.
 
 use super::failures::failed_send_findings;
 use super::leader_changes::{is_handover, leader_lost_contact_findings};
@@ -13,14 +13,14 @@ use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT};
 use crate::outages::ServiceOutage;
 
-/// The full verdict lists at most this many outages of writes, and as many of reads. It keeps the longest.
+/// The limit applies to writes and to reads separately. The longest outages are listed.
 const MAX_LISTED_OUTAGES: usize = 8;
 
 /// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FullVerdict {
-    /// The headline: that nothing was lost, if the run shows that, then the worst problem. A run without problems gets
-    /// [`Finding::NoOutage`] instead of a problem if it had partition outages and all were planned leader changes.
+    /// The headline: a statement that nothing was lost, where true, followed by the worst problem. If the only disruptions were
+    /// planned leader changes, [`Finding::NoOutage`] takes the problem's place.
     pub title: Vec<Finding>,
     /// The causes of the problem in the title, then other problems with their causes, then notes.
     pub details: Vec<Finding>,
@@ -89,8 +89,8 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     })
 }
 
-/// Reports the longest outage, then those of a second or more, up to [`MAX_LISTED_OUTAGES`] in all. An outage is omitted
-/// unless it has a cause that no overlapping outage in `reported` has.
+/// Reports the longest outage and others of a second or more, each with its causes. Skips an outage that overlapping outages in
+/// `reported` already explain, so that a failure that stops both writes and reads is reported once.
 fn service_outage_findings(
     service: &ServiceDelays<'_>,
     reported: &[ServiceOutage],
@@ -124,15 +124,15 @@ fn service_outage_findings(
         .collect()
 }
 
-/// Reports the longest wait for an ack and the longest wait for the consumer. Ignores short waits and those that lie mostly
-/// within outages, which are reported separately. Omits the consumer's wait if the ack's wait covers most of it.
+/// Reports the producer's longest wait for an ack and the consumer's longest wait for a record. Ignores short waits, and waits
+/// that lie mostly within outages, because outages are reported separately.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
     reads: &ServiceDelays<'_>,
 ) -> Vec<Vec<Finding>> {
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
-    // With acks=all one stall delays both the producer and the consumer, and is reported once.
+    // Drop a consumer wait that mostly overlaps the producer's, because with acks=all one stall delays both clients.
     let read = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages]).filter(
         |read| {
             ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)

@@ -16,7 +16,7 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
 }
 
-/// Reports the failed sends, with one group of findings per kind of failure. Each group is explained by its first send.
+/// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
 pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
@@ -77,8 +77,8 @@ fn explain_failure(
         }
         _ => return None,
     }
-    // Say why the send waited, unless its connection broke or the wait overlaps an outage of writes. The wait does not
-    // explain a broken connection, and an outage's causes are reported separately.
+    // Add the cause of the send's wait. Skip it for a broken connection, which the wait does not explain, and during an outage
+    // of writes, whose causes are reported separately.
     let is_connection_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
