@@ -72,7 +72,7 @@ pub enum Cause {
     },
     /// The HW waited for these ISR members until they exceeded `replica.lag.max.messages` (before Kafka 0.9).
     TooFarBehind(BrokerSet),
-    /// The HW waited for these replicas although they were outside the controller's ISR, for example while joining it.
+    /// The HW waited for these replicas outside the controller's ISR, for example because they were joining the ISR.
     JoiningFollowers(BrokerSet),
     /// The HW waited for these ISR members, which could not be removed while the controller was down.
     RemovalNeededController(BrokerSet),
@@ -136,11 +136,11 @@ pub enum FollowerFault {
     Slow,
     /// None of the followers was running.
     Down,
-    /// Each follower was down, frozen, blackholed, not yet registered or cut off from the leader, and not all were down.
+    /// None of these followers could reach the leader (down, frozen, blackholed, unregistered or cut off), and not all were down.
     Unreachable,
 }
 
-/// One cause of a service outage or of a record's wait, with its timeout and its share of the time.
+/// One cause of a service outage or of a record's wait, with its timeout and duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
     pub cause: Cause,
@@ -161,7 +161,7 @@ impl Cause {
 }
 
 impl WaitCause {
-    /// This cause's timeout, if it is the one after which a client gives up on a former leader or an unresponsive broker.
+    /// How long the client waits before giving up on a former leader or an unresponsive broker. `None` for any other cause.
     fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
@@ -234,9 +234,8 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// Returns the causes of a wait, the most important first: that of the longest interval, and those that pass
-/// [`is_major_share`]. The first is returned alone if it has a client timeout within 25 % of the wait's length. If the wait
-/// outlasts the run, only the cause that applies at the end is returned.
+/// Returns the causes of a wait that are worth reporting (see [`is_major_share`]), the most important first. A client timeout
+/// that ranks first and roughly equals the wait is the only cause. A wait that outlasts the run gets only its last cause.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -252,8 +251,8 @@ pub(crate) fn causes_of(
         let (by, mut time) = (span.by.clone(), Millis(0));
         for part in intervals.extract_if(.., |part| part.by == by) {
             time = time.plus(part.length());
-            // Retries split one wait into many intervals. Extend the longest over those that follow with gaps under 1 s,
-            // because the event that explains the wait is at the end of the last one.
+            // Retries split one wait into many intervals. Merge those that follow `span` with gaps under 1 s, because the event
+            // that explains the wait is at the end of the last interval.
             if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start)
             {
                 span.end = part.end;
@@ -264,8 +263,7 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A client's timeout also runs while the leader's session is expiring. To rank it, add the session timeout's share of
-    // the time to its own.
+    // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum of both durations.
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()
@@ -289,7 +287,7 @@ pub(crate) fn causes_of(
     causes
 }
 
-/// Whether a cause that took `time` of a wait of `total` is worth reporting: it took at least 1 s or at least 25 % of it.
+/// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of the `total` wait.
 pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }

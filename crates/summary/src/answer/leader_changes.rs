@@ -9,7 +9,7 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 use crate::limit::Limit;
 
-/// Whether an outage is shorter than [`NOTICEABLE`] and is only the wait for the new leader to learn of its election.
+/// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of its election.
 fn is_brief_leader_change(outage: &Outage) -> bool {
     matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
 }
@@ -21,8 +21,7 @@ fn events_at_outage_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] 
     &later[..later.partition_point(|event| event.at == outage.wait.start)]
 }
 
-/// The leader whose session expired in the millisecond in which this outage began, if there is one.
-fn leader_with_expired_session(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
+fn leader_expired_at_outage_start(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
     let leader = facts
         .partition_at(outage.wait.start.since(Millis(1)))
         .leader?;
@@ -48,12 +47,12 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
         )
     };
     is_brief_leader_change(outage)
-        && leader_with_expired_session(facts, outage).is_none()
+        && leader_expired_at_outage_start(facts, outage).is_none()
         && !events_at_outage_start(facts, outage).iter().any(is_unclean)
 }
 
-/// Reports the first leader whose session expired while clients could still reach it, so that they saw only a brief leader
-/// change. Also reports the ISR members that it was cut off from.
+/// Reports the first leader that was replaced on session expiry while still serving clients, so the outage was brief. A second
+/// finding lists any ISR members that were cut off from this leader.
 pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut brief = facts
         .impact
@@ -62,7 +61,7 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
         .filter(|outage| is_brief_leader_change(outage));
     let (broker, at) = brief.find_map(|outage| {
         Some((
-            leader_with_expired_session(facts, outage)?,
+            leader_expired_at_outage_start(facts, outage)?,
             outage.wait.start,
         ))
     })?;
@@ -84,7 +83,6 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     Some(findings)
 }
 
-/// Reports the planned leader changes in one finding. `None` if there were none.
 pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
     let outages = facts.impact.outages.iter();
     let waits: Vec<_> = outages

@@ -58,7 +58,7 @@ fn explain_uncommitted_loss(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
         .records
         .iter()
         .find(|r| premature(r) && deposed_leader(r).is_none());
-    let crashed = first.is_some_and(|record| has_leader_crashed(facts, record));
+    let crashed = first.is_some_and(|record| leader_crashed_before_loss(facts, record));
     early
         .map(move |records| Finding::EarlyAck { records, crashed })
         .into_iter()
@@ -66,7 +66,7 @@ fn explain_uncommitted_loss(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
 }
 
 /// Whether the broker that last appended a record stopped uncleanly between that append and the record's loss.
-fn has_leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
+fn leader_crashed_before_loss(facts: Facts<'_>, record: &RecordVerdict) -> bool {
     let (Some(append), Some(lost)) = (record.appended.last(), record.lost) else {
         return false;
     };
@@ -76,7 +76,7 @@ fn has_leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
     })
 }
 
-/// Explains the loss of the first committed record that was sent and lost, or else of the first lost initial record.
+/// Explains the first lost committed record. Records that the producer sent take priority over those that the log started with.
 fn explain_committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let events = &facts.run.events;
     if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
@@ -133,7 +133,7 @@ fn explain_loss_at_offset(
     let Some((broker, Election::Unclean, _)) = election else {
         return Some(vec![damage.or(new_leader.map(Finding::LeaderLacked))?]);
     };
-    // Damage to the new leader's log is a cause only if that log held the record beforehand.
+    // Blame a disk wipe, power loss or truncation on the new leader only if that broker once had the record.
     let had_record = events.iter().any(|event| match event.kind {
         EventKind::Appended {
             broker: to, leo, ..
@@ -165,8 +165,7 @@ pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
 
-/// Reports the first election of a new leader from outside the ISR. `None` if a committed record was lost, or if a
-/// simulation limit ended the run early.
+/// Reports the first ELR or unclean election of a new leader, provided that the run finished and lost no committed record.
 pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;

@@ -35,7 +35,7 @@ pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterat
     notes.into_iter().flatten()
 }
 
-/// Reports the records that are in the final log although their transaction was aborted.
+/// Reports the records of aborted transactions that remain in the final log.
 pub fn aborted_records_finding(facts: Facts<'_>) -> Option<Finding> {
     let records = facts.records(&|r| facts.is_aborted(r) && r.in_final_log)?;
     Some(Finding::Aborted(records))
@@ -85,7 +85,7 @@ pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     )
 }
 
-/// Reports the replicas, if any, outside the smallest maximal ISR with which an `acks=all` write was committed.
+/// Reports the replicas that the least replicated `acks=all` commit did not wait for: those outside the leader's maximal ISR.
 pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
     let writes = facts
         .verdict

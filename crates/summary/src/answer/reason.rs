@@ -1,4 +1,4 @@
-//! Chooses the few findings that explain the answer, for `Answer::reasons`.
+//! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
@@ -15,11 +15,11 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, LONG_WAIT};
 use crate::interval::Period;
 
-/// The maximum number of causes that the answer gives for one problem. The full verdict has the others.
+/// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Returns the first causes of `problem`, the worst problem with records, plus the cause of an outage that outlasts the run.
-/// If there is no such problem or it has no causes, explains the worst delay, or else falls back to [`fallback_reason`].
+/// Explains the most serious thing in the run: `problem` (the worst loss, duplication etc.), or else the worst delay. An outage
+/// that outlasts the run can add its own cause.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
@@ -38,7 +38,7 @@ pub(super) fn choose_reasons(
         reasons.extend(lasting);
         return reasons;
     }
-    // An election from outside the ISR is worth naming: without it, writes would have stopped for longer.
+    // Mention an ELR or unclean election even though it lost nothing, because it shortened the outage.
     reasons.extend(lossless_election_finding(facts));
     match services.iter().find_map(explain_ongoing_outage) {
         Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
@@ -65,8 +65,7 @@ fn explain_delay(
     max_causes: usize,
 ) -> Vec<Finding> {
     let (write_time, read_time) = (writes.availability.delay(), reads.availability.delay());
-    // One outage usually delays both clients, so reads are explained first only if their delay is at least a second
-    // longer than that of writes, or at least twice as long.
+    // One outage usually delays both clients, so explain writes unless reads waited at least 1 s longer or twice as long.
     let is_reads_first = read_time.since(write_time) >= LONG_WAIT.min(write_time)
         && (reads.worst.iter()).any(|(_, causes)| !causes.is_empty());
     let (first, second) = match is_reads_first {
@@ -77,12 +76,11 @@ fn explain_delay(
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    // Report the main cause alone if it took at least three quarters of the delay. The exception is a next cause that has a
-    // timeout and took both at least 1 s and at least 10 % of the delay.
-    let is_timeout = |cause: &WaitCause| {
+    // For brevity, report a cause that took 75 % of the delay alone, unless the second cause is a significant timeout.
+    let is_significant_timeout = |cause: &WaitCause| {
         cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
     };
-    if !causes.get(1).is_some_and(is_timeout)
+    if !causes.get(1).is_some_and(is_significant_timeout)
         && let Some(main) = causes.first_mut()
         && main
             .share
@@ -95,8 +93,8 @@ fn explain_delay(
     if let [only] = &causes[..]
         && max_causes > 1
     {
-        // Add the main cause of the other client's delay, if that delay is at least 1 s and is due to a different timeout.
-        // Otherwise, after a failover, add the run's planned leader changes for comparison.
+        // There is room for a second reason. Prefer a different timeout that caused a long delay for the other client. Failing
+        // that, contrast a failover with the run's planned leader changes.
         let other = (second.worst.iter()).filter(|(period, _)| period.length() >= LONG_WAIT);
         let other = other.filter_map(|(_, causes)| causes.first());
         let mut own_limit =
@@ -113,14 +111,14 @@ fn explain_delay(
     reasons
 }
 
-/// Turns the causes of a period into findings. A last finding reports the remaining time if it is at least [`NOTICEABLE`].
+/// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a [`NOTICEABLE`] part of `period` over.
 pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Finding> {
-    // Durations are shown to a tenth of a second.
-    let shown = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
+    // Round to 0.1 s as the UI does, so that the displayed parts add up to the displayed total.
+    let rounded = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
     let shares = causes
         .iter()
-        .map(|cause| shown(cause.share.unwrap_or(period.length())));
-    let rest = (shares.reduce(Millis::plus)).map(|sum| shown(period.length()).since(sum));
+        .map(|cause| rounded(cause.share.unwrap_or(period.length())));
+    let rest = (shares.reduce(Millis::plus)).map(|sum| rounded(period.length()).since(sum));
     let rest = rest
         .filter(|rest| *rest >= NOTICEABLE)
         .map(Finding::OtherWaits);

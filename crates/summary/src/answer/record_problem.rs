@@ -1,4 +1,4 @@
-//! Finds the problems with records, such as losses and duplicates. The answer and its full verdict share the result.
+//! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and `Answer::full`.
 
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
@@ -11,7 +11,7 @@ use crate::finding::Finding;
 /// One kind of problem with records, such as a loss, duplication or reordering.
 pub struct RecordProblem {
     pub data: Data,
-    /// The findings that state the problem in the full verdict. There is at least one.
+    /// The findings that say what went wrong, such as which records were lost, for `Answer::full`. Never empty.
     pub statements: Vec<Finding>,
     /// The findings that explain the problem, the most important first.
     pub causes: Vec<Finding>,
@@ -127,8 +127,8 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     Some(RecordProblem::new(Data::Skipped(records), [cause]))
 }
 
-/// Finds the records whose outcome the producer cannot know, except those sent with `acks=0`. No cause is given, because
-/// the service outage or the error that affected them is reported separately.
+/// Finds the records for which the producer cannot tell whether the write succeeded, ignoring `acks=0`. Gives no cause, because
+/// the outage or error behind them is reported separately.
 fn find_unknown_outcomes(facts: Facts<'_>) -> Option<RecordProblem> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;

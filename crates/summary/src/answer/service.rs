@@ -1,4 +1,4 @@
-//! The Writes and Reads parts of the answer.
+//! Measures the outages and delays of writes and reads, for `Answer::writes` and `Answer::reads`.
 
 use highwater_core::kafka::ids::Millis;
 
@@ -25,8 +25,7 @@ pub struct Availability {
     pub count: usize,
     /// The longest wait of a record: from send to ack (failed sends excluded), or from append to receipt by the consumer.
     pub longest_wait: Option<Period>,
-    /// The timeout, if any, of the longest outage's main cause. If there was no outage, that of the main cause of
-    /// [`Availability::wait_longer_than_outage`].
+    /// The timeout behind the longest outage or, if there was no outage, behind [`Availability::wait_longer_than_outage`].
     pub limit: Option<Limit>,
 }
 
@@ -37,7 +36,7 @@ impl Availability {
             .is_some_and(|outage| outage.end.is_none())
     }
 
-    /// The longest wait of a record, if it takes at least 200 ms and any outage is more than 10 % shorter.
+    /// The longest wait of a record, if it is at least 200 ms and no outage accounts for it (each is over 10 % shorter).
     pub fn wait_longer_than_outage(self) -> Option<Period> {
         let outage = self.longest_outage.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {

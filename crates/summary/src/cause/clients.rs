@@ -18,7 +18,7 @@ pub fn explain_send_to_former_leader(
 ) -> WaitCause {
     let mut events = facts.events_during(interval).iter();
     let timeout = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
-    // A produce step can have its own timeout, and then the setting is not the cause.
+    // Blame `request.timeout.ms` only if the request used that value, because a script's produce step can override it.
     let setting = facts.settings().request_timeout;
     let limit = timeout
         .filter(|event| {
@@ -55,7 +55,7 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
     let broker = match interval.by {
         Blocker::Unreachable(broker) => broker,
         Blocker::WrongLeader(broker) => {
-            // The periodic metadata refresh ended the wait only if the broker had not yet learned that it was replaced.
+            // Until the broker learns that it was replaced, only the consumer's periodic metadata refresh can end the wait.
             let refreshes = |end| facts.index.at(end).replaced.contains(broker);
             let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_MAX_AGE);
             return Some(Cause::ConsumerAtDeposed(broker).limited_by(limit));

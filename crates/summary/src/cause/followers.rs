@@ -27,11 +27,11 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         return cause.limited_by(session_limit(facts, interval));
     }
     let fault = fault_of(facts, interval, &brokers);
-    let shrink = applied_isr_shrink_rule(facts, interval, &brokers);
+    let shrink = proposed_isr_shrink_rule(facts, interval, &brokers);
     let was_due = shrink.is_some()
         || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
-    // Under ZooKeeper, the leader writes ISR changes without the controller.
-    if was_due && !facts.uses_zookeeper() && waited_for_controller(facts, interval) {
+    // Only KRaft needs the controller to shrink the ISR. Under ZooKeeper, the leader writes the change itself.
+    if was_due && !facts.uses_zookeeper() && was_controller_mostly_down(facts, interval) {
         return Cause::RemovalNeededController(brokers).into();
     }
     let removal = match shrink {
@@ -62,8 +62,8 @@ pub fn explain_stale_follower_hw(
     Cause::FollowerHw(broker).limited_by(timeout_that_delayed_fetch(facts, interval, broker))
 }
 
-/// The leader, if its session timed out during the interval, which means that it was cut off rather than its followers.
-/// An expiry that the script forced does not count.
+/// Returns the leader if its session timed out during the interval: then the leader was cut off, and the followers are not to
+/// blame. An expiry that the script forced does not count.
 fn leader_with_expired_session(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
     let leader = facts.index.at(interval.middle()).partition.leader?;
     let expired = EventKind::BrokerFenced {
@@ -87,8 +87,8 @@ fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Follo
     }
 }
 
-/// The rule of the leader's first proposal in the interval to remove any of `brokers` from the ISR. Ignores scripted ones.
-fn applied_isr_shrink_rule(
+/// Why the leader first proposed to remove any of `brokers` from the ISR, such as `Rule::LagMessages`. Ignores `Rule::Script`.
+fn proposed_isr_shrink_rule(
     facts: Facts<'_>,
     interval: &Interval,
     brokers: &BrokerSet,
@@ -102,14 +102,14 @@ fn applied_isr_shrink_rule(
 }
 
 /// Whether the controller was down for at least half of the interval.
-fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
+fn was_controller_mostly_down(facts: Facts<'_>, interval: &Interval) -> bool {
     let outages = facts.index.controller_outages.iter();
     let overlaps = outages.map(|outage| outage.overlap(interval.period()));
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }
 
-/// Returns `replica.fetch.wait.max.ms` or `replica.fetch.backoff.ms` if that timeout delayed the follower's fetch. It must
-/// be at least half as long as the interval, and have expired in the interval's second half.
+/// Returns `replica.fetch.wait.max.ms` or `replica.fetch.backoff.ms` if the follower waited it out and it is long enough to
+/// explain the interval.
 fn timeout_that_delayed_fetch(
     facts: Facts<'_>,
     interval: &Interval,

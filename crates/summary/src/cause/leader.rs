@@ -50,8 +50,8 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
     Cause::NoController { quorum }.into()
 }
 
-/// Whether the interval has ended and, during it, the session of a broker that it waits for timed out. An expiry that the
-/// script forced does not count. A refused registration does, because a restarted broker waits for its old session to end.
+/// Whether a finished interval was spent waiting for a blocking broker's session to time out. The evidence is an expiry that the
+/// script did not force, or a [refused registration](was_refused_registration).
 pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let is_expiry = |event: &Event| {

@@ -40,8 +40,8 @@ impl HangingTransaction {
         let open =
             (impact.open_transaction).filter(|open| open.expires.is_none() && !run.cut_off)?;
         let leader = run.last().cluster().acting_leader()?;
-        // The coordinator keeps resending a marker that the leader rejects or cannot commit. So unless an election
-        // dropped the marker, the transaction counts as hanging only if the leader could commit one now.
+        // A marker that the leader cannot commit yet is only late, because the coordinator keeps resending it. The transaction
+        // hangs if the leader could commit a marker now, or if an election dropped the marker.
         let accepts_markers = leader.hw() == leader.leo() && verdict.unavailable.is_none();
         let lost_marker = find_lost_marker(run, open.number, open.offset, FOREVER);
         (accepts_markers || lost_marker.is_some()).then_some(HangingTransaction {
