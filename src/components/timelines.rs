@@ -68,7 +68,6 @@ pub fn Timelines(
     }
 }
 
-/// Lets the user switch the timelines between the Story, Steps and Charts views.
 #[component]
 pub fn TimelineStyleSwitch() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

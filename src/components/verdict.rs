@@ -1,4 +1,4 @@
-//! Shows a run's outcome as four tiles (data, copies, writes, reads) and a cause, with the full verdict collapsed below.
+//! Shows a run's outcome as four tiles (data, copies, writes, reads), a cause and an expandable explanation.
 
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::say;
@@ -10,8 +10,8 @@ use super::remark::SettingChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the outcome of run A, beside that of run B during a comparison. It is hidden while [`Session::until`] hides the
-/// rest of the run, as it does during a prediction question.
+/// Shows the outcome of run A, and of run B during a comparison. It is hidden while [`Session::until`] is set, so that it
+/// does not give away the answer to a prediction question.
 #[component]
 pub fn Verdict() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -25,7 +25,7 @@ pub fn Verdict() -> impl IntoView {
                 <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>{say!(text, EndResult)}</small>
                 <CauseLine is_b=false is_comparing />
                 <Show when=move || is_comparing.get()><CauseLine is_b=true is_comparing /></Show>
-                <FullVerdict />
+                <ExpandableVerdict />
             </div>
             <SettingChangeRemark />
         }
@@ -102,7 +102,7 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
 }
 
 #[component]
-fn FullVerdict() -> impl IntoView {
+fn ExpandableVerdict() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let open = RwSignal::new(false);
     let verdict = move |is_b: bool| {

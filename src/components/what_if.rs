@@ -52,8 +52,7 @@ pub fn WhatIfTable(
             if update.done {
                 let finished = (settings.get_untracked(), (*update).clone());
                 let last = last_finished.get_value();
-                change
-                    .set(last.and_then(|last| describe_report_differences(text, &last, &finished)));
+                change.set(last.and_then(|last| describe_change_effects(text, &last, &finished)));
                 last_finished.set_value(Some(finished));
             }
             report.set(*update);
@@ -88,8 +87,8 @@ pub fn WhatIfTable(
         say!(text, AnswerWrites),
         say!(text, AnswerReads),
     ];
-    // List the failures that this cluster can have. If its brokers have no racks, also list the zone failures, whose
-    // rows offer to add racks.
+    // Pair each listed failure with whether it can be simulated. A zone failure needs racks, so in a cluster without
+    // them its row offers to add zones.
     let rows = move || {
         let cluster = cluster.read();
         let possible = Incident::possible_in(&cluster);
@@ -132,7 +131,7 @@ pub fn WhatIfTable(
 
 /// Describes which settings differ between two finished reports, and how the results changed. `None` if no setting differs
 /// or either query is invalid.
-fn describe_report_differences(
+fn describe_change_effects(
     text: &Text,
     old: &(Query, WhatIfReport),
     new: &(Query, WhatIfReport),

@@ -67,7 +67,7 @@ pub fn SnippetPanel() -> impl IntoView {
     }
 }
 
-/// Shows the path and content of the platform's setup file. The author adds it to their site once, to make snippets work.
+/// Shows a file that the author must add to their site once before snippets work, such as Hugo's shortcode template.
 #[component]
 pub fn SetupFileView(
     /// The setup file's path and content. `None` if the publishing platform needs no such file.

@@ -19,7 +19,7 @@ pub(super) enum PictureError {
 }
 
 /// Encodes a picture and returns its media type and bytes. The format is SVG if `name` ends in `.svg`, and otherwise PNG.
-pub(super) async fn encode_file(
+pub(super) async fn encode_picture(
     name: &str,
     export: &Export,
 ) -> Result<(&'static str, Vec<u8>), PictureError> {
@@ -42,7 +42,7 @@ pub fn SavePictureButton(
     let save = move |_| {
         let (name, export) = export.run(());
         spawn_local(async move {
-            let saved = encode_file(&name, &export).await;
+            let saved = encode_picture(&name, &export).await;
             let saved = saved.map(|(mime, bytes)| download::save(&name, mime, &bytes));
             let failure = saved.err();
             error.try_set(failure.map(|why| say!(text, ExportFailed, reason = why.to_string())));

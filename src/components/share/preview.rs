@@ -17,7 +17,7 @@ use crate::i18n::use_text;
 
 /// How long the options must stay unchanged before the preview and the error list are updated, in ms.
 const DEBOUNCE_MS: u32 = 200;
-/// How long to wait for the widget's heights, in ms. After that, the snippet can be copied without measured heights.
+/// How long the Copy button stays disabled while the preview measures the widget's heights, in ms.
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
 
 #[component]
@@ -42,7 +42,7 @@ pub fn Preview() -> impl IntoView {
             .get()
             .then(|| share.embed.read().preview_url(theme.as_deref()))
     });
-    // Each run of the effect drops the previous timeout, which cancels it.
+    // Return the timeout, so that the effect's next run drops it and thereby cancels it.
     Effect::new(move |_| {
         share.measuring.set(url.read().is_some());
         Timeout::new(HEIGHT_TIMEOUT_MS, move || share.measuring.set(false))
@@ -84,8 +84,7 @@ pub fn Preview() -> impl IntoView {
     }
 }
 
-/// Lists the errors in the author's figure options. If the widget's URL is too long, the list is empty and the snippet
-/// panel reports the length instead.
+/// Lists the errors in the author's figure options. The list stays empty while `SnippetPanel` reports a URL that is too long.
 #[component]
 fn OptionErrors() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
@@ -143,8 +142,8 @@ fn WidgetPreview(
         };
         height.set(reported);
         let mut heights = share.heights.get_untracked();
-        // For a lesson, keep the greatest height, because its height changes during playback. For other figures, ignore
-        // changes while the frame has the focus, because the author's clicks cause them.
+        // Choose the height for the snippet. A lesson changes height during playback, so it needs its maximum. Any other
+        // figure needs its initial height, so ignore resizes that the author causes by clicking in the preview.
         heights[column] = match heights[column] {
             Some(known) if share.form.read_untracked().kind.is_lesson() => {
                 Some(known.max(reported))
@@ -157,7 +156,7 @@ fn WidgetPreview(
             share.measuring.set(false);
         }
     });
-    // A frame that is wider than the preview area is scaled down, which preserves its layout.
+    // Scale a wide frame down to fit the preview area, because narrowing it would change the widget's layout.
     let width = TEXT_COLUMN_WIDTHS[column];
     let percent = move || (100 * available.get() / width).min(100);
     view! {
@@ -178,13 +177,13 @@ fn WidgetPreview(
 fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let shown = RwSignal::new((None::<String>, String::new()));
-    // Holds the picture's object URL, which is revoked when it is dropped.
+    // Keep the `ObjectUrl` alive while the `<img>` uses it, because dropping it revokes the URL.
     let object_url = StoredValue::new_local(None::<ObjectUrl>);
     let draw = move || async move {
         let embed = share.embed.try_get_untracked()?;
         let export = embed.picture(&share.session.read_value(), share.text.get_untracked());
         let name = embed.picture_file_name();
-        let file = picture::encode_file(&name, &export).await;
+        let file = picture::encode_picture(&name, &export).await;
         if shown.is_disposed() || share.embed.try_get_untracked()? != embed {
             return None;
         }

@@ -16,7 +16,7 @@ use crate::i18n::use_text;
 
 const ROWS_STORAGE_KEY: &str = "highwater.table";
 const TITLE_STORAGE_KEY: &str = "highwater.table.title";
-const ADD_BUTTON_ID: &str = "share-add-row";
+const ADD_RUN_BUTTON_ID: &str = "share-add-row";
 
 #[derive(Clone, Copy)]
 struct TableDraft {
@@ -29,7 +29,6 @@ struct TableDraft {
 }
 
 impl TableDraft {
-    /// Makes `rows` both the author's own rows and the shown rows, and writes them to storage.
     fn save_as_own_rows(self, rows: Vec<TableEntry>) {
         let saved = TableEntry::save(&rows, &self.this_run.read_value());
         storage::write(
@@ -40,15 +39,15 @@ impl TableDraft {
         self.shown.set(rows);
     }
 
-    fn edit_rows(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
+    fn edit_and_save(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
         let mut rows = self.shown.get_untracked();
         change(&mut rows);
         self.save_as_own_rows(rows);
     }
 
-    /// Appends `row` to `own` if it names its own scenario, and otherwise to `shown`, which may be a suggested table. The
-    /// result replaces both lists and is written to storage.
-    fn add_row(self, row: TableEntry) {
+    /// Adds a row to the author's own table. A row without a scenario, such as `acks=1`, is a variation of the figure's run,
+    /// so it extends the table on screen instead, even a suggested one. That table then becomes the author's own.
+    fn add_and_save(self, row: TableEntry) {
         let mut rows = match row.has_own_scenario() {
             true => self.own.get_value(),
             false => self.shown.get_untracked(),
@@ -68,8 +67,8 @@ pub fn TableRowsEditor() -> impl IntoView {
         options.push(name);
     }
     let first = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
-    // Restore the saved rows only if the figure starts with a suggested table. Any other initial rows, such as a gallery
-    // figure's, become the author's own.
+    // Rows that came with the figure, such as a gallery figure's, take precedence over the rows in storage. A suggested
+    // table is only a default, so it does not.
     let own = match suggested.contains(&first) {
         true => TableEntry::restore(
             &storage::read(ROWS_STORAGE_KEY).unwrap_or_default(),
@@ -111,14 +110,14 @@ pub fn TableRowsEditor() -> impl IntoView {
     view! {
         <Dropdown label=say!(text, EmbedCompare) options selected on_change />
         <div class="share-rows" role="group" aria-label=say!(text, EmbedRows)>
-            <For each=indexes key=|index| *index let:index><RowFields draft index /></For>
+            <For each=indexes key=|index| *index let:index><TableRowInput draft index /></For>
             <AddRowControls draft />
         </div>
     }
 }
 
 #[component]
-fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
+fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
     let (share, text, n) = (use_share(), use_text(), index + 1);
     let row = move || draft.shown.read().get(index).cloned().unwrap_or_default();
     let run = Memo::new(move |_| row().run);
@@ -132,11 +131,11 @@ fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
         checked.map_or_else(|_| run.get(), |(_, label)| label)
     });
     let rename =
-        move |event| draft.edit_rows(|rows| rows[index].label = event_target_value(&event));
+        move |event| draft.edit_and_save(|rows| rows[index].label = event_target_value(&event));
     let remove = move |_| {
-        draft.edit_rows(|rows| drop(rows.remove(index)));
+        draft.edit_and_save(|rows| drop(rows.remove(index)));
         if index == draft.shown.read_untracked().len() {
-            focus::after_render(ADD_BUTTON_ID);
+            focus::after_render(ADD_RUN_BUTTON_ID);
         }
     };
     view! {
@@ -167,7 +166,8 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
         let written = written.split('|').filter(|one| !one.trim().is_empty());
         match written.map(check).collect::<Result<Vec<_>, _>>() {
             Ok(rows) => {
-                rows.into_iter().for_each(|(row, _)| draft.add_row(row));
+                rows.into_iter()
+                    .for_each(|(row, _)| draft.add_and_save(row));
                 typed.set(String::new());
                 error.set(None);
             }
@@ -179,7 +179,7 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
         add(&typed.get_untracked());
     };
     view! {
-        <button type="button" class="btn" id=ADD_BUTTON_ID on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
+        <button type="button" class="btn" id=ADD_RUN_BUTTON_ID on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
         <form class="share-row" on:submit=submit>
             <input class="field" autocomplete="off" aria-label=say!(text, TablePaste) placeholder=say!(text, TablePaste) bind:value=typed />
             <button class="btn">{say!(text, TableAdd)}</button>

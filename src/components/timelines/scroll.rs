@@ -54,7 +54,7 @@ pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
 }
 
 fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
-    // Leave 70% of the free space under the headings above the row, so that the earlier rows that explain it stay in view.
+    // Place the row 70% of the way down the space below the headings, so that the events leading up to it stay in view.
     let above = (view.height() - HEADINGS_HEIGHT - target.height()).max(0.0) * 0.7;
     let lowest_that_fits = (view.height() - target.height()).max(0.0);
     target.top() - view.top() - (HEADINGS_HEIGHT + above).min(lowest_that_fits)

@@ -80,8 +80,8 @@ pub fn StepsView(
     }
 }
 
-/// Renders the section of the Steps view that shows `sides` runs side by side. With 1, that is a single run, or the common
-/// start of two runs. With 2, it is both runs from their first difference on.
+/// Renders one section of the Steps view. `sides` is 1 for a single run or for the rows that runs A and B have in common,
+/// and 2 for the rows from their first difference on, where A and B appear side by side.
 #[component]
 fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();
@@ -96,7 +96,7 @@ fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
             .map(|section| section.headings.clone())
             .unwrap_or_default()
     });
-    // Holds the number of unrendered rows above, the rendered rows, and the number of unrendered rows below.
+    // A tuple of (row count of the top spacer, rows to render, row count of the bottom spacer).
     let parts = Memo::new(move |_| {
         let steps = table.steps.get();
         let rows = steps

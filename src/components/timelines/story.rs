@@ -1,4 +1,5 @@
-//! The Story view: a row for each scene, with the producer, the brokers and the consumer side by side.
+//! The Story view. It divides a run into scenes (groups of related events) and gives each a row, with the producer, the
+//! brokers and the consumer side by side.
 
 mod cells;
 mod fit;
@@ -22,7 +23,6 @@ use crate::store::{Lab, shared_memo, use_lab};
 use fit::FoldedRows;
 use row::SceneRow;
 
-/// The signals that all rows of the Story view read.
 #[derive(Clone, Copy)]
 struct StoryState {
     lab: Lab,
@@ -32,8 +32,8 @@ struct StoryState {
     panels: Memo<Parts>,
     /// The names of the broker columns. On a phone, each broker's cell shows the name of its column.
     log_names: Memo<Vec<String>>,
-    /// The number of the scene at the playhead, or 0 before the first scene. `None` if the playhead has not been placed, or
-    /// is at the end of the run or at `Session::until`. No scene is highlighted then.
+    /// The number of the scene to highlight during or partway through playback, or 0 before the first scene. `None` while
+    /// the playhead is at its default position, the end of the run or `Session::until`.
     current: Memo<Option<usize>>,
     /// The index of the row that the user has expanded to show its Steps view.
     opened: RwSignal<Option<usize>>,

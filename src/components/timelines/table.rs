@@ -19,7 +19,6 @@ use crate::store::{Lab, shared_memo, use_lab};
 pub use window::ROW_HEIGHT;
 use window::{INITIAL_VIEWPORT_ROWS, OVERSCAN_ROWS};
 
-/// The signals that all rows of the Steps view read.
 #[derive(Clone, Copy)]
 pub struct StepsState {
     pub lab: Lab,
@@ -38,7 +37,7 @@ pub struct StepsState {
     pub window: RwSignal<(usize, usize)>,
     /// The number of rows that fill the viewport, estimated from the rows last rendered.
     capacity: StoredValue<usize>,
-    /// How many updates by `follow_playhead` still wait for the next animation frame, in which they may scroll the table.
+    /// The number of scrolls to the playhead that may happen in the next animation frame. `fill_viewport` waits for them.
     pending_scrolls: StoredValue<usize>,
 }
 
@@ -82,7 +81,7 @@ impl StepsState {
         scroll::reveal(self.scroller, ".tl-explanation");
     }
 
-    /// Closes any open explanation and focuses the table, because the focused element may be about to be removed.
+    /// Closes any open explanation and focuses the table, so that the focus is not lost with the explanation's Close button.
     pub fn close(self) {
         self.explained.set(None);
         if let Some(scroller) = self.scroller.get_untracked() {

@@ -8,8 +8,8 @@ use leptos::prelude::*;
 use crate::components::timelines::row::{cell_class, tone_class};
 use crate::i18n::use_text;
 
-/// Pairs a value with a CSS class that flashes its cell. The class alternates with each change, which restarts the
-/// animation.
+/// Pairs a cell's value with a CSS class that flashes the cell when the value changes. Two classes alternate, because
+/// setting the same class again would not restart the animation.
 fn with_flash_class<T: Clone + PartialEq + Send + Sync + 'static>(
     value: Signal<T>,
 ) -> Memo<(T, &'static str)> {
@@ -45,7 +45,7 @@ pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
             } = label;
             view! {
                 <p>
-                    {(index == 0).then(|| cell_name_view(name.clone()))}
+                    {(index == 0).then(|| column_label_view(name.clone()))}
                     {(!strong.is_empty()).then(|| view! { <span class=tone_class(tone)>{strong}</span>" " })}
                     <span>{rest}</span>
                 </p>
@@ -73,7 +73,7 @@ pub fn ReplicaCellView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl 
         );
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
-                {cell_name_view(name.get())}
+                {column_label_view(name.get())}
                 <p class="st-blocks">{blocks.collect_view()}</p>
                 {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}
@@ -84,6 +84,6 @@ pub fn ReplicaCellView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl 
 }
 
 /// Renders the column's name inside a cell, for the phone layout. Screen readers use the column's heading instead.
-fn cell_name_view(name: String) -> impl IntoView {
+fn column_label_view(name: String) -> impl IntoView {
     view! { <span class="st-name" data-name=name /> }
 }

@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 
 use crate::browser::observe::use_width;
 
-/// The minimum height in px of a summary line. One such line replaces each group of folded rows before a visible row.
+/// The minimum height in px of the line, such as "3 more scenes", that replaces a group of folded rows.
 const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 
 /// For each row of the story, whether it is folded: hidden to save height.
@@ -42,8 +42,8 @@ impl FoldedRows {
             if !compact.get() {
                 return;
             }
-            // Each iteration waits only for the DOM update, so the browser paints just the final result. The first one
-            // measures the rows and folds enough of them. Later ones fold one more row if the story still overflows.
+            // Fold an estimated number of rows, then one more at a time until the story fits. `tick` waits for the DOM
+            // update but not for a paint, so the user sees only the final result.
             spawn_local(async move {
                 let mut folded = 0;
                 while folded + 1 < story.rows.len() {
@@ -96,8 +96,8 @@ fn row_heights(scroller: &Element) -> Vec<i32> {
         .collect()
 }
 
-/// Returns how many rows from the start of `order` must be folded to save `excess` px, allowing for the summary lines. The
-/// count never includes the last row in `order`, even if the others save too little.
+/// Returns how many rows to fold, taken in `order`, to make the story `excess` px shorter. Each "3 more scenes" line that
+/// folding adds counts against the saving. At least one row stays visible.
 fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];
     let mut saved = 0;

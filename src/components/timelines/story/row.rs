@@ -31,8 +31,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     let heading = Memo::new(move |_| row.read().heading.clone());
     let is_open = Memo::new(move |_| state.opened.get() == Some(index));
-    // The row shows the state at the end of its scene, so during playback it is styled as pending until the playhead
-    // gets there. An expanded row is exempt.
+    // The cells show the state at the end of the scene, so playback hides them until the playhead gets there.
     let is_unfolding = Memo::new(move |_| {
         state.lab.playing.get() && !is_open.get() && state.lab.playhead.get() < row.read().end
     });

@@ -10,7 +10,7 @@ use web_sys::Element;
 use super::StepsState;
 
 impl StepsState {
-    /// Handles Up, Down, Home and End, which move the playhead, and Enter and Escape, which open and close the explanation.
+    /// Moves the playhead on Up, Down, Home and End, opens the row's explanation on Enter, and closes it on Escape.
     /// Returns the row that the playhead was placed on, if any, and highlights that row's first record.
     pub fn handle_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
         let (key, is_open) = (event.key(), self.explained.get_untracked().is_some());

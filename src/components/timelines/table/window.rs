@@ -30,7 +30,7 @@ impl StepsState {
     }
 
     /// Sets `window` to the rows of a viewport that begins at row `first`, plus [`OVERSCAN_ROWS`] on each side.
-    fn render_from_row(self, first: usize) {
+    fn move_window_to(self, first: usize) {
         let window = (
             first.saturating_sub(OVERSCAN_ROWS),
             first + self.capacity.get_value() + OVERSCAN_ROWS,
@@ -40,8 +40,8 @@ impl StepsState {
         }
     }
 
-    /// In a virtualized view, updates `capacity`, and shifts `window` if the viewport shows a spacer instead of rows. The
-    /// return value exists only to allow `?`.
+    /// Renders the rows that have scrolled into view in a virtualized table, and re-estimates `capacity`. The return value
+    /// exists only to allow `?`.
     pub fn fill_viewport(self) -> Option<()> {
         let scroller = self
             .scroller
@@ -62,8 +62,7 @@ impl StepsState {
         let row_height = ((bottom - top) / f64::from(rows.length())).max(ROW_HEIGHT as f64);
         self.capacity
             .set_value((view.height() / row_height).ceil() as usize);
-        // Wait for a pending scroll to the playhead. Rendering the rows at the old position would remove the playhead's
-        // row.
+        // The table is about to scroll to the playhead's row. Moving `window` now could remove that row from the DOM.
         if self.pending_scrolls.get_value() > 0 {
             return None;
         }
@@ -73,16 +72,16 @@ impl StepsState {
         );
         let rows_in = |height: f64| height as usize / ROW_HEIGHT;
         if top > view.top() && from > 0 {
-            self.render_from_row(from.saturating_sub(rows_in(top - view.top())));
+            self.move_window_to(from.saturating_sub(rows_in(top - view.top())));
         } else if bottom < view.bottom() && to < count {
             let passed = (0..rows.length())
                 .filter_map(area)
                 .take_while(|row| row.bottom() < view.top());
-            self.render_from_row(
+            self.move_window_to(
                 (from + passed.count() + rows_in(view.top() - bottom)).min(count - 1),
             );
         }
-        // Check again in the next frame: a spacer can be shorter than the rows that it replaces, and leave a gap.
+        // Spacer heights are only estimates, so the new rows may still not cover the viewport. Check again in the next frame.
         if self.window.get_untracked() != (from, to) {
             request_animation_frame(move || {
                 self.fill_viewport();
@@ -99,13 +98,13 @@ impl StepsState {
             let steps = self.steps.get_untracked();
             let fork = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
-            // Outside playback, the user may be dragging the slider, so shift the rendered rows a little at each move.
-            // Jumping by a page would render too many in one frame.
+            // While the user drags the playback slider, move `window` with every change. Waiting until the playhead leaves
+            // `window` would render a whole page of new rows in one frame.
             let is_scrubbing =
                 previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
             if self.is_virtualized() && (is_scrubbing || !(from..to).contains(&index)) {
-                self.render_from_row(index.saturating_sub(self.capacity.get_value() * 2 / 3));
+                self.move_window_to(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
             if was_clicked {
                 // Do not scroll, so that the clicked row stays under the pointer.
