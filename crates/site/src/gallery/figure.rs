@@ -25,9 +25,9 @@ struct FigureEntry {
     script: Option<String>,
     query: String,
     #[serde(default)]
-    rows: Vec<RowOrColumn>,
+    rows: Vec<RowOrColumnSpec>,
     #[serde(default)]
-    columns: Vec<RowOrColumn>,
+    columns: Vec<RowOrColumnSpec>,
     #[serde(flatten)]
     languages: BTreeMap<String, FigureText>,
 }
@@ -35,13 +35,13 @@ struct FigureEntry {
 /// The script and settings of one row or column, in a figure that shows a table of outcomes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct RowOrColumn {
+struct RowOrColumnSpec {
     script: Option<String>,
     #[serde(default)]
     settings: String,
 }
 
-impl RowOrColumn {
+impl RowOrColumnSpec {
     fn to_table_entry(&self, label: &str) -> TableEntry {
         let mut run = String::new();
         if let Some(script) = &self.script {
