@@ -16,7 +16,6 @@ pub fn Dialog(
     kind: &'static str,
     /// Runs when the user closes the dialog. The parent must then unmount it.
     on_close: Callback<()>,
-    /// The body of the dialog, below its heading.
     children: Children,
 ) -> impl IntoView {
     let text = use_text();
@@ -29,7 +28,7 @@ pub fn Dialog(
     });
     let close = move || on_close.run(());
     let press = move |event: MouseEvent| {
-        // The content covers the whole dialog, so a press on the element itself must be on the backdrop.
+        // Close on a press on the backdrop. Only such a press targets the `<dialog>` itself, because its children fill it.
         if event.target() == event.current_target() {
             close();
         }

@@ -41,7 +41,7 @@ fn Navigation() -> impl IntoView {
     .map(|(target, label)| {
         let current = match (&route, &target) {
             (Route::Lesson(_), Route::Course) => Some("true"),
-            // The front page shares `Route::Lab`, but no navigation link is marked as current there.
+            // The front page also has the route `Route::Lab`, but must not highlight the Lab link.
             (Route::Lab, _) if link::opens_front_page(&root::query()) => None,
             _ => (route == target).then_some("page"),
         };

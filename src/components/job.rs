@@ -50,10 +50,7 @@ pub fn use_job(
 
 /// Reports a failed job and offers to retry it.
 #[component]
-pub fn JobError(
-    /// The job whose failure is reported, as returned by [`use_job`].
-    job: JobState,
-) -> impl IntoView {
+pub fn JobError(job: JobState) -> impl IntoView {
     let text = use_text();
     view! {
         <Show when=move || job.failed.get()>

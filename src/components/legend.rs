@@ -14,7 +14,7 @@ use crate::store::use_lab;
 pub fn Legend(
     /// An entry for each symbol or colour that the view draws.
     entries: Memo<Vec<LegendEntry>>,
-    /// Shows the shared legend here, instead of under the view that was mounted first. If several set it, the last wins.
+    /// Places the shared legend here. By default it is under the first view mounted. The last `is_main` legend mounted wins.
     #[prop(optional)]
     is_main: bool,
 ) -> impl IntoView {

@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The element id that the Play button gets if `space_key` is true. At most one player on a page may set `space_key`.
+/// The element id that lets a page focus its Play button. Only a player with `space_key` has it, so a page may have only one.
 pub const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 pub(crate) const PLAY_ICON: &str = "M3 1l10 6-10 6z";
@@ -45,7 +45,7 @@ pub fn use_frame_loop() {
 /// Play, step, scrub and speed controls, with a caption for the current scene.
 #[component]
 pub fn Playback(
-    /// A message to show instead of the caption, if set.
+    /// Replaces the caption while it is set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
     /// Shows Space as the Play button's shortcut and gives the button [`PLAY_BUTTON_ID`]. The page must handle the key.
@@ -193,7 +193,7 @@ pub fn CaptionView() -> impl IntoView {
     view! { {time}{sentence} }
 }
 
-/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. A scene's title omits the steps after `limit`.
+/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit` are left out of the title.
 fn caption_for_run(
     text: &Text,
     result: &RunResult,

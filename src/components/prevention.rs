@@ -12,8 +12,8 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The "Prevented by" line, shown if the run has a [`Harm`], except during a comparison or an unanswered prediction
-/// question. Its space is reserved during the search and during playback, so that the layout does not shift.
+/// The "Prevented by" line, which lists setting changes that would have avoided the run's [`Harm`], such as lost records.
+/// Its space is reserved during the search and during playback, so that the layout does not shift.
 #[component]
 pub fn PreventedByLine() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
@@ -43,8 +43,8 @@ pub fn PreventedByLine() -> impl IntoView {
     }
 }
 
-/// Searches for settings that prevent the run's bad outcome, and returns `None` until the search ends. It tries one
-/// setting change per browser task, and only while `is_wanted` is set and playback is paused.
+/// Searches for settings that prevent the run's bad outcome, and returns `None` until the search ends. To keep the page
+/// responsive, it tries one setting change per browser task and waits during playback.
 fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     let search = RwSignal::new(None::<PreventionSearch>);
     let is_painted = RwSignal::new(false);
@@ -52,7 +52,8 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
         lab.run.with(|_| ());
         search.set(None);
         is_painted.set(false);
-        // A timeout that starts in an animation frame fires after that frame's paint.
+        // Delay the search until the new run is on screen. Setting the flag in an animation frame is enough, because the
+        // search starts from a timeout, which fires after that frame is painted.
         request_animation_frame(move || _ = is_painted.try_set(true));
     });
     let advance = move |search: &mut Option<PreventionSearch>| match search {

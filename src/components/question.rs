@@ -13,7 +13,6 @@ const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 /// The playback that shows the run's outcome after the reader answers. The feedback appears when it ends.
 #[derive(Clone, Copy)]
 pub struct OutcomePlayback {
-    /// Whether the run's outcome is still playing. The question's feedback is hidden until this is false.
     pub playing: Signal<bool>,
     /// Moves the playhead to the end of the outcome.
     pub skip: Callback<()>,
@@ -39,7 +38,7 @@ impl QuestionForm {
         self.outcome.is_some_and(|outcome| outcome.playing.get())
     }
 
-    fn is_graded(self) -> bool {
+    fn shows_feedback(self) -> bool {
         self.is_answered() && !self.is_playing_outcome()
     }
 
@@ -77,7 +76,6 @@ pub fn Question(
     id: String,
     /// The choices and the solution.
     question: model::Question,
-    /// The text of the question, shown above the choices.
     #[prop(into)]
     prompt: ViewFn,
     /// `None` until the reader answers.
@@ -89,7 +87,7 @@ pub fn Question(
     /// Replaces the default instruction.
     #[prop(optional_no_strip)]
     hint: Option<String>,
-    /// The playback of the run's outcome, if any. The feedback is hidden until it ends.
+    /// Delays the feedback until the run's outcome has been played.
     #[prop(optional)]
     outcome: Option<OutcomePlayback>,
     /// Replaces the label of the button that submits the answer.
@@ -113,7 +111,7 @@ pub fn Question(
         status: NodeRef::new(),
         outcome,
     };
-    let graded = Memo::new(move |_| form.is_graded());
+    let graded = Memo::new(move |_| form.shows_feedback());
     let reveal = move |graded: &bool, _: Option<&bool>, _| {
         if *graded {
             scroll::reveal(form.status);
@@ -177,7 +175,7 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
         let is_correct = solution.contains(&index);
         let is_picked = move || form.picks.read().contains(&index);
         view! {
-            <label class:question-picked=is_picked class:question-solution=move || is_correct && form.is_graded()>
+            <label class:question-picked=is_picked class:question-solution=move || is_correct && form.shows_feedback()>
                 <input
                     type=if mode == Mode::Many { "checkbox" } else { "radio" }
                     name=name.clone()
@@ -291,7 +289,7 @@ fn QuestionButtons(
         <div class="question-actions" hidden=move || !form.is_playing_outcome()>
             <button class="btn" on:click=skip>{say!(text, QuestionSkip)}</button>
         </div>
-        <div class="question-actions" hidden=move || !form.is_graded()>
+        <div class="question-actions" hidden=move || !form.shows_feedback()>
             <button class="btn plain" on:click=retry>{say!(text, QuestionRetry)}</button>
         </div>
     }

@@ -13,7 +13,7 @@ use crate::store::use_lab;
 
 const PAGE_SIZE: usize = 100;
 
-/// Shows a table of record outcomes for each run. It is hidden while the reader has yet to predict the outcome.
+/// Shows a table of record outcomes for each run. It is hidden during a prediction question, whose answer it would reveal.
 #[component]
 pub fn RecordsTable() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

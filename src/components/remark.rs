@@ -1,4 +1,4 @@
-//! Explains the effect of the last setting change, in a note under the verdict.
+//! Explains the effect of the last setting change, in a note under the summary of the run's outcome.
 
 use highwater_i18n::{prevention, say};
 use highwater_lab::explain::{NoEffect, Remark};

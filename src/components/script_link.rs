@@ -36,7 +36,7 @@ pub fn ScriptLink(
         playhead: at_end.then_some(Playhead::End),
         ..View::default()
     });
-    // Open a new tab from the import page, whose input is not in its URL and would be lost.
+    // On the import page, open the lab in a new tab, because leaving the page would discard what the user entered.
     let target = (route == Route::Import).then_some("_blank");
     let fragment = if plays { AUTOPLAY_FRAGMENT } else { "" };
     view! { <a href=format!("{}{query}{fragment}", route.root()) target=target>{label}</a> }

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 thread_local! {
-    /// The number in the next radio group's `name`. It is per thread, so parallel page renders do not affect each other.
+    /// A counter that gives each radio group a unique `name`. It is per thread, so pages rendered in parallel do not share it.
     static NEXT_GROUP: Cell<usize> = const { Cell::new(0) };
 }
 

@@ -51,8 +51,7 @@ fn use_share() -> ShareState {
     expect_context()
 }
 
-/// The Share dialog, which opens when it is mounted. Given a `link` of at most [`LONGEST`] bytes, it shows the link and a
-/// button that opens the figure builder. Otherwise it shows the builder at once.
+/// Offers a link to the current view and a builder for blog figures. Without a usable link, it starts in the builder.
 #[component]
 pub fn ShareDialog(
     /// The session that the figure shows. It is a copy, so playback behind the dialog does not change the snippet.
@@ -62,7 +61,8 @@ pub fn ShareDialog(
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
     link: Option<String>,
-    /// The id of the gallery figure that `form` came from. Its picture can be the fallback while the figure is unchanged.
+    /// The id of the gallery figure that `form` came from. Until the figure is edited, the snippet can show the gallery's
+    /// picture of it while the widget loads.
     #[prop(optional)]
     gallery_id: Option<String>,
     /// Runs when the user closes the dialog. The parent must then unmount it.
@@ -72,7 +72,7 @@ pub fn ShareDialog(
     children: Option<Children>,
 ) -> impl IntoView {
     let text = use_text();
-    // Drop a link that is too long. The figure builder then opens, explains the problem and can still save a picture.
+    // Treat an overlong link as missing, so that the builder opens. It explains the limit and can still save a picture.
     let link = link.filter(|url| url.len() <= LONGEST);
     let is_building = RwSignal::new(link.is_none());
     let build = move |_| {
@@ -152,7 +152,7 @@ fn FigureBuilder(
     }
 }
 
-/// Loads the translations for the figure's language. Until they arrive, the signal has the page's or the last loaded ones.
+/// Loads the translations for the figure's language. While they load, the signal keeps the previous language.
 fn use_figure_text(form: RwSignal<EmbedForm>) -> ReadSignal<&'static Text> {
     let (text, set_text) = signal(use_text());
     let locale = Memo::new(move |_| form.read().locale);

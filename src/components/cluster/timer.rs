@@ -9,7 +9,7 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Counts down the broker session timeout or replica lag timeout that `ClusterSnapshot::timer_shown_on` picks for `node`.
+/// Shows the time left until a broker's session timeout or a follower's replica lag timeout expires, on the card of `node`.
 #[component]
 pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

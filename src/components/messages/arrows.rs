@@ -69,7 +69,6 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
     }
 }
 
-/// The rectangle around a row, as SVG path data.
 fn row_outline_path(diagram: &Diagram, row: &MessageRow) -> String {
     format!("M0 {}H{}V{}H0z", row.top + 1, diagram.width, row.bottom + 1)
 }

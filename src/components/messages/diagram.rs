@@ -15,10 +15,10 @@ use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
-/// The rendered range of rows moves in steps of this many px as the user scrolls. This is also the minimum margin that
-/// is rendered above the viewport.
-const REDRAW_SCROLL_DISTANCE: u32 = 600;
-/// The height in px that is rendered at once, not counting margins. A taller diagram scrolls even in an expanded widget.
+/// The rendered rows change only once per this many px of scrolling. At least this many px are rendered above the viewport.
+const RENDER_SCROLL_STEP_PX: u32 = 600;
+/// The height in px that is rendered at once, not counting margins. A taller diagram gets a scrollbar even in an expanded
+/// widget, because its rows are rendered as the user scrolls.
 const MAX_RENDERED_HEIGHT: u32 = 4_000;
 
 /// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.
@@ -63,10 +63,10 @@ fn RunDiagram(
         )
     };
     let window = Memo::new(move |_| {
-        let top = scrolled.get() / REDRAW_SCROLL_DISTANCE * REDRAW_SCROLL_DISTANCE;
+        let top = scrolled.get() / RENDER_SCROLL_STEP_PX * RENDER_SCROLL_STEP_PX;
         (
-            top.saturating_sub(REDRAW_SCROLL_DISTANCE),
-            top + MAX_RENDERED_HEIGHT + REDRAW_SCROLL_DISTANCE,
+            top.saturating_sub(RENDER_SCROLL_STEP_PX),
+            top + MAX_RENDERED_HEIGHT + RENDER_SCROLL_STEP_PX,
         )
     });
     let playhead = Memo::new(move |_| {

@@ -11,7 +11,6 @@ use leptos::prelude::*;
 use crate::browser::focus;
 use crate::store::{Lab, shared_memo, use_lab};
 
-/// The messages of run A or run B.
 #[derive(Clone, Copy)]
 pub struct RunMessages {
     /// The element id of the diagram's `Arrows` overlay, which gets the focus when the details panel closes.

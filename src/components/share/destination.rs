@@ -22,7 +22,7 @@ const FOLDER_URL_STORAGE_KEY: &str = "highwater.share.folder";
 thread_local! {
     /// The author's platform and hosting options. They are kept outside the dialog, so that closing it does not lose
     /// them when the browser blocks storage.
-    static CHOICES: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
+    static DESTINATION_SIGNALS: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
         let platform = storage::read(PLATFORM_STORAGE_KEY).and_then(|name| Platform::from_name(&name));
         let hosting = Hosting {
             address: storage::read(PUBLIC_ADDRESS_STORAGE_KEY).unwrap_or_default(),
@@ -44,14 +44,14 @@ pub struct Destination {
 
 /// Returns the page's only [`Destination`]. The first call reads it from browser storage.
 pub fn use_destination() -> Destination {
-    CHOICES.with(|(platform, hosting)| Destination {
+    DESTINATION_SIGNALS.with(|(platform, hosting)| Destination {
         platform: platform.into(),
         hosting: hosting.into(),
     })
 }
 
 impl Destination {
-    fn edit_hosting(self, change: impl FnOnce(&mut Hosting)) {
+    fn update_and_save_hosting(self, change: impl FnOnce(&mut Hosting)) {
         self.hosting.update(change);
         let hosting = self.hosting.read_untracked();
         storage::write(PUBLIC_ADDRESS_STORAGE_KEY, Some(&hosting.address));
@@ -59,14 +59,14 @@ impl Destination {
         storage::write(FOLDER_URL_STORAGE_KEY, Some(&hosting.folder));
     }
 
-    /// The URL at which readers can open the lab: this copy's own, unless that is a loopback address. In that case it is the
-    /// address that the author typed: `None` if blank, or an error if invalid.
+    /// The URL at which readers can open the lab. Readers cannot reach `localhost`, so a copy that runs there returns the
+    /// address that the author typed, or `None` while that is blank.
     pub fn public_site(self) -> Result<Option<String>, AddressError> {
         self.hosting.read().public_site(&site_url())
     }
 
-    /// Whether the lab's public URL is valid or unset. If `can_self_host` is set and the author chose to host the widget
-    /// files, their URL must be valid too.
+    /// Whether the URLs that the author typed are valid or blank. The URL of the self-hosted widget files is checked only if
+    /// `can_self_host` is set.
     pub fn has_valid_urls(self, can_self_host: bool) -> bool {
         self.public_site().is_ok()
             && (!can_self_host || self.hosting.read().self_hosted_url().is_ok())
@@ -117,7 +117,7 @@ pub fn PublicAddressField(
 pub fn SelfHostingField() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
     let checked = Signal::derive(move || destination.hosting.read().own_files);
-    let choose = move |on| destination.edit_hosting(|hosting| hosting.own_files = on);
+    let choose = move |on| destination.update_and_save_hosting(|hosting| hosting.own_files = on);
     let error = Signal::derive(move || destination.hosting.read().self_hosted_url().err());
     let archive = format!("{}{ARCHIVE_FILE_NAME}", use_route().root());
     view! {
@@ -142,7 +142,7 @@ fn UrlField(
     let (destination, text) = (use_destination(), use_text());
     let value = move || field(&mut destination.hosting.get()).clone();
     let input = move |event| {
-        destination.edit_hosting(|hosting| *field(hosting) = event_target_value(&event))
+        destination.update_and_save_hosting(|hosting| *field(hosting) = event_target_value(&event))
     };
     let message = move |error: AddressError| view! { <p class="share-error" role="alert">{error.message(text)}</p> };
     view! {

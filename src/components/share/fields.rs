@@ -19,7 +19,7 @@ pub fn Checkbox(
     view! { <label class="share-check"><input type="checkbox" prop:checked=checked on:change=change />{label}</label> }
 }
 
-/// A checkbox bound to the `bool` that `field` selects in the [`EmbedForm`].
+/// A checkbox bound to one `bool` of the [`EmbedForm`], as in `field=|form| &mut form.figure.answer`.
 #[component]
 pub fn EmbedFormCheckbox(label: String, field: fn(&mut EmbedForm) -> &mut bool) -> impl IntoView {
     let form = use_share().form;

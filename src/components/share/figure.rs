@@ -63,7 +63,7 @@ pub fn FigureOptions() -> impl IntoView {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
             <EmbedFormTextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
             {move || match kind.get() {
-                FigureKind::Cluster => Some(view! { <PlayheadPicker /> }.into_any()),
+                FigureKind::Cluster => Some(view! { <ClusterFigureOptions /> }.into_any()),
                 FigureKind::Table => Some(view! { <TableRowsEditor /> }.into_any()),
                 _ => None,
             }}
@@ -75,7 +75,7 @@ pub fn FigureOptions() -> impl IntoView {
 }
 
 #[component]
-fn PlayheadPicker() -> impl IntoView {
+fn ClusterFigureOptions() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let (moments, options): (Vec<_>, _) = kind::playhead_choices(text, &share.session.read_value())
         .into_iter()

@@ -28,7 +28,7 @@ pub fn LinkField(url: String) -> impl IntoView {
         data.set_text(&document().title());
         data.set_url(&url.read_untracked());
         let shared = JsFuture::from(window().navigator().share_with_data(&data));
-        // The promise is rejected when the user dismisses the browser's share sheet, which needs no error message.
+        // Ignore a rejected promise, because it usually means only that the user dismissed the browser's share sheet.
         spawn_local(async move { drop(shared.await) });
     };
     let select = |event: web_sys::FocusEvent| event_target::<HtmlInputElement>(&event).select();
