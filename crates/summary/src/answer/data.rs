@@ -33,7 +33,7 @@ pub enum Data {
     },
     /// A simulation limit ended the run early, and nothing had been lost by then.
     Incomplete,
-    /// These records are in the log more than once. The `usize` is the most copies that one log has of any one record.
+    /// These records are in the log more than once. The `usize` is the number of copies of the most often appended record.
     Duplicated(Records, usize),
     /// These records are in the log after a record that was sent later.
     Reordered(Records),
