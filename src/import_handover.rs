@@ -6,7 +6,7 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-/// The storage key under which the lab passes text to "My cluster". The text was pasted, dropped or opened in the lab.
+/// Holds Kafka text that was pasted, dropped or opened in the lab, until the "My cluster" page reads it.
 const PASTED_TEXT_STORAGE_KEY: &str = "highwater.import";
 /// The storage key that keeps the input of the "My cluster" page across a reload.
 const DRAFT_STORAGE_KEY: &str = "highwater.import.draft";
@@ -38,7 +38,6 @@ pub fn store_draft(json: &str) -> bool {
     store(DRAFT_STORAGE_KEY, json)
 }
 
-/// Removes and returns the input that [`store_draft`] stored.
 pub fn take_draft() -> Option<String> {
     remove(DRAFT_STORAGE_KEY)
 }

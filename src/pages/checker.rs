@@ -1,4 +1,4 @@
-//! "What if?": the table of failures, and a custom search under "Advanced".
+//! The "What if?" page: a table of what each failure does under the chosen settings, and a custom model-checker search.
 
 mod custom;
 mod form;

@@ -36,7 +36,7 @@ pub fn read_static_page() -> Option<(Page, StaticPageAnswers)> {
 /// Any page of the course.
 #[component]
 pub fn CoursePage(
-    /// The kind of page and its content, as returned by [`read_static_page`].
+    /// The content, from [`read_static_page`].
     page: Page,
     /// The answers entered before the app started.
     #[prop(optional)]

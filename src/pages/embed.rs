@@ -34,7 +34,7 @@ use table::OutcomeTableView;
 /// With more records than this, "Show all" leaves their table folded.
 const MAX_LISTED_RECORDS: usize = 20;
 
-/// Renders the whole widget: its title, figure or table, footer and caption.
+/// The root component of the embedded widget.
 #[component]
 pub fn EmbedPage(
     /// The session and options to show, as returned by [`Widget::load`].
@@ -122,7 +122,7 @@ fn Content(widget: Widget) -> impl IntoView {
     }
 }
 
-/// Shows the name of the simulated Kafka release, unless it is the newest.
+/// Shows a label such as "Kafka 0.10" if the run simulates an older release than the newest.
 #[component]
 fn OlderReleaseLabel() -> impl IntoView {
     let lab = use_lab();

@@ -49,7 +49,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
         view! {
             <div class="checker-setting">
                 <Term id=term>{heading}</Term>
-                <Segmented label options=with_current_value(value, choices) value on_change />
+                <Segmented label options=options_including_value(value, choices) value on_change />
             </div>
         }
     });
@@ -151,7 +151,7 @@ pub fn SelectField(
     value: Signal<String>,
     on_change: Callback<String>,
 ) -> impl IntoView {
-    let options = with_current_value(value, options);
+    let options = options_including_value(value, options);
     let option = move |(option, label): (String, String)| {
         let attribute = option.clone();
         view! { <option value=attribute prop:selected=move || value.get() == option>{label}</option> }
@@ -183,9 +183,8 @@ fn options_from_values(values: impl IntoIterator<Item = impl ToString>) -> Label
         .collect()
 }
 
-/// Adds the current value to the options if it is missing, because a link may hold a value that the form does not
-/// offer.
-fn with_current_value(
+/// Appends `value` to `options` if it is missing, because the URL may set a value that the form does not offer.
+fn options_including_value(
     value: Signal<String>,
     options: Signal<LabelledOptions>,
 ) -> Signal<LabelledOptions> {

@@ -45,8 +45,8 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         }
         options
     });
-    // With no client library set, the producer uses the Java client's defaults. `defaults=lab` in the URL selects the
-    // lab's defaults instead.
+    // Label the unset option with the producer defaults that then apply: the Java client's, or the lab's if the URL has
+    // `defaults=lab`.
     let clients = Signal::derive(move || {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
         let needs_java_id = is_lab || cluster.read().client() == Some(Client::Java);

@@ -10,7 +10,7 @@ use highwater_lessons::content::Challenge;
 use leptos::context::Provider;
 use leptos::prelude::*;
 
-use super::more::{MoreSection, SceneCaption};
+use super::more::{MoreSection, PlaybackCaption};
 use super::prose::{Fold, NextLink, Prose, Title, inline};
 use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::copy_button::CopyButton;
@@ -88,7 +88,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                     <ChallengeSettings game />
                     <div class="lesson-picture">
                         <Provider value=overrides><ClusterView parts /></Provider>
-                        <SceneCaption note=prompt />
+                        <PlaybackCaption note=prompt />
                     </div>
                     {buttons_without_node}
                     <MoveHistory game />

@@ -4,14 +4,13 @@ use leptos::prelude::document;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 
-/// The reader's input to one question of the static page.
 pub struct StaticPageAnswer {
     id: String,
     pub picks: Vec<usize>,
     pub submitted: bool,
 }
 
-/// The reader's input to every question of the static page, read before the app replaces it.
+/// The answers that the reader entered in the pre-rendered HTML. They must be read before the app replaces that HTML.
 #[derive(Default)]
 pub struct StaticPageAnswers(Vec<StaticPageAnswer>);
 
@@ -21,7 +20,7 @@ impl StaticPageAnswers {
         StaticPageAnswers(questions.iter().flatten().map(read_answer).collect())
     }
 
-    /// Removes and returns the input to the question whose element id is `id`.
+    /// Removes and returns the answer to the question whose element id is `id`.
     pub(super) fn take(&mut self, id: &str) -> Option<StaticPageAnswer> {
         let index = self.0.iter().position(|answer| answer.id == id)?;
         Some(self.0.swap_remove(index))

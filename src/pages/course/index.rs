@@ -126,7 +126,7 @@ fn RecapLink(scope: RecapScope) -> impl IntoView {
     view! { <a class="btn course-recap" href=format!("{}/", scope.slug())>{scope.title(use_text())}</a> }
 }
 
-/// Marks a solved challenge, or a finished lesson with its score.
+/// Shows a check mark once the lesson or challenge is completed, with the score if it has questions.
 #[component]
 pub fn DoneBadge(entry: Entry) -> impl IntoView {
     let (text, progress) = (use_text(), use_progress());

@@ -7,9 +7,9 @@ use crate::components::playback::{CaptionView, PlaybackControls, use_frame_loop}
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the playback caption, which describes what happens at the playhead.
+/// Shows a sentence that describes what happens at the playhead.
 #[component]
-pub fn SceneCaption(
+pub fn PlaybackCaption(
     /// A message to show instead of the caption, if set.
     #[prop(optional, into)]
     note: MaybeProp<String>,

@@ -1,4 +1,5 @@
-//! The classes by which `widget.css` selects a layout. Using `:has()` instead would triple the cost of restyling.
+//! Computes the root element's CSS classes, which select a layout in `widget.css`. Selecting it with `:has()` instead would
+//! triple the cost of restyling.
 
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::view::Style;

@@ -69,7 +69,7 @@ impl Widget {
         self.play_outcome_on_answer();
     }
 
-    /// The widget's collapsed heights in px, as `[wide, narrow]`. If no height option is set, they grow to fill the iframe.
+    /// The height in px before "Show all", for the `[wide, narrow]` layouts. With no height option, it is at least the iframe's.
     pub(super) fn collapsed_heights(self) -> [u32; 2] {
         let options = self.options.read_value();
         let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);
@@ -107,7 +107,7 @@ impl Widget {
                 _ => {}
             });
         });
-        // An answered question is removed when the run changes, because its feedback describes the old run.
+        // Remove an answered question when the run changes, because its feedback describes the old run.
         Effect::new(move || {
             lab.track_content();
             if self.response.read_untracked().is_some() {

@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use super::state::Game;
 use crate::i18n::use_text;
 
-/// A move that the reader may make in a challenge. It holds the script line, the parsed action and the button's label.
+/// A move that a challenge offers as a button, such as crashing broker 2. `script` is `action` as a script line.
 #[derive(Clone, PartialEq)]
 pub struct AllowedMove {
     script: String,
@@ -23,7 +23,7 @@ pub struct AllowedMove {
 }
 
 impl AllowedMove {
-    /// Groups the moves by the node whose card shows their button. Moves with no button on a visible card are under `None`.
+    /// Groups the moves by the node whose card shows their button. The `None` group is shown below the figure.
     pub fn group_by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
         let (text, challenge) = (use_text(), game.challenge.read_value());
         let mut moves: BTreeMap<_, Vec<AllowedMove>> = BTreeMap::new();
@@ -83,7 +83,7 @@ fn button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     })
 }
 
-/// Shows a button for each of `moves`, except those for which [`has_no_effect`] is true after the latest move.
+/// Shows a button for each of `moves`. Omits a move that would change nothing, such as restarting a running broker.
 #[component]
 pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
     let offered = Memo::new(move |_| {
@@ -94,7 +94,7 @@ pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
             .filter(|each| !has_no_effect(&each.action, &cluster));
         useful.cloned().collect::<Vec<_>>()
     });
-    // Each button is keyed by its position from the right, so that Crash keeps the focus when it turns into Restart.
+    // Key the buttons by position from the right, so that Restart reuses the element of Crash and keeps the keyboard focus.
     let button = move |slot: usize| {
         let current = move || offered.read().iter().nth_back(slot).cloned();
         let act = move |_| {

@@ -33,8 +33,7 @@ pub fn Goals(game: Game) -> impl IntoView {
     }
 }
 
-/// Shows the attempt's status and why goals are not met. If any goal has failed, only the failed ones are listed.
-/// `children` are shown below the list.
+/// Shows how many goals are met and why the others are not, followed by `children`.
 #[component]
 pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
     let (text, element) = (use_text(), NodeRef::new());
@@ -67,17 +66,17 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         (game.is_out_of_moves() && !game.is_playing_move.get() && !game.is_solved())
             .then(|| say!(text, ChallengeNoMoves))
     };
-    // Scroll to the report when the attempt changes. If a move is playing, wait for it, so that the cluster stays in view.
-    let settled = move || {
+    // Scroll to the report after each change, but let playback end first, so that the reader can watch the cluster.
+    let is_idle = move || {
         game.attempt.track();
         !game.is_playing_move.get()
     };
-    let reveal = move |settled: &bool, _: Option<&bool>, _| {
-        if *settled {
+    let reveal = move |is_idle: &bool, _: Option<&bool>, _| {
+        if *is_idle {
             scroll::reveal(element);
         }
     };
-    Effect::watch(settled, reveal, false);
+    Effect::watch(is_idle, reveal, false);
     view! {
         <div class="challenge-report" node_ref=element>
             <p class="strong" role="status">{status}</p>

@@ -20,8 +20,8 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// For each goal, why it is not met, or `None` if it is. While a move plays, a goal that becomes met or unmet keeps its
-    /// old entry until the playhead reaches that change.
+    /// For each goal, why it is not met, or `None` if it is. While a move plays, the entries follow the playhead, so that
+    /// they do not reveal the move's result early.
     pub goals: Memo<Vec<Option<Shortfall>>>,
     /// Whether the latest move or the solution is still playing. It turns false early if the challenge is solved.
     pub is_playing_move: RwSignal<bool>,
@@ -89,7 +89,6 @@ impl Game {
         self.attempt.read().moves.len() >= self.challenge.read_value().rules.max_moves
     }
 
-    /// Whether the playhead has reached the end of the latest move.
     pub fn is_at_end_of_move(self) -> bool {
         self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
@@ -98,7 +97,7 @@ impl Game {
     pub fn edit_attempt(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);
-        self.open_attempt(attempt);
+        self.simulate_and_update_url(attempt);
         let met = self
             .challenge
             .read_value()
@@ -119,7 +118,7 @@ impl Game {
 
     /// Plays the reference solution, which does not count as solving the challenge.
     pub fn show_solution(self) {
-        self.open_attempt(
+        self.simulate_and_update_url(
             self.challenge
                 .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution).0),
         );
@@ -158,7 +157,7 @@ impl Game {
         )
     }
 
-    fn open_attempt(self, attempt: Attempt) {
+    fn simulate_and_update_url(self, attempt: Attempt) {
         self.errors.set(Vec::new());
         self.simulate_attempt(attempt);
         if root::attribute("data-embed").is_none() {

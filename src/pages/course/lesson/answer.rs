@@ -38,7 +38,8 @@ impl StepAnswer {
         }
     }
 
-    /// The drag callback of the HW marker. It selects the choice with the nearest offset. `None` if `offsets` is empty.
+    /// Lets the reader answer by dragging the high watermark marker: the callback selects the choice with the nearest offset.
+    /// `offsets` has one offset per choice. It is empty, and the result is `None`, if the question is not about the HW.
     pub fn hw_guess_callback(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
         (!offsets.is_empty()).then(|| {
             Callback::new(move |Offset(guess)| {

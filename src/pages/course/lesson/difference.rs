@@ -12,12 +12,12 @@ use crate::store::use_lab;
 #[component]
 pub fn RunOutcomeComparison(
     /// The instant at which the step's playback stops, which may be before the runs end.
-    shown: Instant,
+    playback_end: Instant,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let runs = untrack(|| [lab.result(false), lab.result(true)]);
     let parts = parts_to_compare(runs[0].answer(), runs[1].answer());
-    let has_ended = runs.iter().all(|run| run.end() <= shown);
+    let has_ended = runs.iter().all(|run| run.end() <= playback_end);
     let result = |side: usize, letter: char| {
         let lines = parts.iter().map(|part| {
             let words = answer::format_part(text, runs[side].answer(), *part);

@@ -18,7 +18,6 @@ pub fn Pager(
     current: usize,
     /// Whether the step's playback has reached its outcome.
     finished: Signal<bool>,
-    /// Whether Next is shown before the step is finished.
     can_skip: bool,
     /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,

@@ -13,7 +13,7 @@ pub struct StepPlayer {
     pub lab: Lab,
     /// Whether playback is waiting for the reader to answer or to press the button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether neither `waiting` nor `finished` is true. It stays true if the reader pauses playback.
+    /// Whether playback has started and has not yet reached the step's outcome. It stays true while playback is paused.
     pub playing_outcome: Signal<bool>,
     /// Whether playback has reached [`LessonClip::outcome`]. Rewinding does not reset it, but clearing the answer does.
     pub finished: Signal<bool>,
@@ -25,7 +25,7 @@ impl StepPlayer {
         let answered = !waiting.get_untracked();
         let lab = Lab::new(clip.read_value().session(answered));
         let outcome = Instant::from(clip.read_value().outcome);
-        // Once true, this stays true when the reader rewinds, so that the explanation does not disappear.
+        // Keep `reached` true when the reader rewinds, so that the step's explanation does not disappear.
         let reached = Memo::new(move |before: Option<&bool>| {
             !waiting.get() && (before == Some(&true) || lab.playhead.get() >= outcome)
         });
@@ -52,7 +52,7 @@ impl StepPlayer {
         }
     }
 
-    /// Moves the playhead to [`LessonClip::outcome`]. Does nothing if `waiting` or `finished` is true.
+    /// Jumps to [`LessonClip::outcome`], if playback is in progress.
     pub fn skip_to_outcome(self) {
         if self.playing_outcome.get_untracked() {
             self.lab.dispatch(Command::Seek(self.outcome));

@@ -1,4 +1,4 @@
-//! The reference material of a lesson.
+//! A lesson's glossary terms and related links, in a collapsed section.
 
 use highwater_i18n::{glossary, say};
 use leptos::prelude::*;

@@ -21,8 +21,8 @@ impl ScrollCueTarget {
     /// The distance in px to scroll down to reach the target's bottom edge. Zero or negative if no scrolling is needed.
     fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
         Some(match self {
-            // Measure to the bottom of the screen instead of to the pager. The pager stops covering the question once
-            // the question's buttons are in view.
+            // Leave no room for the pager, because it stops sticking to the bottom of the screen once the question's
+            // buttons are in view.
             ScrollCueTarget::Question => {
                 scroll::lowest_bottom_edge(".question-actions") - scroll::window_height()
             }
@@ -73,7 +73,7 @@ pub fn ScrollCue(
             true => format!("question-{number}-choices"),
             false => format!("next-{number}"),
         };
-        // Wait a frame, because Next cannot take the focus until the scroll event has hidden this button.
+        // CSS hides Next while this button is visible. Wait a frame for the scroll event to swap them, so Next can take focus.
         request_animation_frame(move || focus::without_scrolling(&successor));
     };
     let label = move || match targets_question() {

@@ -18,7 +18,7 @@ use crate::components::playback::Playback;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::use_text;
-use crate::pages::course::more::{MoreSection, SceneCaption};
+use crate::pages::course::more::{MoreSection, PlaybackCaption};
 use crate::route::use_route;
 use crate::store::Lab;
 
@@ -42,14 +42,14 @@ pub fn SimulationColumn(
         },
         false,
     );
-    // Open "More" when the reader returns from the sandbox, because the focus returns to a button in it.
+    // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in "More" must take the focus.
     let was_in_sandbox = StoredValue::new(false);
     let authored = move || {
         let (overrides, children) = (overrides.clone(), children.clone());
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=overrides><AuthoredRunView figure player /></Provider>
+                <Provider value=overrides><LessonRunView figure player /></Provider>
                 <MoreSection open=was_in_sandbox.get_value()>
                     {IS_IN_BROWSER.then(|| view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> })}
                     {children()}
@@ -70,7 +70,7 @@ pub fn SimulationColumn(
 }
 
 #[component]
-fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
+fn LessonRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
     Effect::new(move || {
@@ -85,7 +85,7 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
     };
-    let shown = clip.outcome.into();
+    let outcome_at = clip.outcome.into();
     let compares = clip.scripts.len() == 2;
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
     let captioned =
@@ -94,15 +94,15 @@ fn AuthoredRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip_to_outcome()>
             <ClipView figure kind />
             <MetricTiles metrics=clip.metrics />
-            <Show when=move || compares && player.finished.get()><RunOutcomeComparison shown /></Show>
-            <Show when=captioned><SceneCaption /></Show>
+            <Show when=move || compares && player.finished.get()><RunOutcomeComparison playback_end=outcome_at /></Show>
+            <Show when=captioned><PlaybackCaption /></Show>
         </div>
         {outcome}
     }
 }
 
-/// Renders the cluster at the step's outcome, for the static page. If the app cannot run, CSS shows this instead of the
-/// step's figure. In a step with a question, it does so only after the reader has checked the answer.
+/// A still picture of the cluster at the step's outcome, for readers whose browser cannot run the app. CSS keeps it hidden
+/// until the step's question, if any, is answered.
 #[component]
 fn StaticOutcome(figure: StepFigure) -> impl IntoView {
     let lab = Lab::new(figure.clip.read_value().session(true));

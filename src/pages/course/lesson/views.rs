@@ -15,7 +15,7 @@ use crate::pages::course::prose::Fold;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
-/// The inputs of a lesson step's figure: the excerpt of the run to show, and the state of the step's question.
+/// The data needed to draw a lesson step's figure: an excerpt of the run, and the state of the step's question.
 #[derive(Clone, Copy)]
 pub struct StepFigure {
     pub clip: StoredValue<LessonClip>,
@@ -25,7 +25,7 @@ pub struct StepFigure {
     pub hw_guess: Option<Callback<Offset>>,
 }
 
-/// Renders the [`View`] that `kind` selects. The run comes from the [`Lab`](crate::store::Lab) in the context.
+/// Renders the cluster, timelines, messages or inspector for the run of the [`Lab`](crate::store::Lab) in the context.
 #[component]
 pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
     let clip = figure.clip.read_value();
@@ -35,7 +35,7 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
             view! { <Timelines panels=Signal::stored(clip.parts) has_switch=false /> }.into_any()
         }
         View::Timelines if IS_IN_BROWSER => view! { <Timelines /> }.into_any(),
-        // The static page holds every step, so use a lazy image, which is not loaded until its section is opened.
+        // Use a lazily loaded image in static HTML, because inlining the timelines of every step would make the page large.
         View::Timelines => {
             let (src, alt) = (
                 format!("step-{}.svg", figure.number),

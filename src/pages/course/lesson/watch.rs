@@ -35,7 +35,7 @@ pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -
     }
 }
 
-/// The explanation that appears when playback ends. It takes the focus, because [`WatchButton`] is hidden then.
+/// The explanation that appears when playback ends. It takes over the keyboard focus from [`WatchButton`], which disappears.
 #[component]
 pub fn OutcomeExplanation(html: String, player: StepPlayer) -> impl IntoView {
     const ELEMENT_ID: &str = "afterword";
