@@ -95,7 +95,7 @@ extern "C" {
     fn data(this: &ImageData) -> Clamped<Vec<u8>>;
 }
 
-/// Compresses bytes to the zlib format.
+/// Compresses bytes to the zlib format that PNG needs. The browser calls this format "deflate".
 async fn deflate(bytes: &[u8]) -> Result<Vec<u8>, JsValue> {
     let plain: ReadableStream = web_sys::Blob::from(Blob::new(bytes)).stream();
     let compressed = plain.pipe_through(CompressionStream::new("deflate")?.unchecked_ref());

@@ -4,7 +4,6 @@ use leptos::prelude::document;
 
 use crate::route::Route;
 
-/// Reads an attribute of `<html>`. Returns `None` if it is not set.
 pub fn attribute(name: &str) -> Option<String> {
     document().document_element()?.get_attribute(name)
 }

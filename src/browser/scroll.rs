@@ -39,7 +39,7 @@ pub fn window_height() -> f64 {
         .unwrap_or_default()
 }
 
-/// The lowest bottom edge among the matches of `selector`, in px below the viewport's top. 0 if none is below that top.
+/// The distance in px from the viewport's top to the bottom of the lowest element that matches `selector`. At least 0.
 pub fn lowest_bottom_edge(selector: &str) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;

@@ -20,8 +20,7 @@ use crate::{Prominence, Service, Summary};
 /// A run with more sends than this counts as steady traffic, and its sends are merged into the surrounding scenes.
 const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
-/// Whether a run has so many sends that they count as steady traffic. A send then opens a scene only if no step, timer or
-/// recovery has opened one yet.
+/// Whether a run has so many sends that they join the current scene instead of opening their own.
 pub fn has_steady_traffic(run: &Run) -> bool {
     let steps = run.scenario.steps.iter();
     let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
@@ -42,7 +41,7 @@ pub struct Scene {
     pub opening: Opening,
     /// The indexes of the scene's script steps. Steps that only wait are omitted, unless they belong to a [`ZoneChange`].
     pub steps: Vec<u32>,
-    /// The members of `steps` that the parser added to reflect a change in the controller quorum (`StepOrigin::Quorum`).
+    /// The subset of `steps` that the parser added, such as stopping the controller when the voters lose their majority.
     pub quorum_steps: Vec<u32>,
     /// The ids of the scene's events.
     pub events: Range<u32>,
@@ -50,8 +49,8 @@ pub struct Scene {
     pub start: Instant,
     /// The instant from which nothing visible changes until the next scene.
     pub end: Instant,
-    /// The time from the last of the previous scene's `steps` to this scene's start, ignoring sends under steady traffic.
-    /// Without such a step, it counts from the previous scene's start.
+    /// The quiet time before this scene, counted from the previous scene's last step or, if it has none, from its start.
+    /// Sends under steady traffic do not count as steps.
     pub pause: Millis,
     /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
@@ -59,7 +58,7 @@ pub struct Scene {
     pub zone: Option<(ZoneChange, String)>,
 }
 
-/// An action on a whole zone. All of its steps share one scene. Zone actions not listed here are grouped like other steps.
+/// An action on a whole zone that is shown as one scene, although it expands to several steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ZoneChange {
     Kill,
@@ -73,14 +72,14 @@ pub enum ZoneChange {
 /// The reason that a scene begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Opening {
-    /// The initial state. Without a `start` section in the script, this scene exists only if the run has no other.
+    /// The initial state. If the script has no `start` section, the next scene replaces this one.
     Start,
     /// The script step with this index.
     Step(u32),
-    /// A timer caused this event.
+    /// An event that a timer caused, such as the fencing of a broker whose session expired.
     Timer(EventId),
-    /// Writes or reads resume after a long outage, at least [`LONG_PAUSE`] after the last step or scene opening, ignoring
-    /// waits and steady traffic. For example, a client refreshes its metadata.
+    /// Writes or reads resume after a long outage with no recent step or timer scene to explain it, for example because a
+    /// client refreshes its metadata.
     Recovery(Service),
 }
 
@@ -133,7 +132,7 @@ impl Scenes {
         &self.0[self.index_at(instant)]
     }
 
-    /// Returns the `end` of the last scene that is over at `instant`, and the `end` of the scene after that one.
+    /// Returns the nearest scene ends on either side of `instant`: the last at or before it, and the first after it.
     pub fn ends_around(&self, instant: Instant) -> (Option<Instant>, Option<Instant>) {
         let (over, later) = self
             .0
@@ -141,8 +140,8 @@ impl Scenes {
         (over.last().map(|s| s.end), later.first().map(|s| s.end))
     }
 
-    /// Returns a position for each scene, by which the scenes of two runs of one script can be matched. It consists of the
-    /// last step that opened a scene, and the number of timer and recovery scenes since that step.
+    /// Returns a key for each scene, for matching the scenes of two runs of one script. A scene opened by step 3 has
+    /// `(Some(3), 0)`, and the timer or recovery scenes that follow it have `(Some(3), 1)`, `(Some(3), 2)` and so on.
     pub fn script_positions(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
         self.0.iter().scan((None, 0), |place, scene| {
             *place = match scene.opening {
@@ -154,8 +153,7 @@ impl Scenes {
         })
     }
 
-    /// Ends each scene's event range where the next one begins, and sets its `end` to just after its last visible change or
-    /// its last step, whichever is later.
+    /// Sets each scene's `events.end` and `end`, which depend on where the next scene begins.
     fn set_ends(&mut self, run: &Run) {
         let mut next = run.events.len() as u32;
         for scene in self.0.iter_mut().rev() {
@@ -178,8 +176,8 @@ impl Scenes {
     }
 }
 
-/// Whether an event changes the cluster as the UI draws it. A failed attempt that will be repeated does not. Nor does an ISR
-/// proposal, because the UI shows only the controller's decision.
+/// Whether an event changes the cluster as the UI draws it. Failed attempts, such as a lost message, change nothing. ISR
+/// proposals are excluded because the UI shows only the controller's decision.
 fn changes_cluster_view(event: &Event) -> bool {
     let is_attempt = matches!(
         event.kind,

@@ -1,4 +1,4 @@
-//! Reruns a script with changed settings, and compares the [`Answer`]s of the two runs.
+//! Reruns a script with changed settings, and compares the outcomes ([`Answer`]s) of the two runs.
 
 mod records;
 
@@ -25,7 +25,6 @@ impl<N: Into<String>, V: Into<String>> FromIterator<(N, V)> for SettingsChange {
 }
 
 impl SettingsChange {
-    /// Each setting's name and new value.
     pub fn pairs(&self) -> impl ExactSizeIterator<Item = (&str, &str)> {
         self.0.iter().map(|(name, value)| (&**name, &**value))
     }
@@ -37,7 +36,7 @@ impl SettingsChange {
         check(script.scenario()).is_empty().then_some(script)
     }
 
-    /// Runs `script` with the new values and returns its answer. `None` if a value is invalid, or makes a step invalid.
+    /// Runs `script` with the new values and summarizes the outcome. `None` if [`SettingsChange::apply`] fails.
     pub fn answer(&self, script: &Script) -> Option<Answer> {
         Some(Answer::of(&sim::run(self.apply(script)?.scenario())))
     }
@@ -68,7 +67,7 @@ pub enum RelativeOutcome {
 }
 
 impl RelativeOutcome {
-    /// Compares two values of which the greater is the worse.
+    /// Compares two values, where greater is worse.
     fn of<T: Ord>(before: T, after: T) -> RelativeOutcome {
         match after.cmp(&before) {
             Ordering::Less => RelativeOutcome::Better,
@@ -85,8 +84,8 @@ impl RelativeOutcome {
         }
     }
 
-    /// Compares [`Availability::delay`] and, if that is the same, the lengths of the longest outages. If both of those
-    /// outages outlast their runs, it compares only their start times, and the earlier start is worse.
+    /// Compares the worst delays ([`Availability::delay`]), with the longest outage as the tie-breaker. Two outages that never
+    /// end have no lengths to compare, so the one that starts earlier is worse.
     pub fn of_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.longest_outage, after.longest_outage)
@@ -108,18 +107,18 @@ impl RelativeOutcome {
     }
 }
 
-/// How each [`Part`] of the [`Answer`] after a change compares with the same part before it.
+/// Whether a change made each [`Part`] of a run's outcome (data, copies, writes, reads) better or worse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AnswerDiff([RelativeOutcome; 4]);
 
 impl AnswerDiff {
-    /// The parts of an answer, in order of how serious a difference in them is, the most serious first.
+    /// The order in which differences matter, most serious first.
     pub const PARTS_BY_SERIOUSNESS: [Part; 4] =
         [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
     /// Compares the answers part by part. [`RelativeOutcome::Better`] means that `after` is the better one.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
-        // A run without an ack cannot have too few copies, so it ranks best.
+        // `Reverse` makes fewer copies worse. `None` sorts first and so ranks best: a run without an ack puts nothing at risk.
         let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
         AnswerDiff(Part::ALL.map(|part| {
             match part {
@@ -136,19 +135,17 @@ impl AnswerDiff {
         self.0[part as usize]
     }
 
-    /// Whether `part` got better or worse.
     pub fn differs(self, part: Part) -> bool {
         self.of(part) != RelativeOutcome::Same
     }
 
-    /// The first of [`AnswerDiff::PARTS_BY_SERIOUSNESS`] that differs between the two answers.
     pub fn most_serious_differing_part(self) -> Option<Part> {
         (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter()).find(|part| self.differs(*part))
     }
 }
 
-/// Returns a sort key that is greater for a worse outcome: the kind of outcome, the number of affected records, their record
-/// numbers, then the most copies of a duplicate or the number of `Unknown` records that are missing from the log.
+/// Returns a sort key that is greater for a worse outcome. The kind of outcome counts most, then the number of affected
+/// records. The last two fields only break ties, so that, for example, losing m1 and losing m2 are not rated the same.
 fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {
@@ -169,7 +166,7 @@ fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
 }
 
 impl Answer {
-    /// Whether [`AnswerDiff`] rates `part` better or worse in `other`. Small differences in duration do not count.
+    /// Whether `part` is better or worse in `other`. Small differences in duration do not count.
     pub fn differs(&self, other: &Answer, part: Part) -> bool {
         AnswerDiff::new(self, other).differs(part)
     }

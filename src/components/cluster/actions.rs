@@ -80,7 +80,7 @@ fn ActionMenu(offer: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
         };
         view! { <button type="button" on:click=act>{label}</button> }
     };
-    // This handler is on the wrapper `<div>`, because the focus stays on the "⋯" button when the menu opens.
+    // Listen on the wrapper `<div>`, because the "⋯" button keeps the focus on opening, so its keys never reach the menu.
     let keydown = move |event: ev::KeyboardEvent| {
         if let Some(menu) = menu.get().filter(|_| is_open.get())
             && focus::move_with_arrow_keys(&menu, &event.key())

@@ -46,8 +46,7 @@ impl Board {
         self.snapshot.read().replica(node).map(read)
     }
 
-    /// The rows of the nodes in the zone with this index. `None` selects the top level, which has a row for each zone
-    /// and for each node outside the zones. Reactive.
+    /// The rows in the zone with this index. `None` gives the top level: the zones and the nodes in no zone. Reactive.
     pub fn rows_in_zone(self, zone: Option<usize>) -> Vec<Row> {
         let mut rows = self.rows.get();
         rows.retain(|row| match *row {

@@ -35,8 +35,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     };
     let is_leader =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
-    // Role badges are focusable only on the leader and on nodes that are not brokers. On the followers they would add
-    // tab stops for the same glossary terms.
+    // Take the followers' role badges out of the tab order, because they would repeat the same glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
     view! {
         <div

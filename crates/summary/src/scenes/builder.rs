@@ -47,7 +47,7 @@ pub(super) fn is_wait_step(action: &Action) -> bool {
     )
 }
 
-/// The index of the client that times out in this event: 0 for the producer, 1 for the consumer.
+/// If `event` is a client timeout, returns the client's index in `has_timed_out`: 0 for the producer, 1 for the consumer.
 fn timed_out_client_index(event: &Event) -> Option<usize> {
     match (&event.kind, event.cause.rule) {
         (
@@ -70,14 +70,14 @@ fn is_lossy_or_repeated_send(action: &Action) -> bool {
 }
 
 /// Whether two steps are alike enough to share a scene. Sends with different `acks` are not.
-fn is_same_kind(a: &Action, b: &Action) -> bool {
+fn are_similar_steps(a: &Action, b: &Action) -> bool {
     match (a, b) {
         (Action::Produce(a), Action::Produce(b)) => a.acks == b.acks,
         _ => discriminant(a) == discriminant(b),
     }
 }
 
-/// If the statement is a [`ZoneChange`], returns it with the zone's name.
+/// The action and the zone's name, if the statement is a [`ZoneChange`].
 fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
     let StepOrigin::Zone { name, action, .. } = statement.origin() else {
         return None;
@@ -114,11 +114,11 @@ struct SceneBuilder<'a> {
     has_steady_traffic: bool,
     scenes: Vec<Scene>,
     /// When the current scene opened, or the time of its latest step. Waits and sends under steady traffic do not update it.
-    last_action: Millis,
-    /// Whether the partition state changed or a log was truncated in this scene. If so, a similar step opens a new one.
-    has_changed: bool,
-    /// Whether a timeout of the producer (index 0) or the consumer (1) has opened a scene, so that its request timeouts open
-    /// no more. Both flags are reset when another kind of timer, or a step other than a send, opens a scene.
+    last_action_at: Millis,
+    /// Whether the partition state changed or a log was truncated in the current scene. This ends a series of similar steps.
+    has_partition_changed: bool,
+    /// Whether the producer (index 0) and the consumer (1) already have a scene for a timeout. This keeps a client that
+    /// retries from opening a scene for every request timeout.
     has_timed_out: [bool; 2],
 }
 
@@ -129,8 +129,8 @@ impl<'a> SceneBuilder<'a> {
             script,
             has_steady_traffic: has_steady_traffic(run),
             scenes: vec![empty_scene(Opening::Start, 0, Instant::default())],
-            last_action: Millis(0),
-            has_changed: false,
+            last_action_at: Millis(0),
+            has_partition_changed: false,
             has_timed_out: [false; 2],
         }
     }
@@ -139,7 +139,7 @@ impl<'a> SceneBuilder<'a> {
         &self.run.scenario.steps[step as usize].action
     }
 
-    /// The script statement that a step was expanded from. `None` for the steps that are added for voters that start down.
+    /// The script statement that a step was expanded from. `None` if the parser added the step because a voter is initially down.
     fn statement(&self, step: u32) -> Option<&'a Statement> {
         let statement = &self.script.statements()[self.script.statement_of(step as usize)?];
         statement
@@ -161,22 +161,22 @@ impl<'a> SceneBuilder<'a> {
             let first = earlier.take_while(|other| other.at == event.at).last();
             self.open_scene(Opening::Timer(event.id), first.unwrap_or(event).id, event);
         }
-        self.has_changed |= matches!(
+        self.has_partition_changed |= matches!(
             event.kind,
             EventKind::PartitionChanged { .. } | EventKind::Truncated { .. }
         );
     }
 
-    /// Opens a scene where writes or reads resume, unless `last_action` is less than `LONG_PAUSE` ago. `last` is the
-    /// last event of the millisecond in which they resume.
+    /// Opens a scene where writes or reads resume, unless a recent step or timer scene already explains the recovery. `last` is
+    /// the last event of the millisecond in which `service` resumes.
     fn open_recovery_scene(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
-        // The new scene takes the events of the last `NOTICEABLE`, so that it includes the requests that ended the outage.
+        // Begin the scene up to `NOTICEABLE` earlier, so that it includes the requests that ended the outage.
         let requests = earlier.take_while(|event| {
             last.at.since(event.at) < NOTICEABLE && !matches!(event.kind, EventKind::Step { .. })
         });
         if let Some(first) = requests.last()
-            && last.at.since(self.last_action) >= LONG_PAUSE
+            && last.at.since(self.last_action_at) >= LONG_PAUSE
         {
             self.open_scene(Opening::Recovery(service), first.id, last);
         }
@@ -187,7 +187,7 @@ impl<'a> SceneBuilder<'a> {
         let statement = self.statement(step);
         let zone = statement.and_then(zone_change);
         let is_quorum_step = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
-        // Skip waiting steps, except in a zone action: if the zone holds only a voter, a wait is the action's only step.
+        // Keep the waits of a zone action, because an action on a zone with only a voter has no other step to open its scene.
         if is_wait_step(action) && zone.is_none() {
             return;
         }
@@ -201,24 +201,23 @@ impl<'a> SceneBuilder<'a> {
             Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
                 scene.zone.is_some() && self.statement(first) == statement
             }
-            // A step that the parser added for the controller quorum stays in the scene of the statement that caused
-            // it.
+            // Keep a controller quorum step in the same scene as the statement that caused it.
             Opening::Step(_) if is_quorum_step || !scene.quorum_steps.is_empty() => {
                 let mut earlier = scene.steps.iter().rev();
                 earlier.any(|step| self.statement(*step) == statement)
             }
             Opening::Step(first) => {
-                is_same_kind(self.action(first), action)
+                are_similar_steps(self.action(first), action)
                     && !is_lossy_or_repeated_send(self.action(first))
-                    && !self.has_changed
-                    && event.at.since(self.last_action) < LONG_PAUSE
+                    && !self.has_partition_changed
+                    && event.at.since(self.last_action_at) < LONG_PAUSE
             }
         };
         if !continues {
             self.has_timed_out = self.has_timed_out.map(|before| before && is_send);
             self.open_scene(Opening::Step(step), event.id, event);
         } else if !(is_send && self.has_steady_traffic) {
-            self.last_action = event.at;
+            self.last_action_at = event.at;
         }
         if let Some(scene) = self.scenes.last_mut() {
             scene.steps.push(step);
@@ -232,7 +231,7 @@ impl<'a> SceneBuilder<'a> {
     /// Whether this event opens an [`Opening::Timer`] scene: a session, transaction or client timeout, or a change of leader
     /// or ISR that is too late to be the direct result of the last step.
     fn opens_timer_scene(&self, event: &Event) -> bool {
-        let since = event.at.since(self.last_action);
+        let since = event.at.since(self.last_action_at);
         let last = &self.scenes[self.scenes.len() - 1];
         let last_step = last
             .steps
@@ -258,8 +257,8 @@ impl<'a> SceneBuilder<'a> {
                 is_visible && (since >= LONG_PAUSE || is_timed || (shrinks && since > Millis(100)))
             }
             EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,
-            // A delivery timeout is a new error for the application, so it opens a scene even after request timeouts.
-            // Under steady traffic, only the producer's first timeout does.
+            // A delivery timeout reaches the application, so it gets a scene even after request timeouts. Steady traffic
+            // would produce a series of these scenes, so there only the producer's first timeout counts.
             EventKind::DeliveryTimedOut { .. } => {
                 since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_steady_traffic)
             }
@@ -278,9 +277,9 @@ impl<'a> SceneBuilder<'a> {
             first = EventId(0);
         }
         self.scenes.push(Scene {
-            pause: event.at.since(self.last_action),
+            pause: event.at.since(self.last_action_at),
             ..empty_scene(opening, first.0, self.run.after(event.id))
         });
-        (self.last_action, self.has_changed) = (event.at, false);
+        (self.last_action_at, self.has_partition_changed) = (event.at, false);
     }
 }

@@ -1,4 +1,4 @@
-//! Sets the [`Role`] of the scenes that lead to a run's loss or delay, lose a record, or acknowledge one that is lost.
+//! Finds the scenes that explain a run's data loss or delay, and sets their [`Role`].
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, LinkState};
@@ -63,7 +63,7 @@ pub fn assign_roles(
         }
     }
     for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-        events_leading_to_cause(run, answer, &found.cause)
+        root_cause_events(run, answer, &found.cause)
             .for_each(|event| mark(event, Role::Cause));
     }
 }
@@ -73,7 +73,7 @@ fn outage_or_wait(service: Availability) -> Option<Period> {
 }
 
 /// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch pause before the delay.
-fn events_leading_to_cause<'a>(
+fn root_cause_events<'a>(
     run: &'a Run,
     answer: &Answer,
     cause: &'a Cause,

@@ -20,8 +20,8 @@ pub enum RecordChange {
 }
 
 impl RecordChange {
-    /// Finds the first record whose outcome differs or, if there is none, the first with a wait that differs by over 10 %
-    /// and by at least [`NOTICEABLE`]. Each array has the run before the change of settings, then the run after it.
+    /// Finds the first record with a different outcome or, failing that, with a noticeably different wait. Both arguments
+    /// are `[before, after]` the change of settings.
     pub fn find_first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
         let [before, after] = verdicts.map(|verdict| &verdict.records);
         let other_outcome = (0..before.len().max(after.len())).find(|&index| {
