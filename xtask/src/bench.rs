@@ -10,7 +10,7 @@ use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
-/// The commit that the benchmarks measure as their baseline. `TimesBaseline` budgets are relative to it.
+/// `TimesBaseline` budgets are multiples of this commit's measurements.
 const BASELINE_COMMIT: &str = "bd2b9009";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
@@ -141,8 +141,7 @@ fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Returns the command that benchmarks the core in `checkout`. It uses the `fuzz` profile (optimized, with overflow
-/// checks), which is the same in the baseline and the current checkout.
+/// Uses the `fuzz` profile (optimized, with overflow checks), because the baseline commit defines it identically.
 fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     let manifest = checkout.join("core/Cargo.toml");
     cmd!(
@@ -152,7 +151,6 @@ fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     .env_remove("CARGO_TARGET_DIR")
 }
 
-/// Returns the command that runs one round of the browser benchmarks on a built site.
 fn page_benchmark_command<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
     Ok(browser::node(sh, site)?.arg("e2e/bench/run.js"))
 }

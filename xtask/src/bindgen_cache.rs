@@ -12,7 +12,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 const BINDGEN_NAME: &str = "wasm-bindgen";
-/// The environment variable that holds the path of the real wasm-bindgen.
+/// The environment variable that tells the copy made by [`install`] where the real wasm-bindgen is.
 pub const REAL_BINDGEN_VARIABLE: &str = "HIGHWATER_WASM_BINDGEN";
 
 /// Copies this program into `folder` under wasm-bindgen's name.
@@ -43,12 +43,11 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     let Some((input, output)) = input_and_output_paths(arguments) else {
         return bind();
     };
-    // Cargo relinks a module even if an edit does not affect it, so contents are compared instead of times.
+    // Compare the module with a saved copy, because Cargo updates its timestamp even when the contents do not change.
     let module = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     let last_input = output.with_extension("input");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    // A plain `trunk build` overwrites the output without updating the saved input, so a newer output cannot be
-    // trusted.
+    // Distrust an output newer than the saved copy: a plain `trunk build` may have generated it from another module.
     let is_ours = modified(&output).is_some_and(|time| Some(time) <= modified(&last_input));
     if !(is_ours && fs::read(&last_input)? == module) {
         bind()?;

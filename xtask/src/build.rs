@@ -16,8 +16,8 @@ use crate::tools::{self, Trunk, WASM_TARGET};
 const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
-/// Appends `--cfg=erase_components` to any rustflags variable that is set, because such a variable overrides the flags
-/// in `.cargo/config.toml`.
+/// Keeps `--cfg=erase_components` in effect when the user sets `RUSTFLAGS` or `CARGO_ENCODED_RUSTFLAGS`. Either variable
+/// makes Cargo ignore the flags in `.cargo/config.toml`.
 pub fn add_erase_components_to_rustflags(sh: &Shell) {
     for (variable, separator) in [("RUSTFLAGS", " "), ("CARGO_ENCODED_RUSTFLAGS", "\x1f")] {
         if let Ok(flags) = sh.var(variable) {
@@ -32,8 +32,8 @@ pub fn add_erase_components_to_rustflags(sh: &Shell) {
 
 /// Builds the release site into `dist/`.
 ///
-/// Trunk would compile the binaries one after another, and linking each uses only one core. So Cargo compiles them
-/// first, while Trunk is set up and the page renderer is compiled.
+/// Trunk would compile the wasm binaries one at a time, leaving cores idle during each link. To save time, Cargo compiles
+/// them beforehand, in parallel with installing Trunk and compiling the page renderer.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let phases = &Phases::new(4);
@@ -59,7 +59,7 @@ pub fn release(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
-/// Returns a shell in which Cargo shows no progress bar, because two processes would draw theirs over each other.
+/// For Cargo processes that run in parallel, whose progress bars would overwrite each other.
 fn shell_without_progress_bar(sh: &Shell) -> Shell {
     let sh = sh.clone();
     sh.set_var("CARGO_TERM_PROGRESS_WHEN", "never");

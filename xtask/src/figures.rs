@@ -40,7 +40,6 @@ pub enum Budget {
     AtLeast(f64),
     /// At most this multiple of the baseline's median.
     TimesBaseline(f64),
-    /// No budget: the value is only printed.
     Unlimited,
 }
 

@@ -51,8 +51,8 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     .run()?)
 }
 
-/// Type-checks the fuzz targets. They are in a separate workspace, so `cargo clippy --workspace` skips them.
-pub fn check_targets(sh: &Shell) -> Result<()> {
+/// The fuzz targets are in a separate workspace, so `cargo clippy --workspace` skips them.
+pub fn type_check_targets(sh: &Shell) -> Result<()> {
     Ok(cmd!(
         sh,
         "cargo check --quiet --locked --manifest-path tools/fuzz/Cargo.toml --target-dir target"

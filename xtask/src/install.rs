@@ -33,7 +33,7 @@ impl Tool<'_> {
         let folder = tools_folder(sh)?;
         let suffix = if self.optimized { "-optimized" } else { "" };
         let name = format!("{package}-{version}{suffix}");
-        // micromamba gets its own folder, because it refuses one that another installer has written to.
+        // Use separate folders, because micromamba refuses to install into a folder that another installer has written to.
         let (cargo_root, conda_root) = (folder.join(&name), folder.join("conda"));
         let conda_prefix = conda_root.join("envs").join(&name);
         let [cargo_program, conda_program] =
@@ -57,8 +57,7 @@ impl Tool<'_> {
         ];
         for (manager, download) in downloads {
             let Some(download) = download else { continue };
-            // The installer's output and exit status are ignored. It has succeeded only if the program runs and reports
-            // the right version.
+            // Test the installed program instead of the exit status, because a prebuilt binary may not run on this system.
             let _ = download.output();
             if let Some(found) = installed() {
                 println!("Installed {package} {version} with {manager}");
@@ -90,8 +89,7 @@ impl Tool<'_> {
         )
     }
 
-    /// Returns the `cargo binstall` command, if binstall is on PATH. It downloads only from the tool's own releases,
-    /// not from third-party builds.
+    /// Returns `None` if binstall is not on PATH. `--strategies crate-meta-data` rules out third-party builds.
     fn binstall_command<'s>(&self, sh: &'s Shell, root: &Path) -> Option<Cmd<'s>> {
         let (package, version) = (self.package, self.version);
         let binstall = find_on_path(sh, "cargo-binstall").next()?;

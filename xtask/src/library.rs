@@ -6,7 +6,6 @@ use xshell::{Shell, cmd};
 use crate::report::Counts;
 use crate::{paths, tools};
 
-/// The commit of the last release, with which the core's API must stay compatible.
 const LAST_RELEASE_COMMIT: &str = "bd2b9009";
 
 /// Fails if a program written against the last release could stop compiling.
@@ -27,7 +26,7 @@ pub fn check_docs(sh: &Shell) -> Result<()> {
 
 /// Runs the released programs in a crate outside the checkout that depends on the last commit through git.
 pub fn test_as_dependency(sh: &Shell) -> Result<Counts> {
-    // The pinned versions differ from `Cargo.lock`, so the build fails if the core's version ranges are too narrow.
+    // Pin other versions than `Cargo.lock` has, to check that the core's dependency requirements are not too narrow.
     let manifest = format!(
         r#"[package]
 name = "dependent"

@@ -34,7 +34,7 @@ impl Phases {
         Ok(value)
     }
 
-    /// Returns the total time and each finished phase's time, which Cargo's output has scrolled away since it was printed.
+    /// Returns the total time and repeats each phase's time, because Cargo's output scrolls the earlier lines off the screen.
     pub fn summary(&self) -> String {
         let mut finished = self.finished.lock().unwrap_or_else(PoisonError::into_inner);
         finished.sort();

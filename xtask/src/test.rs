@@ -67,7 +67,7 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
     if let Some(folder) = sh.var_os("HIGHWATER_CASES") {
         sh.set_var("HIGHWATER_CASES", std::path::absolute(folder)?);
     }
-    // Unless the user sets a proptest seed, the default run uses a fixed one to be repeatable, and `--full` a new one.
+    // A fixed seed keeps ordinary runs repeatable. `--full` seeds from the clock to try new inputs.
     if sh.var_os("PROPTEST_RNG_SEED").is_none() {
         let seed = if full {
             UNIX_EPOCH.elapsed()?.as_secs()
@@ -122,7 +122,7 @@ fn run_native_tests(sh: &Shell, report: &mut TestReport, full: bool) {
     if full {
         evidence::run_full_suites(sh, report);
         report.check("API compatibility", || library::check_api(sh));
-        report.check("fuzz targets", || fuzz::check_targets(sh));
+        report.check("fuzz targets", || fuzz::type_check_targets(sh));
         report.tests("core as a git dependency", || {
             library::test_as_dependency(sh)
         });

@@ -18,27 +18,27 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 pub struct Trunk {
     program: PathBuf,
     bindgen: PathBuf,
-    /// The PATH for Trunk. Its first folder contains wasm-bindgen, so that Trunk downloads nothing.
+    /// The PATH that Trunk runs with. It starts with wasm-bindgen's folder, so that Trunk does not download its own copy.
     path: OsString,
 }
 
 impl Trunk {
     /// Finds or installs Trunk and wasm-bindgen. A tool built from source is unoptimized, so that it installs quickly.
     pub fn find_or_install(sh: &Shell) -> Result<Trunk> {
-        Trunk::find_or_install_with_bindgen(sh, false)
+        Trunk::find_or_install_tools(sh, false)
     }
 
     /// Finds or installs Trunk and wasm-bindgen for `--watch`, where rebuild speed matters more than install time. A
     /// wasm-bindgen built from source is optimized, and [`bindgen_cache`] skips unchanged modules.
     pub fn find_or_install_for_watch(sh: &Shell) -> Result<Trunk> {
-        let trunk = Trunk::find_or_install_with_bindgen(sh, true)?;
+        let trunk = Trunk::find_or_install_tools(sh, true)?;
         let folder = paths::target().join("watch-tools");
         bindgen_cache::install(&folder)?;
         let path = prepend_to_path(sh, folder)?;
         Ok(Trunk { path, ..trunk })
     }
 
-    fn find_or_install_with_bindgen(sh: &Shell, optimized: bool) -> Result<Trunk> {
+    fn find_or_install_tools(sh: &Shell, optimize_bindgen: bool) -> Result<Trunk> {
         let id = cmd!(sh, "cargo pkgid --locked wasm-bindgen").read()?;
         let (_, version) = id
             .rsplit_once('@')
@@ -51,8 +51,13 @@ impl Trunk {
             default_features: false,
             optimized,
         };
-        let bindgen =
-            tool("wasm-bindgen-cli", "wasm-bindgen", version, optimized).find_or_install(sh)?;
+        let bindgen = tool(
+            "wasm-bindgen-cli",
+            "wasm-bindgen",
+            version,
+            optimize_bindgen,
+        )
+        .find_or_install(sh)?;
         let path = prepend_to_path(sh, bindgen.with_file_name(""))?;
         let program = tool("trunk", "trunk", TRUNK_VERSION, false).find_or_install(sh)?;
         Ok(Trunk {
@@ -118,8 +123,8 @@ pub fn ensure_node_packages(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
-/// Returns the program that the environment variable `variable` names or, if it is unset, the first of `names` on PATH.
-/// If none of `names` is found, installs `packages` when run as root on a system with `apt-get`.
+/// Finds the first of `names` on PATH. The environment variable `variable` overrides the search.
+/// When run as root, tries to install a missing program with `apt-get install PACKAGES`.
 pub fn system_program(
     sh: &Shell,
     variable: &str,

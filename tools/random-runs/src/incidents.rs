@@ -8,7 +8,7 @@ use highwater_core::check::random::Random;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Scenario, parse};
 
-/// The time between two sends of [`scenario_with_steady_sends`].
+/// The time between `produce` steps in [`scenario_with_steady_sends`].
 pub const SEND_INTERVAL: Millis = Millis(250);
 
 /// `(fault, repair)` pairs of script steps, with `#` for a broker id. `kill` is listed twice to make it more likely.
@@ -28,7 +28,7 @@ const FAULTS_AND_REPAIRS: [(&str, &str); 9] = [
 pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
     let acks = pick(random, &["all", "all", "1", "0"]);
-    let mut text = random_set_lines(random, acks);
+    let mut text = random_settings_text(random, acks);
     let has_transactions = acks == "all" && random.once_in(3);
     if has_transactions {
         text += "set isolation.level=read_committed\n";
@@ -68,7 +68,7 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
 /// A script in which a retrying `acks=all` producer sends steadily through one or two faults and their repairs.
 pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
-    let text = random_set_lines(random, "all");
+    let text = random_settings_text(random, "all");
     let mut steps: Vec<(u64, String)> = Vec::new();
     for _ in 0..1 + random.below(2) {
         let (fault, repair) = random_fault_and_repair(random);
@@ -82,7 +82,7 @@ pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }
 
-fn random_set_lines(random: &mut Random, acks: &str) -> String {
+fn random_settings_text(random: &mut Random, acks: &str) -> String {
     let cluster = [
         "version=4.4",
         "version=4.4 voters=1,2,3",

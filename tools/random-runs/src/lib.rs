@@ -47,15 +47,15 @@ impl SummarizedRun {
 /// A check that compares a run's summary or diagrams with what happened in the run. Most experiments need extra
 /// simulations, so each runs for only some seeds.
 pub struct Experiment {
-    /// The experiment's name in reports.
     pub name: &'static str,
     /// The experiment runs for the seeds that are multiples of this number.
     pub every: u64,
     generator: fn(u64) -> Scenario,
-    /// Returns the number of claims checked, or an error that describes a false claim.
     check: ClaimCheck,
 }
 
+/// Runs a scenario and verifies what its summary or diagrams claim, such as an outage's length. Returns the number of
+/// claims checked, or a description of a false one.
 type ClaimCheck = fn(&Scenario) -> Result<u64, String>;
 
 const fn experiment(
@@ -72,7 +72,6 @@ const fn experiment(
     }
 }
 
-/// Every experiment. [`FailedSeed::experiment`] is an index into this list.
 pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "ends of stops",
@@ -146,7 +145,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
 #[derive(Clone, Debug)]
 pub struct FailedSeed {
     pub seed: u64,
-    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if [`trial`] or the determinism check failed.
+    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if a check of the simulator itself failed.
     pub experiment: Option<usize>,
     /// The failure message.
     pub why: String,
@@ -169,7 +168,7 @@ pub struct Tally {
     pub claims: BTreeMap<&'static str, u64>,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
-    /// The number of failed checks, set by [`run_seeds`] only. One seed can fail several.
+    /// The number of failed checks, counted before [`run_seeds`] reduces `failed` to one of each kind.
     pub failures: u64,
     /// The failure with the lowest seed for each kind of failure message.
     pub failed: Vec<FailedSeed>,
@@ -190,9 +189,8 @@ impl Tally {
     }
 }
 
-/// Checks a scenario with [`trial`] and, with `twice`, checks that a second run is identical. Adds the run's counts to
-/// `tally` only if the checks pass.
-fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
+/// Checks the simulator's invariants on a scenario, and its determinism if `twice` is set. Adds a passing run to `tally`.
+fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
     let passed = trial(scenario, MOST_EVENTS)?;
     if twice {
         same_again(&passed.run, MOST_EVENTS)?;
@@ -205,7 +203,7 @@ fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<()
     Ok(())
 }
 
-/// Runs the experiment with this index, or [`check_model`] for `None`. Returns the failure or panic message, if any.
+/// Runs the experiment with this index, or [`check_simulator`] for `None`. Returns the failure or panic message, if any.
 fn find_failure(
     experiment: Option<usize>,
     scenario: &Scenario,
@@ -218,7 +216,7 @@ fn find_failure(
             *tally.claims.entry(name).or_default() += check(scenario)?;
             Ok(())
         }
-        None => check_model(scenario, twice, tally),
+        None => check_simulator(scenario, twice, tally),
     }));
     match tried {
         Ok(result) => result.err(),
@@ -248,7 +246,7 @@ fn failure_kind(why: &str) -> String {
         .collect()
 }
 
-/// Runs [`trial`] and each experiment whose `every` divides `seed`. Adds the results to `tally`, and prints each failure.
+/// Checks the simulator's invariants and runs the experiments due for `seed`. Adds the results to `tally` and prints failures.
 pub fn run_seed(seed: u64, tally: &mut Tally) {
     tally.runs += 1;
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));
@@ -272,7 +270,7 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
 }
 
 /// Keeps the lowest-seed failure of each kind, and shrinks its scenario to a small one that fails in the same way.
-fn shrink_failures(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
+fn shrink_one_per_kind(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
     let mut kinds = BTreeMap::new();
     for failure in failed {
         let first = kinds
@@ -328,6 +326,6 @@ pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + 
         }
     });
     total.failures = total.failed.len() as u64;
-    total.failed = shrink_failures(std::mem::take(&mut total.failed));
+    total.failed = shrink_one_per_kind(std::mem::take(&mut total.failed));
     total
 }

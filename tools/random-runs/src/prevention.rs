@@ -1,4 +1,4 @@
-//! Checks that each change of settings under "Prevented by" removes the run's worst problem, such as a lost record.
+//! Checks that each settings change in a summary's "Prevented by" list removes the run's worst problem, such as a lost record.
 //!
 //! Whether a problem remains is decided from the run's records and final state, not from the summary under test.
 
@@ -13,12 +13,12 @@ use serde_json::json;
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// Reruns a scenario once for each settings change listed under `prevented_by`. Returns the number of changes.
+/// Reruns a scenario with each settings change that its summary recommends. Returns the number of changes checked.
 ///
 /// # Errors
 ///
-/// Fails if the answer misjudges the worst problem, or if a listed change is invalid, does not remove the problem, or
-/// produces a different answer from the one listed with it.
+/// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem, or has a different
+/// outcome than the advice predicts.
 pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
@@ -90,8 +90,8 @@ impl SummarizedRun {
         self.verdict.lost_initial_count() > 0 || self.verdict.records.iter().any(is_lost)
     }
 
-    /// Whether a transaction is still open after its commit or abort was decided, although the partition is available and
-    /// the leader's HW has reached its log end offset.
+    /// Whether a transaction stays open because its commit or abort marker is missing. The partition must be available and
+    /// its whole log committed, to rule out a marker that is only delayed.
     fn has_hanging_transaction(&self) -> bool {
         let leader = self.run.last().cluster().acting_leader();
         (self.impact.open_transaction).is_some_and(|open| open.expires.is_none())

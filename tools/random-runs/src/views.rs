@@ -27,8 +27,8 @@ use highwater_summary::{ServiceOutage, Summary};
 
 use crate::MOST_EVENTS;
 
-/// Checks that Story, Steps and Messages show the simulator's down brokers and leaders. Also checks which brokers Charts
-/// ever shows as down, and the summary's new leader. Returns the number of times that the brokers' roles changed.
+/// Checks that the views and the summary agree with the simulator on which brokers are down and which lead. Returns the
+/// number of role changes in the run.
 ///
 /// # Errors
 ///
@@ -43,7 +43,7 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
     let (run, options) = (&views.run, TimelineOptions::default());
 
     let story = views.story();
-    // Skip the last millisecond of a cut-off run: replaying it would continue past the run's last event.
+    // A limit can stop a run partway through its last millisecond. Skip rows there, because `Run::at` would replay all of it.
     for row in (story.rows.iter()).filter(|row| !run.cut_off || row.end.at < run.end) {
         let state = BrokerStates::of(&run.at(row.end).simulation);
         for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
@@ -89,8 +89,8 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
     }
     for row in views.messages().rows {
         let event = &run.events[row.event.0 as usize];
-        // A row may show any state from just before its event to the end of that millisecond. Rows near a broker start
-        // are skipped, because they may show a state in the middle of a `bounce` step.
+        // Accept any state from just before the row's event to the end of that millisecond. Skip the row if a broker starts
+        // in that span, because it may show the middle of a `bounce` step, which `states` does not record.
         let first = states.partition_point(|(events, ..)| *events <= row.event.0 as usize);
         let last = states.partition_point(|(_, now, _)| *now <= event.at);
         let during = &states[first.saturating_sub(1)..last];
@@ -129,14 +129,14 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     let all = Vec::from_iter(story.rows.iter().flat_map(|row| client_labels(row)));
     let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
     let lost = views.summary.answer.data.lost_records().iter().copied();
-    check_labels_name_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
+    check_records_in_labels("losses", all.iter().filter(|label| is_loss(label)), lost)?;
     let duplicated = views
         .verdict
         .records
         .iter()
         .filter(|record| record.duplicated);
     let duplicates = all.iter().filter(|label| label.ends_with(" duplicated"));
-    check_labels_name_records(
+    check_records_in_labels(
         "duplicates",
         duplicates,
         duplicated.map(|record| record.record),
@@ -172,8 +172,8 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     Ok(writes + reads + harms.count() as u64)
 }
 
-/// Checks that the story shows exactly the outages in `stops` that last 1 s or more. Each must have the right first row,
-/// last row and duration. Returns their number.
+/// Checks the story's outages of `name` ("writes" or "reads") against the `stops` of 1 s or more, by first row, last row
+/// and duration. Returns the number of outages shown.
 fn check_story_shows_outages(
     story: &Story,
     name: &str,
@@ -198,7 +198,7 @@ fn check_story_shows_outages(
             let length = words.split_once(" for ").or(words.split_once(" after "));
             let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
             let continues = words.contains("resume") || words.contains("still");
-            // A label with "stay" continues the open outage if there is one, and otherwise begins an endless one.
+            // "writes stay stopped" can be the first label of an outage that never ends, or a later one.
             match shown.last_mut() {
                 Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
                 _ if !continues => shown.push((row.heading.number, end)),
@@ -214,14 +214,13 @@ fn check_story_shows_outages(
     }
 }
 
-/// The text in the producer's and the consumer's cells.
 fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
     let both = row.producer.labels.iter().chain(&row.consumer.labels);
     both.map(Label::text)
 }
 
-/// Checks that `labels` name exactly the `expected` records, as in "m1, m3–m5". If a label says "more", a subset passes.
-fn check_labels_name_records<'a>(
+/// Checks that `labels` list the `expected` records: "m1, m3–m5" lists 1, 3, 4 and 5. A list shortened with "more" may omit some.
+fn check_records_in_labels<'a>(
     kind: &str,
     labels: impl Iterator<Item = &'a String>,
     expected: impl Iterator<Item = u64>,
@@ -244,7 +243,7 @@ fn check_labels_name_records<'a>(
     }
 }
 
-/// Fails if `shown` and `expected` differ. Each is `(is down, is leader)`.
+/// `shown` and `expected` are `(is down, is leader)` pairs.
 fn check_shown_role(
     view: &str,
     broker: BrokerId,
@@ -265,7 +264,7 @@ fn check_shown_role(
 struct BrokerStates {
     down: BrokerSet,
     leaders: BrokerSet,
-    /// The controller's choice of leader.
+    /// The leader according to the controller. `leaders` can differ until the brokers learn of an election.
     elected: Option<BrokerId>,
 }
 

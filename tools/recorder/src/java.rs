@@ -58,19 +58,19 @@ impl Runtime {
         })
     }
 
-    /// Runs the plan's steps on a new Kafka cluster. Saves `kafka-topics.sh --describe` output in `describe`, if given.
+    /// Runs the plan's steps on a new Kafka cluster. `describe` is a folder in which to save `kafka-topics.sh --describe` output.
     pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<DriverOutput> {
         let describe = describe.map(std::path::absolute).transpose()?;
         self.run_main_class("Driver", Some(plan), describe)
     }
 
-    /// Measures failover times on a new cluster of three nodes that are both broker and controller.
+    /// Measures failover times on a new cluster of three nodes, each both broker and controller.
     pub fn measure_failover_times(&self) -> Result<FailoverOutput> {
         self.run_main_class("Failover", None, None)
     }
 
-    /// Runs a Java main class and parses the `observed.json` that it writes. First waits for any other recording of this
-    /// release. The cluster's logs stay in the cache directory until the next run.
+    /// Runs a Java main class and parses the `observed.json` that it writes. Recordings of one Kafka release share a
+    /// directory, so they run one at a time and each deletes the previous one's logs.
     fn run_main_class<T: DeserializeOwned>(
         &self,
         class: &str,

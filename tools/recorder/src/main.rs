@@ -96,8 +96,7 @@ fn choose_release(chosen: Option<String>, settings: &Settings) -> Result<String>
     support::release(&version.unwrap_or_default())
 }
 
-/// Returns `chosen` or the default output path. Fails if the path is a directory or its parent is missing, so that a bad
-/// path is reported before the minutes that recording takes.
+/// Returns `chosen` or `NAME.kafka-RELEASE.json`. A bad path is rejected up front, because recording takes minutes.
 fn checked_output_path(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
     let out = chosen.unwrap_or_else(|| format!("{name}.kafka-{release}.json").into());
     let writable = !out.is_dir()

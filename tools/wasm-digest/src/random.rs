@@ -24,7 +24,7 @@ pub fn digest_of_chunk(chunk: u64) -> u64 {
         let run = run_watched(&scenario, MOST_EVENTS, &mut |_, _| {});
         // Writing to a `DigestWriter` never fails.
         let _ = digest.write_str(&print(&scenario));
-        let _ = write_run(&run, &mut digest);
+        let _ = hash_run(&run, &mut digest);
         if seed == first {
             let _ = digest.write_str(&json::to_json(&run));
         }
@@ -32,7 +32,7 @@ pub fn digest_of_chunk(chunk: u64) -> u64 {
     digest.0.finish()
 }
 
-fn write_run(run: &Run, digest: &mut DigestWriter) -> fmt::Result {
+fn hash_run(run: &Run, digest: &mut DigestWriter) -> fmt::Result {
     for event in &run.events {
         if event.idle {
             write!(digest, "{}", event.at)?;
