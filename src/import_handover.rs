@@ -43,7 +43,7 @@ pub fn take_draft() -> Option<String> {
 }
 
 /// Whether the lab redirected to the current page but could not store the pasted text for it.
-pub fn has_storage_failed() -> bool {
+pub fn was_pasted_text_lost() -> bool {
     location()
         .hash()
         .is_ok_and(|hash| hash == STORAGE_FAILED_FRAGMENT)

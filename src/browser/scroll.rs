@@ -15,7 +15,7 @@ pub fn reveal(node: NodeRef<Div>) {
 }
 
 /// Scrolls the first match of `selector` into view in the next frame, unless the user has already scrolled past its top.
-pub fn down_to(selector: &'static str) {
+pub fn reveal_unless_passed(selector: &'static str) {
     request_animation_frame(move || {
         if let Ok(Some(element)) = document().query_selector(selector)
             && element.get_bounding_client_rect().top() > 0.0

@@ -76,8 +76,7 @@ pub fn Question(
     id: String,
     /// The choices and the solution.
     question: model::Question,
-    #[prop(into)]
-    prompt: ViewFn,
+    #[prop(into)] prompt: ViewFn,
     /// `None` until the reader answers.
     response: RwSignal<Option<Response>>,
     /// The indexes of the selected choices. For an ordering question, it lists all choices in the reader's order. Pass

@@ -1,7 +1,7 @@
 //! Explains the effect of the last setting change, in a note under the summary of the run's outcome.
 
 use highwater_i18n::{prevention, say};
-use highwater_lab::explain::{NoEffect, Remark};
+use highwater_lab::explain::{ChangeRemark, NoEffect};
 use highwater_lab::link::{self, Content};
 use highwater_lab::session::Command;
 use leptos::prelude::*;
@@ -22,15 +22,15 @@ pub fn SettingChangeRemark() -> impl IntoView {
     let remark = lab.select(|session| session.remark().cloned());
     let words = move |remark| {
         match remark {
-        Remark::Prevented(harm, costs) => view! {
+        ChangeRemark::Prevented(harm, costs) => view! {
             <b>{prevention::describe_prevented_harm(text, &harm, &costs)}</b>" "
             <button type="button" class="link" id=UNDO_BUTTON_ID on:click=move |_| lab.dispatch(Command::Undo)>
                 {say!(text, Undo)}
             </button>
         }
         .into_any(),
-        Remark::Record(change) => prevention::describe_record_change(text, change).into_any(),
-        Remark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
+        ChangeRemark::Record(change) => prevention::describe_record_change(text, change).into_any(),
+        ChangeRemark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
     }
     };
     move || (remark.get()).map(|remark| view! { <p class="verdict-note">{words(remark)}</p> })

@@ -32,7 +32,7 @@ pub fn DestinationForm() -> impl IntoView {
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
         let addresses = destination.hosting.read().addresses(&site_url());
-        addresses.setup_file(destination.platform.get())
+        addresses.hugo_shortcode_file(destination.platform.get())
     });
     view! {
         <div class="share-fields">

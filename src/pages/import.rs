@@ -41,7 +41,7 @@ pub fn ImportPage() -> impl IntoView {
             Some(content) => draft.add(say!(text, ImportPasted), &content),
             None => {
                 draft.load_saved();
-                if import_handover::has_storage_failed() {
+                if import_handover::was_pasted_text_lost() {
                     draft.error.set(Some(say!(text, ImportHandoverFailed)));
                 }
             }

@@ -11,7 +11,7 @@ use super::lexer::{Mark, Token, words};
 use super::names;
 use super::placement::ZONE_PREFIX;
 use super::script::{Script, Statement, is_controller_action};
-use super::setup::Setup;
+use super::setup::ScriptSetup;
 use super::step_line::{StepLine, TIMES, Target};
 use super::value::{Action, Scenario, Start, Step, When};
 use super::verbs::{BROKER_LINE, START};
@@ -168,7 +168,7 @@ fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
 /// Parses a valid script again, with `setup` in place of its own settings. Does not run [`check`] on the result.
 pub(super) fn reparse_with_setup(
     source: &Arc<str>,
-    setup: Setup,
+    setup: ScriptSetup,
 ) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
     parser.parsed.scenario.settings = setup.settings.clone();
@@ -196,7 +196,7 @@ struct Pair {
 struct Parser {
     parsed: Parsed,
     pairs: Vec<Pair>,
-    setup: Setup,
+    setup: ScriptSetup,
     /// Whether a setting is invalid. The zones are then unknown, so errors about them are suppressed.
     has_invalid_setting: bool,
     /// Expands step lines into actions. It is created at the first step, because it needs the script's start section.

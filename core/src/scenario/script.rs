@@ -9,7 +9,7 @@ use super::names;
 use super::parser::{self, Parsed};
 use super::placement::Placement;
 use super::printer::{print, print_header, print_when};
-use super::setup::{Setup, blamed_pair_index};
+use super::setup::{ScriptSetup, blamed_pair_index};
 use super::value::{Action, Scenario, When};
 use crate::clients::Client;
 use crate::kafka::message::Node;
@@ -30,7 +30,7 @@ use crate::kafka::settings::Settings;
 pub struct Script {
     /// The script's text, with any informal input rewritten. Its `set` lines may be outdated: `setup` has the current values.
     pub(super) source: Arc<str>,
-    pub(super) setup: Setup,
+    pub(super) setup: ScriptSetup,
     pub(super) parsed: Parsed,
     pub(super) statements: Vec<Statement>,
     pub(super) mentions_zones: bool,
@@ -262,7 +262,7 @@ impl From<Scenario> for Script {
             .collect();
         Script {
             source: source.into(),
-            setup: Setup::new(scenario.settings.clone()),
+            setup: ScriptSetup::new(scenario.settings.clone()),
             parsed: Parsed {
                 step_lines: statements.iter().map(|statement| statement.line).collect(),
                 scenario,

@@ -11,7 +11,7 @@ pub(super) type SettingErrors = Vec<(usize, SettingError)>;
 
 /// The simulator's [`Settings`], with the nodes' placement, the client library and explicit `rule.` overrides.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Setup {
+pub(super) struct ScriptSetup {
     pub settings: Settings,
     pub placement: Placement,
     pub client: Option<Client>,
@@ -19,15 +19,15 @@ pub(super) struct Setup {
     rules: Vec<(&'static str, String)>,
 }
 
-impl Default for Setup {
-    fn default() -> Setup {
-        Setup::new(Settings::default())
+impl Default for ScriptSetup {
+    fn default() -> ScriptSetup {
+        ScriptSetup::new(Settings::default())
     }
 }
 
-impl Setup {
-    pub fn new(settings: Settings) -> Setup {
-        Setup {
+impl ScriptSetup {
+    pub fn new(settings: Settings) -> ScriptSetup {
+        ScriptSetup {
             placement: Placement::new(&settings, Voters::default()),
             settings,
             client: None,

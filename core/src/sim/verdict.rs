@@ -55,7 +55,7 @@ pub struct RecordVerdict {
     /// When a consumer with the run's isolation level could first read the record from the leader.
     pub visible: Option<Since>,
     /// Set if the record was acknowledged or visible but is not in the final log. The event is the election or
-    /// truncation that removed it.
+    /// truncation that removed it, the ack if that came later, or else the last event of the run.
     pub lost: Option<Since>,
     /// Whether the final log has the record more than once.
     pub duplicated: bool,

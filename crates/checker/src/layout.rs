@@ -120,7 +120,7 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
 ///
 /// Current replicas are kept where possible. A new replica goes to an existing broker, which changes zone only if its own
 /// zone is full. Brokers are added as a last resort.
-pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Query {
+pub(crate) fn reassignment_change(cluster: &Script, factor: usize, spread: bool) -> Query {
     let settings = cluster.settings();
     let (zones, per_zone) = match spread {
         true => {

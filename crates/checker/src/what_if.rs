@@ -20,7 +20,7 @@ pub use defaults::cluster;
 pub use effect::{RowChange, effects};
 pub use incident::Incident;
 pub use lagging::LaggingOutcome;
-pub use simulated::Simulated;
+pub use simulated::SimulatedRun;
 
 use crate::ladder::{Ladder, LadderReport};
 use crate::query::{InvalidParameter, Query};

@@ -2,7 +2,7 @@
 
 use highwater_checker::what_if::text::{self as words, CellText, RowText};
 use highwater_checker::what_if::{
-    self, Advice, LaggingOutcome, Simulated, WhatIf, WhatIfReport, WhatIfRow,
+    self, Advice, LaggingOutcome, SimulatedRun, WhatIf, WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
 use highwater_core::scenario::Script;
@@ -171,7 +171,7 @@ impl FinishedTable {
             };
             json!({ "result": result, "scenario": lagging.script() })
         });
-        let answer = |script: &str| Some(AnswerJson::from(&Simulated::of(script)?.answer));
+        let answer = |script: &str| Some(AnswerJson::from(&SimulatedRun::of(script)?.answer));
         let run = |script: &str| json!({ "answer": answer(script), "scenario": script });
         let of_client = [("writes", &words.writes), ("reads", &words.reads)]
             .into_iter()

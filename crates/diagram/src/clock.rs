@@ -71,7 +71,7 @@ impl Clock {
             times.extend(
                 run.events
                     .iter()
-                    .filter(|event| Prominence::Activity.includes(event))
+                    .filter(|event| Prominence::Activity.is_reached_by(event))
                     .map(|event| event.at),
             );
             times.extend([Millis(0), run.end]);

@@ -14,7 +14,7 @@ pub use answer::draw_result_tiles;
 use flow::TextFlow;
 pub use flow::TextStyle;
 pub use legend::draw_legend;
-pub use outcomes::draw_outcomes;
+pub use outcomes::draw_outcome_table;
 pub use steps::{Highlight, draw_steps};
 pub use story::draw_story;
 pub use wrap::{Font, wrap};

@@ -145,7 +145,7 @@ impl Parts {
     };
 
     /// Hides all of the cluster view except the leader's log, including its empty cells and record names.
-    pub fn leader_only() -> Parts {
+    pub fn leader_log_only() -> Parts {
         Parts::ALL.only(
             PartView::IN_CLUSTER_VIEW,
             &[FigurePart::Slots, FigurePart::Names],

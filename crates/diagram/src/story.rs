@@ -148,7 +148,7 @@ pub struct HwLagBar {
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,
     /// Whether the follower later truncates its log to the stale HW, and so contributes to data loss.
-    pub matters: bool,
+    pub contributes_to_loss: bool,
 }
 
 /// A box in a Story cell that represents one or more consecutive entries of a broker's log.

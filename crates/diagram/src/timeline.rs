@@ -252,7 +252,7 @@ impl Timeline {
         let hidden_from = until.map(|until| {
             let mut same_ms = later.iter().take_while(|event| event.at == until.at);
             until.at.plus(Millis(u64::from(
-                !same_ms.any(|event| Prominence::Activity.includes(event)),
+                !same_ms.any(|event| Prominence::Activity.is_reached_by(event)),
             )))
         });
         let visible_run = VisibleRun {
@@ -268,7 +268,7 @@ impl Timeline {
             end: until.map_or(run.end, |until| until.at.min(run.end)),
             ..Timeline::default()
         };
-        events::add_steps_and_events(&mut timeline, &visible_run);
+        events::add_event_marks(&mut timeline, &visible_run);
         let acks = producer::add_sends(&mut timeline, &visible_run);
         consumer::add_record_visibility(&mut timeline, &visible_run, &acks);
         replicas::add_replica_lanes(&mut timeline, &visible_run);

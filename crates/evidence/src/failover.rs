@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 use highwater_checker::Query;
-use highwater_checker::what_if::Simulated;
+use highwater_checker::what_if::SimulatedRun;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use serde::Deserialize;
@@ -190,7 +190,7 @@ impl FailoverRecording {
         let step = format!("{} {victim}", fault.script_keyword());
         let cluster = self.cluster_script(voters)?;
         let lag = cluster.settings().replica_lag_time_max;
-        let model = Simulated::of_fault(&cluster, &step)
+        let model = SimulatedRun::of_fault(&cluster, &step)
             .with_context(|| format!("the model cannot run `{step}`"))?
             .answer;
         Ok(FailoverCase {

@@ -1,7 +1,7 @@
 //! Holds the times of the What if table against those of three combined Kafka nodes.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
-use highwater_checker::what_if::{Incident, Simulated, WhatIfRow};
+use highwater_checker::what_if::{Incident, SimulatedRun, WhatIfRow};
 use highwater_core::kafka::ids::Millis;
 use highwater_evidence::failover::{
     FailoverRecording, KnownDifference, NodeFault, OutageDurations,
@@ -50,7 +50,7 @@ fn each_row_of_the_table_is_the_worst_of_its_recorded_cases() {
         (Incident::Silent, &[NodeFault::Blackhole]),
         (Incident::Hang, &[NodeFault::Freeze, NodeFault::PauseFetch]),
     ] {
-        let row = Simulated::of(&WhatIfRow::new(incident, &cluster).unwrap().script).unwrap();
+        let row = SimulatedRun::of(&WhatIfRow::new(incident, &cluster).unwrap().script).unwrap();
         let own = cases.iter().filter(|case| faults.contains(&case.fault));
         let worst = own.map(|case| case.writes.model).max().unwrap();
         let shown = row.answer.writes.delay();

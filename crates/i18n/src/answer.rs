@@ -111,7 +111,7 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
 
 /// Formats a line such as "Writes: stopped for 10.1 s" for the grid that compares combinations of settings. The Writes line
 /// is empty if writes were unaffected.
-pub fn format_short_line(text: &Text, answer: &Answer, of: Part) -> String {
+pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = format_part(text, answer, of);
     match of {
         Part::Copies => say!(text, AnswerShortCopies, value = words.value),

@@ -143,8 +143,8 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::Data(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Data(_) => say!(text, CostLostCommitted),
         ChangeCost::Slower(traffic, how) => describe_slowdown(text, *traffic, *how),
-        ChangeCost::Risk => say!(text, CostRisk),
-        ChangeCost::Hidden => say!(text, CostHidden),
+        ChangeCost::WeakerDurability => say!(text, CostRisk),
+        ChangeCost::UnreadableRecords => say!(text, CostHidden),
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),
         ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
     }

@@ -39,7 +39,7 @@ pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     let events: Vec<&Event> = run
         .events
         .iter()
-        .filter(|event| Prominence::Explanation.includes(event))
+        .filter(|event| Prominence::Explanation.is_reached_by(event))
         .collect();
     let mut out = String::new();
     // Collapse repeated retries only between cluster changes, so that the effect of each change stays visible.

@@ -17,7 +17,7 @@ use crate::partition::Partition;
 use crate::problem::Problem;
 use crate::profile::Profile;
 use crate::reading::Reading;
-use crate::report::{Basis, BrokerReport, ImportReport};
+use crate::report::{AssessmentBasis, BrokerReport, ImportReport};
 use crate::scenario::Outage;
 use crate::setting::Edit;
 use crate::simulator::Simulator;
@@ -70,11 +70,11 @@ pub fn analyze(
     let is_running =
         described_partitions(&findings).next().is_some() || reading.quorum.is_described;
     let basis = if !is_running && !findings.is_empty() {
-        Basis::Files
+        AssessmentBasis::Files
     } else if reading.has_file_settings {
-        Basis::Both
+        AssessmentBasis::Both
     } else {
-        Basis::Cluster
+        AssessmentBasis::Cluster
     };
     let software = reading.software.iter();
     let mut report = ImportReport {
@@ -206,7 +206,7 @@ fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     };
     let risks = (0..now.len()).map(|variant| status(variant).is_risk());
     finding.status = simulator
-        .common_result(profile, risks)
+        .record_and_merge_results(profile, risks)
         .map_or(Status::Unknown, |_| status(0));
     finding.weakest = weakest(0).filter(|(_, effect)| match finding.status {
         Status::BelowMinIsr => *effect < OutageEffect::BelowMinIsr,

@@ -110,7 +110,7 @@ fn no_partitions_reason(report: &ImportReport) -> Reason {
 }
 
 /// The simulated result of shutting down some brokers or zones together.
-pub struct PlannedShutdown {
+pub struct ShutdownReport {
     /// The zones that the user asked to stop.
     pub zones: Vec<String>,
     /// The brokers to stop, including every node of `zones`.
@@ -126,7 +126,7 @@ pub fn assess_zone_shutdown(
     report: &ImportReport,
     zones: &[String],
     brokers: &[u32],
-) -> PlannedShutdown {
+) -> ShutdownReport {
     let (racks, without_rack) = (&report.cluster.racks, &report.cluster.without_rack);
     let in_zones = racks.iter().filter(|(_, rack)| zones.contains(rack));
     let others = in_zones
@@ -150,7 +150,7 @@ pub fn assess_zone_shutdown(
 }
 
 /// Answers "can these brokers be stopped now?".
-pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdown {
+pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport {
     let mut simulator = Simulator::new(&report.profiles);
 
     let mut sorted = brokers.to_vec();
@@ -177,7 +177,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
     // that could make it unavailable already.
     for (_, finding) in described_partitions(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
-        simulator.common_result(
+        simulator.record_and_merge_results(
             finding.profile,
             now.iter().map(|effect| effect.is_outage_or_loss()),
         );
@@ -211,7 +211,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> PlannedShutdow
     {
         assessment.add_not_simulated_reason(&report.findings[impact.partitions[0]], brokers);
     }
-    PlannedShutdown {
+    ShutdownReport {
         zones: Vec::new(),
         brokers: brokers.to_vec(),
         impacts,

@@ -355,7 +355,10 @@ impl Config {
         let is_certain = is_stated || !reading.broker_sections.is_empty();
         let min_isr = min_isr.and_then(|row| row.value.parse().ok());
         factor <= min_isr.unwrap_or(0).max(2)
-            || (is_certain && reading.fewest_brokers().is_some_and(|count| count < factor))
+            || (is_certain
+                && reading
+                    .min_declared_brokers()
+                    .is_some_and(|count| count < factor))
     }
 
     /// The names of the settings that the assessment relies on, but whose values may never reach Kafka.

@@ -29,7 +29,7 @@ pub fn impacts<'a>(
                 let effects = simulator.run(finding.profile, &finding.partition, outage, &brokers);
                 let risks = effects.iter().map(|effect| effect.is_risk());
                 simulator
-                    .common_result(finding.profile, risks)
+                    .record_and_merge_results(finding.profile, risks)
                     .map_or(OutageEffect::Unknown, |_| effects[0])
             }
         };

@@ -11,7 +11,7 @@ use crate::keys::{self, VERSION};
 use crate::location::Location;
 use crate::quorum::Majority;
 use crate::reading::Format;
-use crate::report::{Basis, ImportReport};
+use crate::report::{AssessmentBasis, ImportReport};
 use crate::setting::{Origin, SettingRow};
 use crate::text;
 
@@ -29,7 +29,7 @@ pub struct ReportJson<'a> {
     findings: Vec<FindingJson<'a>>,
     brokers: Vec<BrokerJson<'a>>,
     ignored_topics: &'a [String],
-    basis: Basis,
+    basis: AssessmentBasis,
     software: Vec<Value>,
     zones: Vec<ZoneJson<'a>>,
     nodes_without_zone: &'a [u32],

@@ -24,7 +24,7 @@ pub const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
 const SHARE_TOPIC_FACTOR: &str = "share.coordinator.state.topic.replication.factor";
 const SHARE_TOPIC_MIN_ISR: &str = "share.coordinator.state.topic.min.isr";
 
-pub const BOOTSTRAP_CONTROLLERS: &str = "controller.quorum.bootstrap.servers";
+pub const CONTROLLER_BOOTSTRAP_SERVERS: &str = "controller.quorum.bootstrap.servers";
 pub const RACK: &str = "broker.rack";
 
 /// The settings for new topics that a KRaft controller takes from its own config. Both default to 1.

@@ -37,7 +37,7 @@ pub mod text;
 mod zone;
 
 pub use answer::{Assessment, ImportAnswer, QuorumTrigger, Reason};
-pub use assessment::{PlannedShutdown, assess_shutdown, assess_zone_shutdown};
+pub use assessment::{ShutdownReport, assess_shutdown, assess_zone_shutdown};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
 pub use finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
@@ -48,7 +48,7 @@ pub use problem::{Problem, UncertainConfig};
 pub use profile::Profile;
 pub use quorum::{Majority, Quorum};
 pub use reading::Format;
-pub use report::{Basis, BrokerReport, ImportReport};
+pub use report::{AssessmentBasis, BrokerReport, ImportReport};
 pub use scenario::Outage;
 pub use setting::{Edit, Origin, SettingRow, Target};
 pub use source::{ImportError, MAX_BYTES, Source};

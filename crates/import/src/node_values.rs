@@ -16,11 +16,11 @@ pub struct NodeValues {
 }
 
 impl NodeValues {
-    pub fn add_listed(&mut self, node: u32, value: &str) {
+    pub fn add_reported(&mut self, node: u32, value: &str) {
         insert_or_mark_conflict(&mut self.reported, node, parse_literal_name(value));
     }
 
-    pub fn listed_count(&self) -> usize {
+    pub fn reported_count(&self) -> usize {
         self.reported.len()
     }
 

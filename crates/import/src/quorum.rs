@@ -30,7 +30,7 @@ pub enum Majority {
 
 /// The controller quorum's state as parsed from the input. The voters' ids are stored separately, in the [`VOTERS`] setting.
 #[derive(Default)]
-pub struct QuorumReading {
+pub struct ParsedQuorum {
     /// Whether the output of `kafka-metadata-quorum.sh` in the input lists the voters.
     pub is_described: bool,
     /// The voters that `kafka-metadata-quorum.sh describe --replication` shows as behind.

@@ -102,7 +102,7 @@ fn read_source(index: usize, source: &Source, reading: &mut Reading) {
     let mut context = Context::new(&text);
     context.layer.profile = client::profile_of_file(&source.name);
     hcl::read(&mut lines, &context, reading);
-    client::read_mirror_maker(&text, &lines, reading);
+    client::add_mirror_maker_defaults(&text, &lines, reading);
     client::read_libraries(&mut lines, reading);
     producer::read(&mut lines, reading);
     comment::read(&mut lines, reading);

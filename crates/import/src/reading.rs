@@ -14,7 +14,7 @@ use crate::location::Location;
 use crate::node_values::NodeValues;
 use crate::partition::Partition;
 use crate::problem::{Problem, UncertainConfig};
-use crate::quorum::QuorumReading;
+use crate::quorum::ParsedQuorum;
 use crate::software::Software;
 
 /// The most warnings of one [`Problem`] variant that [`Reading::warn`] keeps.
@@ -193,7 +193,7 @@ pub struct Reading {
     pub brokers: BTreeSet<u32>,
     /// The node pools that each deployment declares, by their names.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
-    pub quorum: QuorumReading,
+    pub quorum: ParsedQuorum,
     /// A line which shows that only some topics or partitions were requested.
     pub filtered: Option<Location>,
     pub has_client: bool,
@@ -260,7 +260,7 @@ impl Reading {
     }
 
     /// The broker count of the smallest deployment. Skips those without a broker pool and those that may span more hosts.
-    pub fn fewest_brokers(&self) -> Option<usize> {
+    pub fn min_declared_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
             let pools = pools.values().filter(|pool| pool.roles.is_broker);
             let count = pools.map(|pool| pool.count).reduce(usize::saturating_add)?;
@@ -270,8 +270,8 @@ impl Reading {
     }
 
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {
-        if self.check_limit(InputLimit::Brokers, self.racks.listed_count()) {
-            self.racks.add_listed(node, rack);
+        if self.check_limit(InputLimit::Brokers, self.racks.reported_count()) {
+            self.racks.add_reported(node, rack);
         }
     }
 
@@ -438,7 +438,7 @@ impl Reading {
     }
 
     /// Records Kafka's default for a node that omits a setting, with the same precedence as a value in a config file.
-    pub fn add_default(&mut self, at: Location, name: &'static str, value: &str) {
+    pub fn add_kafka_default(&mut self, at: Location, name: &'static str, value: &str) {
         self.add_entry(at, Layer::default(), name, value);
     }
 

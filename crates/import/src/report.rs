@@ -17,7 +17,7 @@ use crate::zone::ZoneLoss;
 /// The kind of input that the assessment is based on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Basis {
+pub enum AssessmentBasis {
     /// The state of a running cluster.
     Cluster,
     /// Config files, without the state of a running cluster.
@@ -68,7 +68,7 @@ pub struct ImportReport {
     pub ignored: Vec<String>,
     /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
     pub unread_settings: Vec<String>,
-    pub basis: Basis,
+    pub basis: AssessmentBasis,
     /// The images, charts and libraries recognized in the input, as (name, reference to the code or docs for its behaviour).
     pub software: Vec<(String, String)>,
     /// The first line that suggests an unknown chart, wrapper, image or application, or config that may not take effect.

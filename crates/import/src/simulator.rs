@@ -111,12 +111,12 @@ impl<'a> Simulator<'a> {
                 OutageEffect::LosesCommitted | OutageEffect::LosesLatest
             )
         });
-        self.common_result(profile, losses)
+        self.record_and_merge_results(profile, losses)
     }
 
     /// Takes one result per combination of the profile's unknown settings, and returns the result if all agree. Otherwise
     /// returns `None` and records the disagreement for [`Self::deciding_settings`].
-    pub fn common_result(
+    pub fn record_and_merge_results(
         &mut self,
         profile: usize,
         results: impl Iterator<Item = bool>,

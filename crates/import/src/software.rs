@@ -120,7 +120,7 @@ pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
 
 /// A ConfigMap, a Secret, or a container without a known image. It reads no settings itself, but may pass files and
 /// variables to one of the [`APPLICATIONS`].
-pub const PLATFORM: Software = EMPTY_BASE;
+pub const PASS_THROUGH_RESOURCE: Software = EMPTY_BASE;
 
 // Images
 
@@ -535,7 +535,7 @@ pub struct InputKey<'a> {
 }
 
 /// Whether a key is spelled like an environment variable, such as `KAFKA_NODE_ID`.
-pub fn is_variable(key: &str) -> bool {
+pub fn is_env_variable(key: &str) -> bool {
     key.contains('_') && !key.contains(char::is_lowercase)
 }
 
@@ -560,7 +560,7 @@ fn matches_any(patterns: PathPatterns, path: &str) -> bool {
 
 impl Software {
     pub fn usage(&self, key: &InputKey) -> KeyUsage {
-        if is_variable(key.text) && matches_any(self.variables, key.parent) {
+        if is_env_variable(key.text) && matches_any(self.variables, key.parent) {
             return if !key.is_for_client && self.maps_variable_to_setting(key.text, key.setting) {
                 KeyUsage::Read
             } else {
@@ -569,7 +569,7 @@ impl Software {
         }
         // Kafka has no topic config named `replication.factor`, so software that defines topics needs its own key for it.
         let is_config = key.setting != keys::REPLICATION_FACTOR || self.topics.is_empty();
-        if key.text == key.setting && is_config && self.holds_config(key.parent) {
+        if key.text == key.setting && is_config && self.expects_config_at(key.parent) {
             return KeyUsage::Read;
         }
         let path = join_dotted(key.parent, &keys::dotted(key.text));
@@ -591,12 +591,12 @@ impl Software {
     }
 
     /// Whether the software passes the settings at this path to Kafka unchanged.
-    pub fn holds_config(&self, path: &str) -> bool {
+    pub fn expects_config_at(&self, path: &str) -> bool {
         matches_any(self.configs, path)
     }
 
     /// The type that the software expects for the settings at this path. `None` if it expects no settings there.
-    pub fn config_type(&self, path: &str) -> Option<ValueType> {
+    pub fn expected_value_type(&self, path: &str) -> Option<ValueType> {
         let types = [
             (self.texts, ValueType::Text),
             (self.lists, ValueType::List),

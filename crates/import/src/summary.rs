@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::answer::Reason;
-use crate::assessment::PlannedShutdown;
+use crate::assessment::ShutdownReport;
 use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::partition::Partition;
@@ -47,7 +47,7 @@ pub struct ImportSummary {
 
 impl ImportSummary {
     /// Summarizes the findings for the shutdown `stop`. If `stop` is `None`, summarizes those for the crash of any one node.
-    pub fn new(report: &ImportReport, stop: Option<&PlannedShutdown>) -> ImportSummary {
+    pub fn new(report: &ImportReport, stop: Option<&ShutdownReport>) -> ImportSummary {
         let affected = at_risk_partition_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
         let mut causes = down_or_lagging_causes(report, &findings);
@@ -90,7 +90,7 @@ fn unclean_election_cause(report: &ImportReport) -> CommonCause {
 
 /// The indexes in [`ImportReport::findings`] of the partitions that are or may be at risk, worst first. For a planned
 /// shutdown, lists the partitions that it endangers, then those that are already unavailable.
-fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&PlannedShutdown>) -> Vec<usize> {
+fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&ShutdownReport>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();
         groups
@@ -122,7 +122,10 @@ fn down_or_lagging_replicas(partition: &Partition) -> impl Iterator<Item = (u32,
     })
 }
 
-fn down_or_lagging_causes(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
+fn down_or_lagging_causes(
+    report: &ImportReport,
+    affected: &[&PartitionHealth],
+) -> Vec<CommonCause> {
     #[derive(Default)]
     struct MissingReplicaCounts {
         affected: usize,
@@ -196,7 +199,7 @@ fn replication_causes(
 }
 
 fn shutdown_causes(
-    stop: &PlannedShutdown,
+    stop: &ShutdownReport,
     affected: &[&PartitionHealth],
 ) -> impl Iterator<Item = CommonCause> {
     let stopped = BTreeSet::from_iter(&stop.brokers);

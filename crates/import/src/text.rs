@@ -26,7 +26,7 @@ pub use location::format_location;
 pub use problem::{error, problem};
 pub use quorum::describe_quorum;
 pub use summary::{
-    cause_label, describe_cause, describe_evidence, describe_reason_with_location,
+    cause_label, describe_answer_basis, describe_cause, describe_reason_with_location,
     describe_zone_loss, describe_zone_tolerance, format_truncated_ids, warnings, warnings_by_kind,
 };
 
@@ -149,7 +149,7 @@ pub fn some_names(text: &Text, mut names: impl ExactSizeIterator<Item = String>)
     }
 }
 
-pub fn describe_formats(text: &Text, report: &ImportReport) -> String {
+pub fn describe_recognized_formats(text: &Text, report: &ImportReport) -> String {
     let name = |format: &Format| match format {
         Format::Describe => "kafka-topics.sh --describe".to_owned(),
         Format::Kcat => "kcat -L".to_owned(),

@@ -14,7 +14,7 @@ use crate::toggle::Toggle;
 
 /// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Remark {
+pub enum ChangeRemark {
     /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of the change.
     Prevented(Harm, Vec<ChangeCost>),
     /// The run's overall outcome is the same, but one record's outcome or waiting time changed.
@@ -33,7 +33,7 @@ pub struct NoEffect {
 
 /// Reports that a setting change prevented the worst [`Harm`] of the run `before`, such as a lost record. `None` unless
 /// the run `after` proves it: a run that was cut off, or that damages its data in a worse way, does not count.
-pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark> {
+pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<ChangeRemark> {
     let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {
         return None;
@@ -44,17 +44,17 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Remark
         both.map(RunResult::answer),
         both.map(|result| &result.verdict),
     );
-    Some(Remark::Prevented(harm, costs))
+    Some(ChangeRemark::Prevented(harm, costs))
 }
 
 /// Explains a change of `toggle` that left the overall outcome ([`RunResult::answer`]) the same, by naming a record that
 /// was affected or the reason why none was. `None` if the outcome changed or a run was cut off. Never reports "no effect"
 /// for runs that end unavailable for different reasons.
-pub fn unchanged_answer_remark(
+pub fn same_outcome_remark(
     toggle: Toggle,
     before: &RunResult,
     after: &RunResult,
-) -> Option<Remark> {
+) -> Option<ChangeRemark> {
     let both = [before, after];
     let [old, new] = both.map(|result| toggle.value(&result.run.scenario.settings));
     let [was_down, is_down] =
@@ -68,9 +68,9 @@ pub fn unchanged_answer_remark(
         return None;
     }
     match RecordChange::find_first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
-        Some(change) => Some(Remark::Record(change)),
+        Some(change) => Some(ChangeRemark::Record(change)),
         None => (was_down == is_down)
-            .then(|| Remark::NoEffect(explain_no_effect(toggle, before, after))),
+            .then(|| ChangeRemark::NoEffect(explain_no_effect(toggle, before, after))),
     }
 }
 

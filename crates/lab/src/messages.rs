@@ -91,7 +91,7 @@ pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event
 }
 
 fn is_notable(event: &Event) -> bool {
-    Prominence::Activity.includes(event)
+    Prominence::Activity.is_reached_by(event)
         || matches!(
             event.kind,
             EventKind::FollowerStateUpdated { .. }

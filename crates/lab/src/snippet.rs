@@ -288,7 +288,7 @@ impl Embed {
     }
 
     /// The URL that opens the figure's run in the lab, or its lesson step in the course.
-    fn page_url(&self) -> String {
+    fn lab_or_lesson_url(&self) -> String {
         match (self.lesson_step(), self.lesson_scope_attribute()) {
             (Some(step), Some((_, number))) => format!("{}?step={number}", self.lesson_url(step)),
             (Some(step), None) => self.lesson_url(step),
@@ -303,7 +303,7 @@ impl Embed {
             FigureKind::Table => {
                 self.build_frame_url(self.form.figure.theme.name(), Some("content".to_owned()))
             }
-            _ => self.page_url(),
+            _ => self.lab_or_lesson_url(),
         }
     }
 

@@ -26,9 +26,10 @@ use crate::site::{self, Site};
 use claims::ClaimsSection;
 use failover::FailoverSection;
 use lead::{AgreementSummary, EXAMPLE_RECORDING_ID, ExampleLogComparison};
-use omissions::OmissionsSection;
+use omissions::NotComparedSection;
 use sources::{
-    IncidentsSection, RandomRunsSection, RecordingsSection, SearchesSection, UnitTestsSection,
+    ExhaustiveSearchesSection, KafkaUnitTestsSection, PublicIncidentsSection, RandomRunsSection,
+    RecordingsSection,
 };
 use summary::{Limits, TestTotals};
 use zones::ZoneFailuresSection;
@@ -69,15 +70,15 @@ pub fn write(site: &Site) -> Result<()> {
                     <ExampleLogComparison replay=example />
                     <p>{say!(text, EvidenceIntro)}</p>
                     <TestTotals measured />
-                    <OmissionsSection replays=&replays measured />
+                    <NotComparedSection replays=&replays measured />
                     <Limits />
                     <ClaimsSection claims=&claims />
                     <FailoverSection recording=&failovers cases=&failover_cases />
                     <ZoneFailuresSection replays=&replays />
-                    <UnitTestsSection cases=&unit_cases />
+                    <KafkaUnitTestsSection cases=&unit_cases />
                     <RecordingsSection replays=&replays />
-                    <IncidentsSection cases=&incidents.cases />
-                    <SearchesSection searches=&searches measured />
+                    <PublicIncidentsSection cases=&incidents.cases />
+                    <ExhaustiveSearchesSection searches=&searches measured />
                     <RandomRunsSection measured />
                 </main>
             }

@@ -86,7 +86,11 @@ fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<
 }
 
 /// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds that gallery figure.
-fn insert_example_post_figures(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
+fn insert_example_post_figures(
+    site: &Site,
+    locale: Locale,
+    figures: &[GalleryFigure],
+) -> Result<()> {
     let path = format!("embed-examples/{}/index.html", locale.folder());
     let mut post =
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;

@@ -124,7 +124,7 @@ fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
     let terms = facts.index.spans(|status| status.partition.leader);
     let has_moved = terms.iter().any(|term| term.value != leader)
-        || facts.index.after_events(0).partition.leader != Some(leader);
+        || facts.index.status_after_events(0).partition.leader != Some(leader);
     has_moved.then_some(leader)
 }
 

@@ -97,7 +97,7 @@ impl<'a> Facts<'a> {
 
     /// The number of copies to report for the duplicated `records`, which must be sorted. Takes the record with the most
     /// appends, and returns its highest count in any replica's final log, but at least 2.
-    pub fn most_copies_in_a_log(self, records: &[u64]) -> usize {
+    pub fn duplicate_copy_count(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
         let duplicates = all.filter(|r| records.binary_search(&r.record).is_ok());

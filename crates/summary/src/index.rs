@@ -115,7 +115,7 @@ impl RunIndex {
     }
 
     /// The status after the first `events` events.
-    pub fn after_events(&self, events: u32) -> &ClusterStatus {
+    pub fn status_after_events(&self, events: u32) -> &ClusterStatus {
         let count = self.changes.partition_point(|c| c.event_count <= events);
         &self.changes[count - 1].status
     }
@@ -127,11 +127,11 @@ impl RunIndex {
     }
 
     pub fn last(&self) -> &ClusterStatus {
-        self.after_events(u32::MAX)
+        self.status_after_events(u32::MAX)
     }
 
     /// A transaction's state according to the coordinator, even if the log lacks the marker. `Began` at any time before it ends.
-    pub fn transaction_at(&self, transaction: u32, at: Millis) -> TransactionState {
+    pub fn transaction_state_at(&self, transaction: u32, at: Millis) -> TransactionState {
         let end = self.transaction_ends.get(&transaction);
         end.filter(|(ended, _)| *ended <= at)
             .map_or(TransactionState::Began, |(_, state)| *state)

@@ -90,7 +90,7 @@ impl Interval {
     }
 
     /// Keeps the end and moves the start earlier, saturating at zero.
-    pub fn extended_back(&self, time: Millis) -> Interval {
+    pub fn starting_earlier_by(&self, time: Millis) -> Interval {
         Interval {
             start: self.start.since(time),
             ..self.clone()
@@ -148,7 +148,7 @@ pub fn subtract_intervals(intervals: &[Interval], covered: &[Interval]) -> Vec<I
 }
 
 /// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of `first` is kept.
-pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
+pub fn merge_preferring_first(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     let rest = subtract_intervals(second, &first);
     remove_overlaps([first, rest].concat())
 }
@@ -282,7 +282,7 @@ mod tests {
         };
         let near_end = (0..HORIZON).filter(|at| interval.second_half_contains(Millis(*at)));
         assert_eq!(Vec::from_iter(near_end), [15, 16, 17, 18, 19, 20]);
-        assert_eq!(interval.extended_back(Millis(30)).start, Millis(0));
+        assert_eq!(interval.starting_earlier_by(Millis(30)).start, Millis(0));
     }
 
     #[test]
@@ -290,7 +290,7 @@ mod tests {
         for seed in 0..200 {
             let random = &mut Random::new(seed);
             let [upper, lower] = [(); 2].map(|()| remove_overlaps(random_intervals(random)));
-            let both = overlay(upper.clone(), &lower);
+            let both = merge_preferring_first(upper.clone(), &lower);
             for at in 0..HORIZON {
                 let mut expected = [reasons(&upper, at), reasons(&lower, at)].concat();
                 expected.truncate(1);

@@ -136,7 +136,7 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
         Cause::MarkerLost { .. } | Cause::ConsumerStopped { .. } => true,
         // The metadata is only in transit: the controller is up and can reach the leader, so no operator is needed.
         Cause::LateMetadata(leader)
-            if !status.controller_down && !status.is_blocked(Node::Controller, leader) =>
+            if !status.controller_down && !status.is_link_blocked(Node::Controller, leader) =>
         {
             false
         }

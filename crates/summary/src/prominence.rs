@@ -55,7 +55,7 @@ impl Prominence {
     }
 
     /// Whether an event is at this level or above.
-    pub fn includes(self, event: &Event) -> bool {
+    pub fn is_reached_by(self, event: &Event) -> bool {
         Prominence::of(event) >= self
     }
 }

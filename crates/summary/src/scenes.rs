@@ -191,5 +191,5 @@ fn changes_cluster_view(event: &Event) -> bool {
         event.kind,
         EventKind::BecameFollower { .. } | EventKind::IsrLearned { .. }
     );
-    updates_role_or_isr || (!is_attempt && Prominence::Change.includes(event))
+    updates_role_or_isr || (!is_attempt && Prominence::Change.is_reached_by(event))
 }

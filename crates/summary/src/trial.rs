@@ -51,7 +51,7 @@ impl SettingsChange {
     }
 
     /// Combines the settings of both changes. Returns `None` if they have a setting in common.
-    pub(crate) fn merged(&self, other: &SettingsChange) -> Option<SettingsChange> {
+    pub(crate) fn merge_disjoint(&self, other: &SettingsChange) -> Option<SettingsChange> {
         let overlaps = other.pairs().any(|(name, _)| self.has_setting(name));
         (!overlaps).then(|| self.pairs().chain(other.pairs()).collect())
     }
@@ -77,7 +77,7 @@ impl RelativeOutcome {
     }
 
     /// Compares two durations, where longer is worse. They count as equal if they differ by at most 10 % of the longer.
-    pub fn of_durations(before: Millis, after: Millis) -> RelativeOutcome {
+    pub fn compare_durations(before: Millis, after: Millis) -> RelativeOutcome {
         match before.0.abs_diff(after.0) > before.max(after).0 / 10 {
             true => RelativeOutcome::of(before, after),
             false => RelativeOutcome::Same,
@@ -86,15 +86,16 @@ impl RelativeOutcome {
 
     /// Compares the worst delays ([`Availability::delay`]), with the longest outage as the tie-breaker. Two outages that never
     /// end have no lengths to compare, so the one that starts earlier is worse.
-    pub fn of_availability(before: Availability, after: Availability) -> RelativeOutcome {
+    pub fn compare_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.longest_outage, after.longest_outage)
         {
-            return RelativeOutcome::of_durations(new.start, old.start);
+            return RelativeOutcome::compare_durations(new.start, old.start);
         }
         let outage = |of: Availability| of.longest_outage.map_or(Millis(0), Period::length);
-        RelativeOutcome::of_durations(before.delay(), after.delay())
-            .then(RelativeOutcome::of_durations(outage(before), outage(after)))
+        RelativeOutcome::compare_durations(before.delay(), after.delay()).then(
+            RelativeOutcome::compare_durations(outage(before), outage(after)),
+        )
     }
 
     /// Returns `next` if this comparison found no difference, like [`Ordering::then`].
@@ -124,9 +125,9 @@ impl AnswerDiff {
             match part {
                 Part::Data => RelativeOutcome::of(data_rank(&before.data), data_rank(&after.data)),
                 Part::Copies => RelativeOutcome::of(copies(before), copies(after)),
-                Part::Writes => RelativeOutcome::of_availability(before.writes, after.writes)
+                Part::Writes => RelativeOutcome::compare_availability(before.writes, after.writes)
                     .then(RelativeOutcome::of(before.failed, after.failed)),
-                Part::Reads => RelativeOutcome::of_availability(before.reads, after.reads),
+                Part::Reads => RelativeOutcome::compare_availability(before.reads, after.reads),
             }
         }))
     }

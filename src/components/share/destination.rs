@@ -61,14 +61,14 @@ impl Destination {
 
     /// The URL at which readers can open the lab. Readers cannot reach `localhost`, so a copy that runs there returns the
     /// address that the author typed, or `None` while that is blank.
-    pub fn public_site(self) -> Result<Option<String>, AddressError> {
-        self.hosting.read().public_site(&site_url())
+    pub fn public_site_url(self) -> Result<Option<String>, AddressError> {
+        self.hosting.read().public_site_url(&site_url())
     }
 
     /// Whether the URLs that the author typed are valid or blank. The URL of the self-hosted widget files is checked only if
     /// `can_self_host` is set.
     pub fn has_valid_urls(self, can_self_host: bool) -> bool {
-        self.public_site().is_ok()
+        self.public_site_url().is_ok()
             && (!can_self_host || self.hosting.read().self_hosted_url().is_ok())
     }
 }
@@ -99,8 +99,8 @@ pub fn PublicAddressField(
     is_optional: Signal<bool>,
 ) -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
-    let error = Signal::derive(move || destination.public_site().err());
-    let is_needed = move || !is_optional.get() && destination.public_site() == Ok(None);
+    let error = Signal::derive(move || destination.public_site_url().err());
+    let is_needed = move || !is_optional.get() && destination.public_site_url() == Ok(None);
     hosting::is_loopback(&site_url()).then(|| {
         view! {
             <div class="share-address">

@@ -15,12 +15,13 @@ use crate::i18n::use_text;
 pub fn LinkField(url: String) -> impl IntoView {
     let text = use_text();
     let (destination, site) = (use_destination(), site_url());
-    let url = Signal::derive(
-        move || match (destination.public_site(), url.strip_prefix(&site)) {
-            (Ok(Some(public)), Some(path)) => public + path,
-            _ => url.clone(),
-        },
-    );
+    let url =
+        Signal::derive(
+            move || match (destination.public_site_url(), url.strip_prefix(&site)) {
+                (Ok(Some(public)), Some(path)) => public + path,
+                _ => url.clone(),
+            },
+        );
     let can_share = js_sys::Reflect::has(&window().navigator(), &"share".into()).unwrap_or(false);
     let share = move |_| {
         let data = ShareData::new();
@@ -33,7 +34,7 @@ pub fn LinkField(url: String) -> impl IntoView {
     };
     let select = |event: web_sys::FocusEvent| event_target::<HtmlInputElement>(&event).select();
     view! {
-        <fieldset class="share-link" role="none" disabled=move || destination.public_site().is_err()>
+        <fieldset class="share-link" role="none" disabled=move || destination.public_site_url().is_err()>
             <input class="field" readonly aria-label=say!(text, LinkLabel) prop:value=url on:focus=select />
             <CopyButton content=url label=say!(text, CopyLink) />
             <button type="button" class="btn" hidden=!can_share on:click=share>{say!(text, ShareLink)}</button>

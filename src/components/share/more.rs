@@ -59,13 +59,13 @@ pub fn MoreOptions() -> impl IntoView {
 fn figure_part_checkbox(part: FigurePart) -> impl IntoView {
     let form = use_share().form;
     let checked = Signal::derive(move || form.read().figure.parts.has(part));
-    view! { <Checkbox label=part.label(use_text()) checked on_change=move |on| form.write().figure.set_part(part, on) /> }
+    view! { <Checkbox label=part.label(use_text()) checked on_change=move |on| form.write().figure.set_part_visible(part, on) /> }
 }
 
 #[component]
 fn FigurePartCheckboxes() -> impl IntoView {
     let (form, text) = (use_share().form, use_text());
-    let parts = Memo::new(move |_| form.read().optional_parts());
+    let parts = Memo::new(move |_| form.read().hideable_parts());
     view! {
         <div class="share-fields" hidden=move || parts.read().is_empty()>
             <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(figure_part_checkbox).collect_view()}</fieldset>

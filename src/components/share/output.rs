@@ -38,7 +38,7 @@ pub fn SnippetPanel() -> impl IntoView {
         Some(say!(text, LinkTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();
-    let setup = Memo::new(move |_| embed.read().setup_file());
+    let setup = Memo::new(move |_| embed.read().hugo_shortcode_file());
     let destination = use_destination();
     let can_self_host = Memo::new(move |_| embed.read().can_self_host());
     let uses_files =

@@ -87,7 +87,7 @@ pub fn TableRowsEditor() -> impl IntoView {
         this_run: StoredValue::new(this_run),
     };
     Effect::new(move || {
-        let rows = TableEntry::write_all(&draft.shown.read());
+        let rows = TableEntry::format_all(&draft.shown.read());
         share.form.write().figure.rows = rows;
     });
     let suggested = StoredValue::new(suggested);

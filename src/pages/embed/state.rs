@@ -119,7 +119,7 @@ impl Widget {
     fn apply_host_requests(self, requests: Vec<HostRequest>, language: Language) {
         if !self
             .lab
-            .peek(|session| session.accepts_host_requests(&requests))
+            .peek(|session| session.can_apply_host_requests(&requests))
         {
             return;
         }

@@ -68,7 +68,7 @@ pub fn ResultExplanation(
     );
     let next = labelled(say!(text, ImportNext), text.sentences(steps));
     let assumptions = words::config_only_assumptions(text, &report);
-    let scope = words::describe_evidence(text, &report, &report.assessment);
+    let scope = words::describe_answer_basis(text, &report, &report.assessment);
     view! {
         <div class="import-reasons">
             <p>{assumptions.unwrap_or(others)}</p>

@@ -19,7 +19,7 @@ pub fn SettingsPanel(
     view! {
         <section class="import-settings" aria-labelledby="import-settings">
             <h2 id="import-settings">{say!(text, ImportSettings)}</h2>
-            <p class="quiet">{move || words::describe_formats(text, &report.get())}</p>
+            <p class="quiet">{move || words::describe_recognized_formats(text, &report.get())}</p>
             <p class="quiet">{say!(text, ImportSettingsHelp)}</p>
             <ul>
                 <For each=rows key=|row| (row.name.clone(), row.target.clone()) let:initial>

@@ -37,7 +37,7 @@ pub fn FrontPage() -> impl IntoView {
     let play = move |_| {
         lab.play_from_start();
         request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
-        scroll::down_to(".front-side");
+        scroll::reveal_unless_passed(".front-side");
     };
     view! {
         <main id="main" class="front" class:front-watching=is_watching tabindex="-1">

@@ -148,7 +148,7 @@ impl Page {
 
     pub fn select_tab_and_scroll(self, tab: Tab) {
         self.select_tab(tab);
-        scroll::down_to(".lab-views");
+        scroll::reveal_unless_passed(".lab-views");
     }
 
     /// Opens a tab without scrolling.

@@ -29,7 +29,7 @@ pub fn Workspace() -> impl IntoView {
     // Scroll to the views when playback starts, because on a short screen they are below the viewport.
     Effect::new(move || {
         if page.lab.playing.get() {
-            scroll::down_to(".lab-cluster .cl-boards, .lab-views");
+            scroll::reveal_unless_passed(".lab-cluster .cl-boards, .lab-views");
         }
     });
     view! {

@@ -23,7 +23,7 @@ fuzz_target!(|bytes: &[u8]| {
             continue;
         };
         assert!(text.len() <= MAX_LENGTH && !requests.is_empty());
-        if !SESSION.with(|session| session.accepts_host_requests(&requests)) {
+        if !SESSION.with(|session| session.can_apply_host_requests(&requests)) {
             continue;
         }
         for request in requests {

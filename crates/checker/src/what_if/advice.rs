@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::defaults::{self, PRESET_DURABILITY_SETTINGS};
 use super::lagging::zones_that_can_ack_alone;
-use super::{Incident, RowChange, Simulated, WhatIfReport, WhatIfRow, effects, scripts};
+use super::{Incident, RowChange, SimulatedRun, WhatIfReport, WhatIfRow, effects, scripts};
 use crate::query::Query;
 use crate::{fix, layout};
 
@@ -76,8 +76,9 @@ pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport
 /// Whether writes resume in every variant of the failure. To withstand the loss of a zone, the cluster must also keep every
 /// acknowledged record in at least two zones.
 fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
-    let resumes =
-        |script: &String| Simulated::of(script).is_some_and(|run| !run.has_ongoing_write_outage());
+    let resumes = |script: &String| {
+        SimulatedRun::of(script).is_some_and(|run| !run.has_ongoing_write_outage())
+    };
     (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())
         && scripts::variant_scripts(incident, cluster)
             .iter()
@@ -90,7 +91,7 @@ pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query
     let placed = |mut change: Query| {
         if change.has("replication.factor") {
             change.remove("replication.factor");
-            change = change.with(&layout::reassignment(cluster, 3, false));
+            change = change.with(&layout::reassignment_change(cluster, 3, false));
         }
         let (change, new) = normalize_change(query, cluster, change)?;
         Some((change, new.settings().clone()))
@@ -129,10 +130,11 @@ fn outage_fix_candidates(
             .into()
     });
     combine(&|_| {
-        let mut options = vec![layout::reassignment(cluster, 3, false)];
+        let mut options = vec![layout::reassignment_change(cluster, 3, false)];
         if is_zone {
             let factors = [settings.replicas.len(), 3];
-            options.extend(factors.map(|factor| layout::reassignment(cluster, factor, true)));
+            options
+                .extend(factors.map(|factor| layout::reassignment_change(cluster, factor, true)));
         }
         options
     });

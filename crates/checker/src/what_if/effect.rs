@@ -5,7 +5,7 @@ use highwater_summary::Part;
 use highwater_summary::trial::RelativeOutcome;
 use serde::{Deserialize, Serialize};
 
-use super::{Incident, LaggingOutcome, Simulated, WhatIfReport, WhatIfRow};
+use super::{Incident, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
@@ -86,14 +86,14 @@ fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
         return Vec::new();
     };
     let is_endless = |delay: Millis| delay.0 == u64::MAX;
-    let of_writes = match RelativeOutcome::of_durations(old_writes, writes) {
+    let of_writes = match RelativeOutcome::compare_durations(old_writes, writes) {
         RelativeOutcome::Same => None,
         RelativeOutcome::Better if is_endless(old_writes) => Some(RowChange::WritesResume),
         RelativeOutcome::Better => Some(RowChange::WritesFaster),
         RelativeOutcome::Worse if is_endless(writes) => Some(RowChange::WritesStayStopped),
         RelativeOutcome::Worse => Some(RowChange::WritesSlower),
     };
-    let of_reads = match RelativeOutcome::of_durations(old_reads, reads) {
+    let of_reads = match RelativeOutcome::compare_durations(old_reads, reads) {
         RelativeOutcome::Same => None,
         RelativeOutcome::Better => Some(RowChange::ReadsFaster),
         RelativeOutcome::Worse => Some(RowChange::ReadsSlower),
@@ -101,11 +101,11 @@ fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
     of_writes.into_iter().chain(of_reads).collect()
 }
 
-/// The row's worst [`Simulated::delay`] of writes and of reads, in that order. `None` if the row's script is invalid.
+/// The row's worst [`SimulatedRun::delay`] of writes and of reads, in that order. `None` if the row's script is invalid.
 fn write_and_read_delays(row: &WhatIfRow) -> Option<[Millis; 2]> {
-    let run = Simulated::of(&row.script)?;
+    let run = SimulatedRun::of(&row.script)?;
     Some([Part::Writes, Part::Reads].map(|part| {
-        let other = row.worst_script_for(part).and_then(Simulated::of);
+        let other = row.worst_script_for(part).and_then(SimulatedRun::of);
         other.as_ref().unwrap_or(&run).delay(part)
     }))
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::incident::Incident;
 use super::scripts::{recovery_wait, with_preferred_leader};
-use super::simulated::Simulated;
+use super::simulated::SimulatedRun;
 use crate::layout::{brokers_without_rack, format_ids, replicas_by_zone};
 
 /// What a zone's failure does to a record that was acknowledged while the followers in other zones lagged. Each `String` is
@@ -41,7 +41,7 @@ impl LaggingOutcome {
         }
         let mut offline = None;
         for (zone, inside) in zones {
-            let run = Simulated::of(&lagging_zone_failure_script(cluster, verb, zone, &inside))?;
+            let run = SimulatedRun::of(&lagging_zone_failure_script(cluster, verb, zone, &inside))?;
             if !run.answer.data.lost_records().is_empty() {
                 return Some(LaggingOutcome::Lost(run.script));
             }

@@ -12,7 +12,7 @@ use highwater_summary::{Answer, Part};
 const UNREADABLE_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script, its simulated run and the outcome.
-pub struct Simulated {
+pub struct SimulatedRun {
     pub script: String,
     pub run: Run,
     /// A summary of what the run did to data, writes and reads.
@@ -21,11 +21,11 @@ pub struct Simulated {
     pub unavailable: Option<Unavailable>,
 }
 
-impl Simulated {
+impl SimulatedRun {
     /// Simulates one fault, such as `kill 1`, with a send before it, one just after it, and one after the time needed to
     /// recover. Returns `None` if `step` is invalid.
-    pub fn of_fault(cluster: &Script, step: &str) -> Option<Simulated> {
-        Simulated::of(&super::scripts::script_with_sends(
+    pub fn of_fault(cluster: &Script, step: &str) -> Option<SimulatedRun> {
+        SimulatedRun::of(&super::scripts::script_with_sends(
             cluster,
             "",
             &[step.to_owned()],
@@ -33,10 +33,10 @@ impl Simulated {
     }
 
     /// Runs a script. Returns `None` if it is invalid.
-    pub fn of(script: &str) -> Option<Simulated> {
+    pub fn of(script: &str) -> Option<SimulatedRun> {
         let run = sim::run(Script::parse(script).ok()?.scenario());
         let verdict = sim::verdict(&run);
-        Some(Simulated {
+        Some(SimulatedRun {
             script: script.to_owned(),
             answer: Answer::with_verdict(&run, &verdict),
             unavailable: verdict.unavailable,
@@ -80,7 +80,7 @@ impl Simulated {
 /// then read delay. The other two have the longest write and read delay, and are set only if over 10 % worse than `worst`.
 pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
     let measure = |script: &String| {
-        let run = Simulated::of(script)?;
+        let run = SimulatedRun::of(script)?;
         let delays = [Part::Writes, Part::Reads].map(|part| run.delay(part));
         Some((
             !run.answer.data.lost_records().is_empty(),
@@ -95,7 +95,7 @@ pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<Str
         (runs.iter()).max_by_key(|(loses, delays, _)| (*loses, delays.map(tenths)))?;
     let worse = [0, 1].map(|part| {
         let (_, most, script) = runs.iter().max_by_key(|run| tenths(run.1[part]))?;
-        let change = RelativeOutcome::of_durations(own[part], most[part]);
+        let change = RelativeOutcome::compare_durations(own[part], most[part]);
         (change == RelativeOutcome::Worse).then(|| script.clone())
     });
     Some((script.clone(), worse))

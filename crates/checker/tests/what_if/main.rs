@@ -5,7 +5,7 @@ mod words;
 
 use highwater_checker::what_if::text::RowText;
 use highwater_checker::what_if::{
-    self, AdviceGoal, Incident, LaggingOutcome, RowChange, Simulated, WhatIf, WhatIfReport,
+    self, AdviceGoal, Incident, LaggingOutcome, RowChange, SimulatedRun, WhatIf, WhatIfReport,
     WhatIfRow,
 };
 use highwater_checker::{LadderReport, Outcome, Query, layout};
@@ -27,15 +27,15 @@ fn cluster(settings: &str) -> Script {
     what_if::cluster(&query(settings)).expect("valid settings")
 }
 
-fn row(incident: Incident, settings: &str) -> (WhatIfRow, Simulated) {
+fn row(incident: Incident, settings: &str) -> (WhatIfRow, SimulatedRun) {
     let row = WhatIfRow::new(incident, &cluster(settings)).expect("a row");
-    let run = Simulated::of(&row.script).expect("a valid script");
+    let run = SimulatedRun::of(&row.script).expect("a valid script");
     assert!(!run.answer.cut_off, "{}", row.script);
     (row, run)
 }
 
 /// How long writes and reads are interrupted, in whole seconds. `None` if they do not resume.
-fn stops(run: &Simulated) -> [Option<u64>; 2] {
+fn stops(run: &SimulatedRun) -> [Option<u64>; 2] {
     [run.answer.writes, run.answer.reads].map(|part| match part.longest_outage {
         Some(stop) => stop.duration().map(|time| (time.0 + 500) / 1_000),
         None => Some(0),
@@ -100,7 +100,7 @@ fn five_placements_lose_their_worst_zone() {
         match row.lagging.expect("a zone's row") {
             LaggingOutcome::Spread => assert!(is_spread, "{settings}"),
             LaggingOutcome::Offline(script) => {
-                let lagging = Simulated::of(&script).expect("a valid script");
+                let lagging = SimulatedRun::of(&script).expect("a valid script");
                 assert_eq!((is_spread, stops(&lagging)[1]), (false, None), "{script}");
             }
             LaggingOutcome::Lost(script) => panic!("{script}"),
@@ -201,7 +201,7 @@ fn a_loss_is_retold_without_manual_steps() {
                     !script.contains("manual") && !script.contains("metadata"),
                     "{settings}: {script}"
                 );
-                let run = Simulated::of(&script).expect("a valid script");
+                let run = SimulatedRun::of(&script).expect("a valid script");
                 assert!(!run.answer.data.lost_records().is_empty(), "{script}");
                 losses += 1;
             }

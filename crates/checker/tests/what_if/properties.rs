@@ -2,8 +2,8 @@
 
 use highwater_checker::what_if::text::{self, RowText};
 use highwater_checker::what_if::{
-    self, Advice, AdviceGoal, Incident, LaggingOutcome, RowChange, Simulated, WhatIf, WhatIfReport,
-    WhatIfRow,
+    self, Advice, AdviceGoal, Incident, LaggingOutcome, RowChange, SimulatedRun, WhatIf,
+    WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{Outcome, Query};
 use highwater_core::kafka::ids::Millis;
@@ -98,7 +98,9 @@ fn row(report: &WhatIfReport, incident: Incident) -> Option<&WhatIfRow> {
 /// The time in a Writes or Reads cell.
 fn delay(row: &WhatIfRow, part: Part) -> Millis {
     let script = row.worst_script_for(part).unwrap_or(&row.script);
-    Simulated::of(script).expect("a valid script").delay(part)
+    SimulatedRun::of(script)
+        .expect("a valid script")
+        .delay(part)
 }
 
 fn has_ongoing_write_outage(row: &WhatIfRow) -> bool {
@@ -136,7 +138,7 @@ fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
         };
         let is_listed = |effect| advice.costs.contains(&(effect, old.incident));
         let is_worse = |part| {
-            RelativeOutcome::of_durations(delay(old, part), delay(new, part))
+            RelativeOutcome::compare_durations(delay(old, part), delay(new, part))
                 == RelativeOutcome::Worse
         };
         let of_writes = match has_ongoing_write_outage(new) {
@@ -261,7 +263,7 @@ proptest! {
         for (zone, broker) in ZONE_AND_BROKER.into_iter().filter(|(zone, _)| possible.contains(zone)) {
             let [of_zone, of_broker] = [zone, broker].map(|of| WhatIfRow::new(of, &cluster).expect("a row"));
             for part in [Part::Writes, Part::Reads] {
-                let change = RelativeOutcome::of_durations(delay(&of_broker, part), delay(&of_zone, part));
+                let change = RelativeOutcome::compare_durations(delay(&of_broker, part), delay(&of_zone, part));
                 prop_assert_ne!(change, RelativeOutcome::Better, "{:?} {:?}", zone, part);
             }
         }

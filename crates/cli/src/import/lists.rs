@@ -19,7 +19,11 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
             summary::describe_stopped_voters(results).unwrap_or_default(),
         );
     }
-    writer.print_heading(words::describe_evidence(text, report, results.assessment()));
+    writer.print_heading(words::describe_answer_basis(
+        text,
+        report,
+        results.assessment(),
+    ));
     summary::print_zone_outages(writer, results, usize::MAX);
     for (at, problem) in words::warnings(report, results.assessment()) {
         let place = words::format_location(text, report, *at);
@@ -110,7 +114,7 @@ impl ReportWriter<'_> {
 
     fn print_settings(&mut self) {
         let (report, text) = (self.report, self.text);
-        self.print_heading(words::describe_formats(text, report));
+        self.print_heading(words::describe_recognized_formats(text, report));
         for row in &report.settings {
             let setting = kafka_names::setting(text, &row.name, row.known_value().unwrap_or("?"));
             let topics = words::some_names(text, row.topics.iter().cloned());

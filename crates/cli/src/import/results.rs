@@ -1,13 +1,13 @@
 //! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
 
 use highwater_checker::{Failure, LadderReport, Outcome};
-use highwater_import::{Assessment, ImportReport, PlannedShutdown, Profile, Reason};
+use highwater_import::{Assessment, ImportReport, Profile, Reason, ShutdownReport};
 
 use super::ladders;
 
 pub struct ImportResults {
     pub report: ImportReport,
-    pub stop: Option<PlannedShutdown>,
+    pub stop: Option<ShutdownReport>,
     /// The results of the searches for lost records, indexed like `report.profiles`. Empty with `--no-ladders`.
     ladders: Vec<Option<LadderReport>>,
 }
@@ -15,7 +15,7 @@ pub struct ImportResults {
 impl ImportResults {
     pub fn new(
         mut report: ImportReport,
-        stop: Option<PlannedShutdown>,
+        stop: Option<ShutdownReport>,
         with_ladders: bool,
     ) -> ImportResults {
         let ladders = if with_ladders {

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use highwater_i18n::Text;
-use highwater_import::{ImportReport, PlannedShutdown, text as words};
+use highwater_import::{ImportReport, ShutdownReport, text as words};
 
 use crate::error::{Error, Result, reject};
 
@@ -29,7 +29,7 @@ impl FromStr for StopTarget {
 }
 
 /// Simulates `--stop`, if it was given. An unknown id or zone is an error, so that a typo cannot pass as safe to stop.
-pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<PlannedShutdown>> {
+pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<ShutdownReport>> {
     let (mut brokers, mut zones) = (Vec::new(), Vec::new());
     for target in targets {
         match target {

@@ -3,7 +3,7 @@
 use highwater_checker::{Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
 use highwater_import::{
-    ImportAnswer, ImportReport, ImportSummary, Outage, PlannedShutdown, Reason, text as words,
+    ImportAnswer, ImportReport, ImportSummary, Outage, Reason, ShutdownReport, text as words,
 };
 
 use super::results::ImportResults;
@@ -55,7 +55,11 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     }
     print_example_partitions(writer, &summary, results.stop.as_ref());
 
-    writer.print_heading(words::describe_evidence(text, report, results.assessment()));
+    writer.print_heading(words::describe_answer_basis(
+        text,
+        report,
+        results.assessment(),
+    ));
     print_mildest_loss(writer, results);
     print_zone_outages(writer, results, MAX_ZONE_OUTAGES_SHOWN);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
@@ -126,7 +130,7 @@ pub fn print_assessment(
 fn print_example_partitions(
     writer: &mut ReportWriter,
     summary: &ImportSummary,
-    stop: Option<&PlannedShutdown>,
+    stop: Option<&ShutdownReport>,
 ) {
     let (report, text) = (writer.report, writer.text);
     let mut previous = String::new();
@@ -150,7 +154,7 @@ fn print_example_partitions(
     }
 }
 
-pub fn stopped_brokers_heading(text: &Text, stop: &PlannedShutdown) -> String {
+pub fn stopped_brokers_heading(text: &Text, stop: &ShutdownReport) -> String {
     let ids = words::format_truncated_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),

@@ -12,7 +12,7 @@ const MIN_WIDTH_FOR_HEADING_COLUMN: u32 = 560;
 /// The width of the column of row headings, relative to the widths in `OutcomeTable::columns`.
 const HEADING_COLUMN_WEIGHT: u32 = 38;
 
-pub fn draw_outcomes(table: &OutcomeTable, width: u32) -> Figure {
+pub fn draw_outcome_table(table: &OutcomeTable, width: u32) -> Figure {
     let shares = || table.columns.iter().map(|(_, share)| share);
     let total: u32 = shares().sum();
     let label_percent = (100 * HEADING_COLUMN_WEIGHT / (HEADING_COLUMN_WEIGHT + total)).max(30);

@@ -297,7 +297,7 @@ fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut parts = vec![log.finish(), offsets];
     parts.insert(if name.is_empty() { parts.len() } else { 0 }, role.finish());
     if let Some(lag) = &cell.lag {
-        let (class, ink) = match lag.matters {
+        let (class, ink) = match lag.contributes_to_loss {
             true => ("x-amber", "x-amber"),
             false => ("x-lag-bar", "x-quiet"),
         };
@@ -307,7 +307,7 @@ fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
             ..Figure::default()
         };
         bar.rect(class, [0, 2, width * lag.percent / 100, 2], 1);
-        let words = TextStyle::new(ink, 12, lag.matters);
+        let words = TextStyle::new(ink, 12, lag.contributes_to_loss);
         parts.extend([bar, Figure::paragraph(words, &lag.text, width + PADDING)]);
     }
     Figure::column(0, parts)

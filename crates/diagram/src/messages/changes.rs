@@ -98,7 +98,11 @@ impl NoteWriter {
             }
             EventKind::BecameLeader { broker, epoch, .. } => {
                 // The initial leader needs no note, because it is already labelled above the first row.
-                if event.at == Millis(0) && index.after_events(event.id.0).leaders.contains(broker)
+                if event.at == Millis(0)
+                    && index
+                        .status_after_events(event.id.0)
+                        .leaders
+                        .contains(broker)
                 {
                     return None;
                 }

@@ -88,7 +88,9 @@ impl MessageIndex {
                     leo,
                     ..
                 } => followers.insert((*leader, *follower), *leo) != Some(*leo),
-                _ => Prominence::Activity.includes(event) || is_failed_or_diverging_fetch(event),
+                _ => {
+                    Prominence::Activity.is_reached_by(event) || is_failed_or_diverging_fetch(event)
+                }
             };
             if let Some(id) = root.filter(|_| has_effect) {
                 self.is_significant[id.0 as usize] = true;

@@ -122,7 +122,7 @@ pub fn build_rows(
         }
     }
     let (labeller, mut brokers) = (Labeller::new(text, source), NoteWriter::default());
-    let mut start = source.index.after_events(0);
+    let mut start = source.index.status_after_events(0);
     let mut list = RowCollector {
         text,
         run,
@@ -137,7 +137,7 @@ pub fn build_rows(
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
         let note = brokers.note_for_event(text, source.index, event, &events[place + 1..]);
-        let status = source.index.after_events(event.id.0 + 1);
+        let status = source.index.status_after_events(event.id.0 + 1);
         if event.at < from {
             start = status;
         } else if let Some((record, end)) = message_drawn_at(run, event) {
@@ -204,7 +204,7 @@ pub fn build_rows(
             RowKind::Pause(None),
             String::new(),
             last,
-            source.index.after_events(last.id.0 + 1),
+            source.index.status_after_events(last.id.0 + 1),
         ));
     }
     let omits_idle = list.omits_idle || !list.idle.is_empty();
@@ -232,7 +232,7 @@ fn arrow_and_label(
     is_ack: bool,
 ) -> (Arrow, String) {
     let message = &record.message;
-    let mut label = message::full_label(text, &message.body);
+    let mut label = message::sequence_diagram_label(text, &message.body);
     if is_ack {
         label.text = say!(text, MessagesActsAsAck, message = label.text);
         label.tone = Tone::Good;

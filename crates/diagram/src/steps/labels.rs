@@ -95,7 +95,7 @@ pub fn explain_unreadable_record(
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
     };
-    match index.transaction_at(n, at) {
+    match index.transaction_state_at(n, at) {
         TransactionState::Began => blocker(text, by),
         TransactionState::Committed => say!(text, BlockerCommitMarker, n),
         TransactionState::Aborted => say!(text, BlockerAbortMarker, n),

@@ -182,8 +182,12 @@ fn describe_unexpected_replication(
     index: &RunIndex,
     events: &[Event],
 ) -> Option<String> {
-    let is_paused =
-        |broker, before: &Event| index.after_events(before.id.0).paused.contains(broker);
+    let is_paused = |broker, before: &Event| {
+        index
+            .status_after_events(before.id.0)
+            .paused
+            .contains(broker)
+    };
     let first = events.first()?;
     // With `fetch=manual`, each fetch is a step with its own scene title, and needs no explanation.
     let is_manual = run.scenario.settings.fetch_mode == FetchMode::Manual;

@@ -99,7 +99,7 @@ fn longest_hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<Hw
     let began_here = |start: Millis| {
         context.start <= start && start <= context.end.at && Some(start) != context.next
     };
-    let matters = context.stale_hw_truncations.iter().any(|(id, at)| {
+    let contributes_to_loss = context.stale_hw_truncations.iter().any(|(id, at)| {
         let last = periods.iter().rfind(|(start, _)| start <= at);
         *id == broker && last.is_some_and(|(start, _)| began_here(*start))
     });
@@ -114,6 +114,6 @@ fn longest_hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<Hw
         },
         // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills all of it.
         percent: (12 + longest.0.max(1).ilog2() * 6).min(100),
-        matters,
+        contributes_to_loss,
     })
 }

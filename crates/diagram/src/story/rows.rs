@@ -151,7 +151,8 @@ fn build_rows(
             hides_future,
             stale_hw_truncations: &stale_hw_truncations,
             is_last: index + 1 == count,
-            status: (input.source.index).after_events(history::events(run, end).len() as u32),
+            status: (input.source.index)
+                .status_after_events(history::events(run, end).len() as u32),
             parts,
             shows_epochs,
         };

@@ -293,7 +293,8 @@ fn hw_lag_matters_only_before_a_truncation_to_the_hw() {
     let mattering = |script| {
         let story = story_in(&Text::english(), &[&run(script)], None);
         let cells = (story.rows.iter()).flat_map(|row| story.brokers.iter().zip(&row.replicas));
-        let lags = cells.filter(|(_, cell)| cell.lag.as_ref().is_some_and(|lag| lag.matters));
+        let lags =
+            cells.filter(|(_, cell)| cell.lag.as_ref().is_some_and(|lag| lag.contributes_to_loss));
         Vec::from_iter(lags.map(|(broker, _)| broker.to_string()))
     };
     assert_eq!(mattering(TRUNCATION), ["3"]);

@@ -148,7 +148,8 @@ fn title_of_broker_steps(
             _ => {}
         }
         let (broker, mut key) = broker_and_title_key(action)?;
-        let before = index.after_events(run.steps[*step as usize].event.map_or(0, |event| event.0));
+        let before =
+            index.status_after_events(run.steps[*step as usize].event.map_or(0, |event| event.0));
         if matches!(action, Action::PauseFetch(_)) && before.down.contains(broker) {
             key = Key::SceneWillNotFetch;
         }

@@ -7,7 +7,7 @@ use highwater_core::scenario::value::StepOutcome;
 
 use super::{Lane, Mark, MarkKind, Timeline, VisibleRun};
 
-pub(super) fn add_steps_and_events(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
+pub(super) fn add_event_marks(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into its first entry.
     // Adding any other kind of event clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();

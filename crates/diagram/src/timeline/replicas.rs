@@ -31,7 +31,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
         update_spans(
             &replicas,
-            visible_run.index.after_events(0),
+            visible_run.index.status_after_events(0),
             spans,
             &mut open,
             Millis(0),
@@ -46,7 +46,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
             }
         }
         let last = &events[events.len() - 1];
-        let status = visible_run.index.after_events(last.id.0 + 1);
+        let status = visible_run.index.status_after_events(last.id.0 + 1);
         update_spans(&replicas, status, spans, &mut open, last.at);
     }
 }
@@ -65,7 +65,11 @@ fn init_replica_logs(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> V
             ..ReplicaLog::default()
         };
         if visible_run.run.scenario.start.is_some() {
-            let is_leader = visible_run.index.after_events(0).leaders.contains(id);
+            let is_leader = visible_run
+                .index
+                .status_after_events(0)
+                .leaders
+                .contains(id);
             let kinds = [MarkKind::Loaded(leo), replica.hw_mark_kind(is_leader)];
             timeline
                 .marks
@@ -158,7 +162,7 @@ impl ReplicaLog {
         let [was_leader, is_leader] = [event.id.0, event.id.0 + 1].map(|events| {
             visible_run
                 .index
-                .after_events(events)
+                .status_after_events(events)
                 .leaders
                 .contains(self.id)
         });

@@ -217,7 +217,7 @@ fn a_cut_timeline_holds_nothing_from_later() {
         for event in run
             .events
             .iter()
-            .filter(|event| Prominence::Activity.includes(event))
+            .filter(|event| Prominence::Activity.is_reached_by(event))
             .step_by(17)
             .take(6)
         {

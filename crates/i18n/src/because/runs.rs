@@ -174,7 +174,7 @@ fn every_event_of_real_runs_is_said_in_every_language() {
             let told = run
                 .events
                 .iter()
-                .filter(|event| Prominence::Explanation.includes(event))
+                .filter(|event| Prominence::Explanation.is_reached_by(event))
                 .count();
             assert!((1..=told).contains(&plain.lines().count()), "{name}");
             assert!(

@@ -53,7 +53,7 @@ const QUARKUS_CHANNEL_KEY_SUFFIXES: [&str; 6] = [
 ];
 
 /// Adds MirrorMaker's defaults if `source` configures mirroring. Does nothing if it sets `replication.factor` itself.
-pub fn read_mirror_maker(source: &str, lines: &[Line], reading: &mut Reading) {
+pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], reading: &mut Reading) {
     let copies_topics = |text: &str| {
         text.contains("MirrorSourceConnector")
             || text.trim_start().starts_with("sourceConnector:")
@@ -241,7 +241,7 @@ pub fn read_framework(
             has_default = path.contains("spring.cloud.stream.");
         }
     } else if path.ends_with("kafka.bootstrap.servers")
-        && !software::is_variable(key)
+        && !software::is_env_variable(key)
         && context.applications.contains(&&QUARKUS)
     {
         // Add the Kafka connector's defaults without seeing a channel, because Quarkus channels may be declared only in code.

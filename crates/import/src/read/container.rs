@@ -57,7 +57,7 @@ pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
 }
 
 /// Guesses whether a container runs a broker, even with an unknown image such as `acme/kafka`.
-pub fn runs_broker(node: &Node) -> bool {
+pub fn seems_to_run_broker(node: &Node) -> bool {
     let is_kafka = |name: &str| {
         let last = name.rsplit('/').next().unwrap_or_default();
         last.split([':', '@']).next() == Some("kafka")

@@ -6,8 +6,8 @@ use crate::entry::Layer;
 use crate::keys;
 use crate::reading::Format;
 use crate::software::{
-    APPLICATIONS, CLIENT_LIBRARIES, InputKey, KAFKA, KeyUsage, PLATFORM, Software, is_variable,
-    join_dotted,
+    APPLICATIONS, CLIENT_LIBRARIES, InputKey, KAFKA, KeyUsage, PASS_THROUGH_RESOURCE, Software,
+    is_env_variable, join_dotted,
 };
 
 /// Facts from the surrounding text that affect the meaning of a key.
@@ -66,8 +66,8 @@ impl Context {
     /// A key's parent path as an application such as Spring sees it, or `None` if the key never reaches an application.
     /// For example, a variable under a Compose service's `environment` reaches it as a top-level key, so the path is empty.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
-        let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
-        if self.is_software(&PLATFORM) {
+        let is_passed = is_env_variable(key) && ["environment", "env", "data"].contains(&parent);
+        if self.is_software(&PASS_THROUGH_RESOURCE) {
             is_passed.then_some("")
         } else {
             self.is_software(&KAFKA).then_some(parent)
@@ -75,14 +75,14 @@ impl Context {
     }
 
     /// Whether a key is read or ignored, and by which software. Tries `software` first, then each of `applications`.
-    pub fn usage(&self, key: &InputKey) -> (KeyUsage, Option<&'static Software>) {
+    pub fn key_usage(&self, key: &InputKey) -> (KeyUsage, Option<&'static Software>) {
         let own = self
             .software
             .map(|software| (software.usage(key), software));
         let applications = self.applications.iter().filter_map(|&application| {
             let parent = self.application_parent_path(key.parent, key.text)?;
             // Client libraries do not read environment variables.
-            let can_read = !is_variable(key.text) || application.name != CLIENT_LIBRARIES.name;
+            let can_read = !is_env_variable(key.text) || application.name != CLIENT_LIBRARIES.name;
             can_read.then(|| (application.usage(&InputKey { parent, ..*key }), application))
         });
         own.into_iter()
@@ -96,7 +96,7 @@ impl Context {
     /// Whether `software` passes the settings in the current text to Kafka unchanged.
     pub fn passes_settings_to_kafka(&self) -> bool {
         self.software
-            .is_some_and(|software| software.holds_config(&self.relative_path("")))
+            .is_some_and(|software| software.expects_config_at(&self.relative_path("")))
     }
 
     /// The software that treats the map at `path` as a topic definition, if any.

@@ -16,8 +16,8 @@ use crate::location::Location;
 use crate::problem::{Problem, UncertainConfig};
 use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
 use crate::software::{
-    CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PLATFORM, Software, TOOLS,
-    confluent_operator_defaults,
+    CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PASS_THROUGH_RESOURCE, Software,
+    TOOLS, confluent_operator_defaults,
 };
 pub use msk::MSK_CONFIGURATION_PREFIX;
 
@@ -51,7 +51,8 @@ impl Deployment<'_> {
         }
         // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
         // separate deployments.
-        let is_inside = !self.context.is_software(&KAFKA) && !self.context.is_software(&PLATFORM);
+        let is_inside =
+            !self.context.is_software(&KAFKA) && !self.context.is_software(&PASS_THROUGH_RESOURCE);
         if self.identified.is_none() && self.context.software.is_some() && is_inside {
             return;
         }
@@ -65,7 +66,7 @@ impl Deployment<'_> {
         self.read_compose_file(node);
         if is_kafka_helm_values(node) || self.context.is_software(&CP_HELM) {
             self.read_helm_values(node);
-        } else if image.is_some() || container::runs_broker(node) {
+        } else if image.is_some() || container::seems_to_run_broker(node) {
             self.read_container(node);
         }
         self.read_msk(node);
@@ -76,7 +77,7 @@ impl Deployment<'_> {
         self.reading.formats.insert(self.context.format);
         let software = self
             .identified
-            .filter(|_| !self.context.is_software(&PLATFORM));
+            .filter(|_| !self.context.is_software(&PASS_THROUGH_RESOURCE));
         match software {
             Some(software) => self.reading.add_software(software),
             None => self.reading.add_unknown_software((self.locate)(node)),

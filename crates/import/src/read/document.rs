@@ -13,7 +13,7 @@ use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{ConfigVisibility, Format, Reading};
-use crate::software::{KAFKA, PLATFORM, join_dotted};
+use crate::software::{KAFKA, PASS_THROUGH_RESOURCE, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
 const MAX_DEPTH: usize = 60;
@@ -351,8 +351,8 @@ impl<'a> Visitor<'a> {
             context.layer.section = self.reading.new_section();
             context.layer.profile = client::profile_of_file(self.key(0));
             let parent = outer.parent_path(&self.path, self.key(0));
-            let is_data =
-                outer.is_software(&PLATFORM) && ["data", "string.data"].contains(&&*parent);
+            let is_data = outer.is_software(&PASS_THROUGH_RESOURCE)
+                && ["data", "string.data"].contains(&&*parent);
             self.reading.has_config_map_properties |=
                 is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is_software(&KAFKA) && parent.is_empty()) {

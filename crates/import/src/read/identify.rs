@@ -91,7 +91,9 @@ fn identify_kubernetes_resource(node: &Node) -> SoftwareMatch {
     let kind = node.text("kind").unwrap_or_default();
     let api = node.text("apiVersion");
     match api.map(|api| api.split('/').next().unwrap_or_default()) {
-        _ if ["ConfigMap", "Secret"].contains(&kind) => SoftwareMatch::Known(&known::PLATFORM),
+        _ if ["ConfigMap", "Secret"].contains(&kind) => {
+            SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE)
+        }
         Some("kafka.strimzi.io") => identify_strimzi(kind, node).into(),
         None if kind.starts_with("Kafka") => identify_strimzi(kind, node).into(),
         Some("platform.confluent.io") => {
@@ -140,7 +142,7 @@ fn identify_container(node: &Node) -> SoftwareMatch {
     }
     let image = container::broker_image(node).filter(|_| !is_built);
     let Some((image, tag, _)) = image else {
-        return SoftwareMatch::Known(&known::PLATFORM);
+        return SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE);
     };
     if container::calls_kafka_server_start(node)
         || (image == Image::Bitnami && container::config_mount(node).is_some())

@@ -10,7 +10,7 @@ use crate::problem::Problem;
 use crate::reading::{ConfigVisibility, Format, Reading};
 use crate::software::{
     CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage, STRIMZI_CONNECT, WURSTMEISTER_IMAGE,
-    is_variable, join_dotted,
+    is_env_variable, join_dotted,
 };
 
 /// Keys that identify a broker's config even if it leaves every imported setting at its default.
@@ -70,7 +70,7 @@ impl Pair<'_> {
         owner: Owner,
         reading: &mut Reading,
     ) -> KeyUsage {
-        let (usage, software) = self.context.usage(&InputKey {
+        let (usage, software) = self.context.key_usage(&InputKey {
             parent: &self.parent_path(),
             text: self.bare_key(),
             setting,
@@ -103,7 +103,7 @@ pub fn read(
 ) -> Option<&'static str> {
     let value = value.trim_matches(['"', '\'']);
     let own_key = keys::dotted(key);
-    let is_variable = is_variable(key);
+    let is_env_variable = is_env_variable(key);
     let pair = Pair {
         path,
         key,
@@ -112,7 +112,7 @@ pub fn read(
         context,
     };
     // An environment variable's parents, such as its service's name, do not change its meaning.
-    let path = if is_variable { &own_key } else { path };
+    let path = if is_env_variable { &own_key } else { path };
     let mut layer = context.layer.clone();
     release::read_setting(&own_key, value, at, reading);
     if quorum::read_bootstrap_controllers(&own_key, value, at, reading) {
@@ -169,11 +169,11 @@ pub fn read(
         layer.scope = Scope::Static;
     }
     let is_other_spelling =
-        context.format == Format::Properties && !is_variable && own_key == name && key != name;
+        context.format == Format::Properties && !is_env_variable && own_key == name && key != name;
     layer.is_ignored_by_broker = layer.scope == Scope::Static
         && owner == Owner::Broker
         && layer.spring_rank.is_none()
-        && (is_other_spelling || (name == REPLICATION_FACTOR && (is_variable || key == name)));
+        && (is_other_spelling || (name == REPLICATION_FACTOR && (is_env_variable || key == name)));
     layer.is_unverified |= usage == KeyUsage::Unknown;
     reading.has_client |= owner != Owner::Broker;
     reading.add_setting(context.format, at, layer, name, value);
@@ -190,7 +190,7 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
     let intended = prefix.map(|(_, name)| name).filter(|_| name != keys::ACKS);
     let is_passed_on = context
         .software
-        .is_some_and(|software| software.holds_config(&pair.parent_path()));
+        .is_some_and(|software| software.expects_config_at(&pair.parent_path()));
     if pair.key.starts_with("KAFKA_")
         && pair.resolve_and_record_usage(name, Owner::Broker, reading) == KeyUsage::Ignored
     {
@@ -198,7 +198,7 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
     } else if let Some(intended) = intended
         && is_passed_on
         && context.layer.topic().is_none()
-        && !is_variable(pair.key)
+        && !is_env_variable(pair.key)
     {
         if context.is_software(&KAFKA) {
             reading

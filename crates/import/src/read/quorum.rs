@@ -7,7 +7,7 @@ use super::fields::id;
 use super::line::{Line, mark_used};
 use super::release;
 use crate::entry::Scope;
-use crate::keys::{BOOTSTRAP_CONTROLLERS, MAX_LISTED_REPLICAS, VOTERS};
+use crate::keys::{CONTROLLER_BOOTSTRAP_SERVERS, MAX_LISTED_REPLICAS, VOTERS};
 use crate::location::Location;
 use crate::partition::ids;
 use crate::problem::Problem;
@@ -156,7 +156,7 @@ pub fn read_bootstrap_controllers(
     at: Location,
     reading: &mut Reading,
 ) -> bool {
-    if !key.ends_with(BOOTSTRAP_CONTROLLERS) {
+    if !key.ends_with(CONTROLLER_BOOTSTRAP_SERVERS) {
         return false;
     }
     let addresses = value.split(',').map(str::trim).take(MAX_LISTED_REPLICAS);

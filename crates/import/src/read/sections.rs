@@ -103,6 +103,6 @@ fn add_default_where_omitted(name: &'static str, reading: &mut Reading) {
         if is_controller {
             reading.warn(at, Problem::ControllerOmits(name.to_owned()));
         }
-        reading.add_default(at, name, "1");
+        reading.add_kafka_default(at, name, "1");
     }
 }

@@ -12,8 +12,8 @@ use crate::keys;
 use crate::problem::UncertainConfig;
 use crate::reading::Format;
 use crate::software::{
-    BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_WITH_CONFIG, KAFKA, PLATFORM, TOOLS,
-    ValueType, join_dotted,
+    BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_WITH_CONFIG, KAFKA, PASS_THROUGH_RESOURCE,
+    TOOLS, ValueType, join_dotted,
 };
 
 /// Keys of Bitnami's Helm chart. Each is paired with the Kafka release that the chart shipped when the key was added.
@@ -24,14 +24,14 @@ const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
 ];
 
 /// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the map's dotted path. Always
-/// `None` if the context's software is unknown, [`KAFKA`], [`PLATFORM`] or [`TOOLS`].
+/// `None` if the context's software is unknown, [`KAFKA`], [`PASS_THROUGH_RESOURCE`] or [`TOOLS`].
 pub fn find<'a>(
     map: &'a Node,
     path: &str,
     context: &Context,
 ) -> Option<(&'a Node, UncertainConfig)> {
     context.software?;
-    if [&KAFKA, &PLATFORM, &TOOLS]
+    if [&KAFKA, &PASS_THROUGH_RESOURCE, &TOOLS]
         .iter()
         .any(|any| context.is_software(any))
     {
@@ -70,7 +70,7 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
         .filter(|(key, _)| key_may_hold_config(key));
     entries.find_map(|(key, value)| {
         let path = join_dotted(&context.relative_path(path), &keys::dotted(key));
-        (context.software?.config_type(&path)? != value_type(value)?).then_some(value)
+        (context.software?.expected_value_type(&path)? != value_type(value)?).then_some(value)
     })
 }
 

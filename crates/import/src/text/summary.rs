@@ -13,7 +13,7 @@ use crate::keys::{ACKS, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::quorum::Majority;
-use crate::report::{Basis, ImportReport};
+use crate::report::{AssessmentBasis, ImportReport};
 use crate::summary::CommonCause;
 use crate::zone::ZoneLoss;
 
@@ -118,11 +118,15 @@ pub fn warnings_by_kind(
 }
 
 /// Says what the answer rests on: cluster state or config files, assumed settings, and what is known about the quorum.
-pub fn describe_evidence(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
+pub fn describe_answer_basis(
+    text: &Text,
+    report: &ImportReport,
+    assessment: &Assessment,
+) -> String {
     let basis = match report.basis {
-        Basis::Cluster => say!(text, ImportBasisCluster),
-        Basis::Files => say!(text, ImportBasisFiles),
-        Basis::Both => say!(text, ImportBasisBoth),
+        AssessmentBasis::Cluster => say!(text, ImportBasisCluster),
+        AssessmentBasis::Files => say!(text, ImportBasisFiles),
+        AssessmentBasis::Both => say!(text, ImportBasisBoth),
     };
     let premises = match config_only_assumptions(text, report) {
         Some(_) => String::new(),

@@ -2,7 +2,7 @@
 
 use highwater_i18n::Text;
 use highwater_import::{
-    Basis, CommonCause, ImportReport, ImportSummary, assess_shutdown, samples, text,
+    AssessmentBasis, CommonCause, ImportReport, ImportSummary, assess_shutdown, samples, text,
 };
 
 use crate::support::import;
@@ -82,7 +82,11 @@ fn the_basis_tells_a_cluster_from_files() {
     ];
     assert_eq!(
         texts.map(|text| import(text).basis),
-        [Basis::Cluster, Basis::Files, Basis::Both]
+        [
+            AssessmentBasis::Cluster,
+            AssessmentBasis::Files,
+            AssessmentBasis::Both
+        ]
     );
 }
 
@@ -189,6 +193,6 @@ fn the_headline_names_the_voter_where_the_input_shows_it() {
         let report = import(input);
         let headline = text::headline(&Text::english(), &report);
         assert!(headline.starts_with(start), "{headline}");
-        assert_eq!(report.basis, Basis::Cluster);
+        assert_eq!(report.basis, AssessmentBasis::Cluster);
     }
 }

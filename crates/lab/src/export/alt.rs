@@ -33,7 +33,11 @@ pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String
 }
 
 /// Describes what the picture shows: the brokers' offsets, then one sentence for each [`Scene`] (group of events).
-pub(super) fn alt_text_sentences(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
+pub(super) fn alt_text_sentences(
+    text: &Text,
+    session: &Session,
+    figure: &FigureSpec,
+) -> Vec<String> {
     // The alt text of a comparison is only its title and caption. The title normally states the outcome of both runs.
     if session.compared().is_some() {
         return Vec::new();

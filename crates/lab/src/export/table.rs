@@ -12,7 +12,7 @@ use crate::session::outcomes::Outcomes;
 pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
     let table = outcomes.table(text, parts);
     let blocks = [
-        figure::draw_outcomes(&table, width),
+        figure::draw_outcome_table(&table, width),
         Figure::paragraph(TextStyle::BODY, &table.common, width),
     ];
     let runs = outcomes.labels(text).into_iter().zip(&outcomes.runs);

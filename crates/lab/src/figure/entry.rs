@@ -41,7 +41,7 @@ impl TableEntry {
     }
 
     /// Writes a `rows` or `columns` attribute. A `|` in a label would end its entry, so it becomes `¦`.
-    pub fn write_all(entries: &[TableEntry]) -> String {
+    pub fn format_all(entries: &[TableEntry]) -> String {
         let write = |entry: &TableEntry| match entry.label.trim() {
             "" => entry.run.clone(),
             label => format!("{}: {}", label.replace('|', "¦"), entry.run),
@@ -64,7 +64,7 @@ impl TableEntry {
 
     /// Replaces each link in `run` with its scenario and settings: `?scenario=state-b&at=5&v=1` becomes `scenario=state-b`.
     /// Fails if `run` is empty, or has a word that is neither a valid link nor `name=value`.
-    pub fn resolved(self) -> Result<TableEntry, LinkError> {
+    pub fn expand_links(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             Some((address, _)) if !address.contains('=') => {
                 let read = link::read(&link::query_or_front_page(&widget::read(word).link));
@@ -81,12 +81,12 @@ impl TableEntry {
         Ok(TableEntry { run, ..self })
     }
 
-    /// Returns the query of a lab link, such as `?acks=1&elr=on&v=1`. Call [`TableEntry::resolved`] first.
+    /// Returns the query of a lab link, such as `?acks=1&elr=on&v=1`. Call [`TableEntry::expand_links`] first.
     pub(crate) fn query(&self) -> String {
         format!("?{}&v=1", self.run.replace(' ', "&"))
     }
 
-    /// Whether the entry names a scenario or script, rather than only settings. Call [`TableEntry::resolved`] first.
+    /// Whether the entry names a scenario or script, rather than only settings. Call [`TableEntry::expand_links`] first.
     pub fn has_own_scenario(&self) -> bool {
         let places = link::read(&self.query()).places;
         places.iter().any(|(name, _)| name == "scenario")
@@ -95,7 +95,7 @@ impl TableEntry {
     /// Serializes rows for [`TableEntry::restore`]. `base` is the figure's own run, which a row uses if it names no
     /// scenario.
     pub fn save(rows: &[TableEntry], base: &TableEntry) -> String {
-        format!("{}\n{}", base.run, TableEntry::write_all(rows))
+        format!("{}\n{}", base.run, TableEntry::format_all(rows))
     }
 
     /// Parses the output of [`TableEntry::save`]. A row such as `acks=all` depends on the figure's run, so if that run (`base`)
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn a_link_becomes_its_scenario_and_settings() {
-        let resolve = |run| entry("", run).resolved().map(|entry| entry.run);
+        let resolve = |run| entry("", run).expand_links().map(|entry| entry.run);
         for link in [
             "https://a.org/lab/?scenario=state-b&acks=1&b.acks=0&at=5&view=steps&lang=ko&v=1",
             "https://a.org/embed.html?scenario=state-b&amp;acks=1&amp;hide=hw&amp;v=1",
@@ -189,7 +189,7 @@ mod tests {
         fn any_label_survives_the_attribute(label in "(a|:| |：|\\||=|\\?|script=|\\PC){0,8}") {
             let rows = [entry(&label, "script=0_produce acks=1"), entry(&label, "acks=0")];
             let expected = rows.clone().map(|row| entry(&label.trim().replace('|', "¦"), &row.run));
-            prop_assert_eq!(TableEntry::parse_all(&TableEntry::write_all(&rows)), expected);
+            prop_assert_eq!(TableEntry::parse_all(&TableEntry::format_all(&rows)), expected);
         }
     }
 }

@@ -234,7 +234,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
                     .only(PartView::IN_SHOW_ATTRIBUTE, &shown);
             }
             if shown.contains(&FigurePart::Requests) {
-                options.figure.set_part(FigurePart::Requests, true);
+                options.figure.set_part_visible(FigurePart::Requests, true);
             }
         }
         "hide" => {

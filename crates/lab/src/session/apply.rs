@@ -124,14 +124,14 @@ impl Session {
     }
 
     /// Limits an instant to the playhead's allowed range, from [`Session::begin`] to [`Session::last`].
-    pub(super) fn clamp(&self, instant: Instant) -> Instant {
+    pub(super) fn clamp_to_playback_range(&self, instant: Instant) -> Instant {
         instant.min(self.last()).max(self.begin())
     }
 
     pub(super) fn seek(&mut self, instant: Instant) {
         let moved = instant != self.playhead;
         self.player.reset(self.player.positioned || moved);
-        self.playhead = self.clamp(instant);
+        self.playhead = self.clamp_to_playback_range(instant);
     }
 
     /// Expands or collapses the idle period that starts within `range`.
@@ -191,7 +191,7 @@ impl Session {
         self.compared = None;
         self.unfolded = Set::default();
         self.style = None;
-        self.load_text(text);
+        self.parse_and_load_script(text);
         self.rebuild_clock();
         self.player.reset(false);
         self.focus_on_outcome();
@@ -204,7 +204,7 @@ impl Session {
         self.error = None;
     }
 
-    pub(super) fn load_text(&mut self, text: Arc<str>) {
+    pub(super) fn parse_and_load_script(&mut self, text: Arc<str>) {
         let text: Arc<str> = normalize::line_ends(&text).into();
         match Script::parse(&text) {
             Ok(script) => self.load_script(script, text),

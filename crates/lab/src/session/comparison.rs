@@ -13,7 +13,7 @@ use highwater_diagram::clock::Clock;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::{lines, rewrite};
-use crate::explain::{Remark, unchanged_answer_remark};
+use crate::explain::{ChangeRemark, same_outcome_remark};
 use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
@@ -93,10 +93,10 @@ impl Session {
     }
 
     /// Returns a note for a user who changed a single [`Toggle`] in run B and got the same outcome as in the run `before`.
-    fn unchanged_run_b_remark(&self, before: &RunResult) -> Option<Remark> {
+    fn unchanged_run_b_remark(&self, before: &RunResult) -> Option<ChangeRemark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {
-            [(name, ..)] => unchanged_answer_remark(Toggle::from_name(name)?, before, &b.result),
+            [(name, ..)] => same_outcome_remark(Toggle::from_name(name)?, before, &b.result),
             _ => None,
         }
     }
@@ -128,7 +128,7 @@ impl Session {
         if self.shows_story() {
             self.reset_playhead_unless_placed();
         }
-        self.playhead = self.clamp(self.playhead);
+        self.playhead = self.clamp_to_playback_range(self.playhead);
     }
 
     /// The settings that run B overrides, or `None` outside a comparison.

@@ -10,12 +10,12 @@ use highwater_summary::trial::SettingsChange;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::{lines, naming, rewrite};
-use crate::explain::{prevention_remark, unchanged_answer_remark};
+use crate::explain::{prevention_remark, same_outcome_remark};
 use crate::toggle::Toggle;
 
 impl Session {
     pub(super) fn set_setting(&mut self, name: String, value: String) {
-        let mut script = self.current_script();
+        let mut script = self.last_valid_script();
         if let Err(error) = script.set(&name, &value) {
             self.error = Some(CommandError::Setting { name, value, error });
             return;
@@ -41,13 +41,13 @@ impl Session {
             });
             // The new setting can make steps invalid, for example by removing a broker that they mention.
             let Ok(script) = Script::parse(&text) else {
-                self.load_text(text);
+                self.parse_and_load_script(text);
                 return self.run_valid_lines();
             };
             return self.load_changed_settings(script, text, Toggle::from_name(&name));
         }
         // The script is invalid, so apply the setting both to its text and to the last valid scenario.
-        self.load_text(lines::with_setting(&self.text, &name, &value).into());
+        self.parse_and_load_script(lines::with_setting(&self.text, &name, &value).into());
         if !self.errors.is_empty() {
             self.run_script(script);
         }
@@ -70,10 +70,10 @@ impl Session {
         let (before, playhead) = (self.result.clone(), self.playhead);
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
-        // `Remark::Prevented` refers to the previous run, so skip it while the user is comparing A with B.
+        // `ChangeRemark::Prevented` refers to the previous run, so skip it while the user is comparing A with B.
         let prevented =
             prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());
-        self.remark = prevented.or_else(|| unchanged_answer_remark(toggle?, &before, &self.result));
+        self.remark = prevented.or_else(|| same_outcome_remark(toggle?, &before, &self.result));
     }
 
     /// Keeps the user's place after a rerun has shifted the timing: a playhead that the user left in, say, the scene of a
@@ -96,7 +96,7 @@ impl Session {
             (end, _) if end != Some(playhead) && scenes.index_at(playhead) == index => playhead,
             _ => scenes.all()[index].end,
         };
-        self.playhead = self.clamp(target);
+        self.playhead = self.clamp_to_playback_range(target);
     }
 
     pub(super) fn set_client(&mut self, client: Client) {
@@ -117,7 +117,7 @@ impl Session {
         // the chosen client library.
         let text = rewrite::with_settings(text, &settings);
         self.begin_edit();
-        self.load_text(text.into());
+        self.parse_and_load_script(text.into());
     }
 
     pub(super) fn edit_text(&mut self, text: &str) {
@@ -131,6 +131,6 @@ impl Session {
             self.begin_edit();
         }
         self.history.is_typing = true;
-        self.load_text(Arc::from(text));
+        self.parse_and_load_script(Arc::from(text));
     }
 }

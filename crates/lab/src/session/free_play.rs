@@ -41,7 +41,7 @@ impl Session {
     fn insert_and_play_action(&mut self, action: String, at: Millis) {
         let (text, index) = statements::insert_action(
             &self.text,
-            &self.current_script(),
+            &self.last_valid_script(),
             &self.result.times,
             action,
             at,

@@ -173,7 +173,7 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
         | EventKind::ProduceAnswered { retry: true, .. }
         | EventKind::ProduceCalled { .. } => Weight::Minor,
         EventKind::ProduceSent { attempt: 1, .. } => Weight::Normal,
-        _ if Prominence::Change.includes(event) => Weight::Normal,
+        _ if Prominence::Change.is_reached_by(event) => Weight::Normal,
         _ => return None,
     })
 }

@@ -86,7 +86,7 @@ pub fn cell_for_answer(text: &Text, answer: &Answer) -> MatrixCell {
     let others = [Part::Copies, Part::Writes, Part::Reads].into_iter();
     let warnings: Vec<String> = others
         .filter(|part| answer.severity(*part) >= Severity::Warning)
-        .map(|part| answer::format_short_line(text, answer, part))
+        .map(|part| answer::format_grid_line(text, answer, part))
         .collect();
     let tone = match answer.severity(Part::Data) {
         Severity::Loss => CellTone::Bad,

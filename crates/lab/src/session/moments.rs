@@ -17,7 +17,7 @@ impl Moments {
         let list = run
             .events
             .iter()
-            .filter(|event| Prominence::Change.includes(event) || causes.contains(&event.id))
+            .filter(|event| Prominence::Change.is_reached_by(event) || causes.contains(&event.id))
             .map(|event| (run.after(event.id), event.id))
             .collect();
         Moments { list }

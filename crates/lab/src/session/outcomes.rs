@@ -172,7 +172,7 @@ fn reset_view_and_comparison(mut session: Session) -> Session {
 impl RowOrColumn {
     /// Simulates one row or column. `base` supplies the scenario if `entry` has only settings.
     fn run(base: &Session, place: &str, entry: TableEntry) -> Result<RowOrColumn, LinkError> {
-        let entry = entry.resolved()?;
+        let entry = entry.expand_links()?;
         let (query, has_own_scenario) = (entry.query(), entry.has_own_scenario());
         let read = link::read(&query);
         if let Some(mistake) = read.mistakes.into_iter().next() {

@@ -16,15 +16,15 @@ const MIN_TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 /// The parts of a run that playback shows slowly, even when `Session::speed_up_to_fit` speeds up the rest. They are the
 /// [turning points](is_turning_point) and the waits for broker session and replica lag timeouts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Pace {
+pub struct PlaybackSlowdowns {
     turning_points: Vec<Millis>,
     waits: Vec<Range<Millis>>,
 }
 
-impl Pace {
-    pub fn new(run: &Run) -> Pace {
+impl PlaybackSlowdowns {
+    pub fn new(run: &Run) -> PlaybackSlowdowns {
         let turning_points = run.events.iter().filter(|event| is_turning_point(event));
-        Pace {
+        PlaybackSlowdowns {
             turning_points: turning_points.map(|event| event.at).collect(),
             waits: run
                 .events

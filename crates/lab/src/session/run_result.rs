@@ -14,7 +14,7 @@ use highwater_summary::{Answer, RunIndex, Summary};
 
 use super::hops::Hops;
 use super::moments::Moments;
-use super::pace::Pace;
+use super::pace::PlaybackSlowdowns;
 use super::script;
 
 /// A simulated run, with its verdict and the data needed to play it back.
@@ -37,7 +37,7 @@ pub struct RunResult {
     /// The instants at which playback stops to show a caption.
     pub hops: Hops,
     /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which playback shows slowly.
-    pub pace: Pace,
+    pub pace: PlaybackSlowdowns,
     /// The simulated start time of each step. [`script::times`] estimates it for a step that never ran.
     pub times: Vec<Millis>,
 }
@@ -59,7 +59,7 @@ impl RunResult {
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             hops: Hops::new(&run, &verdict.chain),
-            pace: Pace::new(&run),
+            pace: PlaybackSlowdowns::new(&run),
             summary,
             script,
             impact,

@@ -18,7 +18,7 @@ use super::player::{Player, Window};
 use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
-use crate::explain::Remark;
+use crate::explain::ChangeRemark;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::view::Style;
@@ -83,7 +83,7 @@ pub struct Session {
     pub(super) cache: RunCache,
     pub(super) compared: Option<Arc<ComparedRun>>,
     pub(super) matrix: Option<Matrix>,
-    pub(super) remark: Option<Remark>,
+    pub(super) remark: Option<ChangeRemark>,
     pub(super) hop_by_hop: bool,
     pub(super) history: History,
     pub(super) error: Option<CommandError>,
@@ -185,7 +185,7 @@ impl Session {
     }
 
     /// Parses the editor's text. If it is invalid, returns the last valid script.
-    pub(super) fn current_script(&self) -> Script {
+    pub(super) fn last_valid_script(&self) -> Script {
         Script::parse(&self.text).unwrap_or_else(|_| self.result.script.clone())
     }
 
@@ -196,7 +196,7 @@ impl Session {
 
     /// The explanation of the last setting change: a problem that it prevented, a record that it affected, or why it had
     /// no effect.
-    pub fn remark(&self) -> Option<&Remark> {
+    pub fn remark(&self) -> Option<&ChangeRemark> {
         self.remark.as_ref()
     }
 
@@ -269,7 +269,7 @@ impl Session {
     /// Moves the playhead to its default, but keeps a position that the user, a link or playback chose.
     pub(super) fn reset_playhead_unless_placed(&mut self) {
         if !self.player.positioned {
-            self.playhead = self.clamp(self.default_focus().1);
+            self.playhead = self.clamp_to_playback_range(self.default_focus().1);
         }
     }
 

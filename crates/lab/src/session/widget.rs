@@ -85,7 +85,7 @@ impl Session {
     }
 
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.
-    pub fn accepts_host_requests(&self, requests: &[HostRequest]) -> bool {
+    pub fn can_apply_host_requests(&self, requests: &[HostRequest]) -> bool {
         let mut settings = self.scenario.settings.clone();
         requests.iter().all(|request| match request {
             HostRequest::Set(name, value) => names::set(&mut settings, name, value).is_ok(),

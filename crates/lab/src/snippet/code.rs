@@ -8,7 +8,7 @@ use crate::link::widget::{self, NARROW_BREAKPOINT};
 
 impl Addresses {
     /// The path and content of the shortcode file that Hugo needs. `None` on other platforms.
-    pub fn setup_file(&self, platform: Platform) -> Option<(&'static str, String)> {
+    pub fn hugo_shortcode_file(&self, platform: Platform) -> Option<(&'static str, String)> {
         // Pass `/highwater/` URLs through Hugo's `relURL`, so that they also work on a site such as `example.com/blog/`.
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
   {{ replace .Inner `="/highwater/` (printf `="%s` (relURL "highwater/")) | safeHTML }}
@@ -45,8 +45,8 @@ impl Addresses {
 
 impl Embed {
     /// The path and content of the shortcode file that a Hugo author adds to their site once. `None` on other platforms.
-    pub fn setup_file(&self) -> Option<(&'static str, String)> {
-        self.addresses.setup_file(self.form.platform)
+    pub fn hugo_shortcode_file(&self) -> Option<(&'static str, String)> {
+        self.addresses.hugo_shortcode_file(self.form.platform)
     }
 
     /// Returns the code that the author pastes into a post. Call [`Embed::with_fallback_text`] first, to fill in its fallback
@@ -69,7 +69,9 @@ impl Embed {
             Platform::DevTo if self.is_netlify_embed() => {
                 format!("{{% embed {} %}}", self.frame_url())
             }
-            Platform::DevTo | Platform::Markdown | Platform::Zhihu => self.linked_picture_markdown(),
+            Platform::DevTo | Platform::Markdown | Platform::Zhihu => {
+                self.linked_picture_markdown()
+            }
         }
     }
 

@@ -70,7 +70,8 @@ impl Embed {
     /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
     /// reserves the widget's height.
     pub(super) fn fallback_html(&self) -> String {
-        let (platform, height, link) = (self.form.platform, self.css_height(), self.fallback_href());
+        let (platform, height, link) =
+            (self.form.platform, self.css_height(), self.fallback_href());
         // Let content scroll if it exceeds the reserved height. Otherwise it would stretch the element, which would then
         // shrink when the widget loads.
         let reserve = [
@@ -132,7 +133,7 @@ impl Embed {
         ))
     }
 
-    /// The `href` of the fallback's link, normally [`Embed::page_url`]. Readers cannot reach a lab on `localhost`, so in that
+    /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. Readers cannot reach a lab on `localhost`, so in that
     /// case the link opens the author's own `embed.html`, if they host one.
     fn fallback_href(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
@@ -140,7 +141,7 @@ impl Embed {
             addresses.widget_file_url(platform, "embed.html")
                 + &platform.escape_attribute(&self.query)
         } else {
-            platform.escape_attribute(&self.page_url())
+            platform.escape_attribute(&self.lab_or_lesson_url())
         }
     }
 

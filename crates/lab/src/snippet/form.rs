@@ -148,7 +148,7 @@ impl EmbedForm {
     }
 
     /// The parts of the figure that the author can hide, given the other options.
-    pub fn optional_parts(&self) -> Vec<FigurePart> {
+    pub fn hideable_parts(&self) -> Vec<FigurePart> {
         let (parts, is_run) = (self.figure.parts, self.has_diagram_options());
         let is_offered = |part: &FigurePart| match part.view() {
             _ if parts.tree && HIDDEN_IN_TREE.contains(part) => false,

@@ -62,7 +62,7 @@ impl AddressError {
 impl Hosting {
     /// Resolves the URLs for a snippet, ignoring invalid input. `site` is the URL of this copy of Highwater.
     pub fn addresses(&self, site: &str) -> Addresses {
-        let public = self.public_site(site).unwrap_or_default();
+        let public = self.public_site_url(site).unwrap_or_default();
         Addresses {
             site: public.unwrap_or_else(|| site.to_owned()),
             folder: self.self_hosted_url().unwrap_or_default(),
@@ -71,7 +71,7 @@ impl Hosting {
 
     /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this copy of Highwater. A copy
     /// on `localhost` uses the `address` that the author typed instead, and returns `None` while that is blank.
-    pub fn public_site(&self, site: &str) -> Result<Option<String>, AddressError> {
+    pub fn public_site_url(&self, site: &str) -> Result<Option<String>, AddressError> {
         match self.address.trim() {
             _ if !is_loopback(site) => Ok(Some(site.to_owned())),
             "" => Ok(None),
@@ -175,10 +175,13 @@ mod tests {
             "0.0.0.0",
         ] {
             let site = format!("http://{local}/lab/");
-            assert_eq!(hosting.public_site(&site), Ok(Some(EXAMPLE_ADDRESS.into())));
-            assert_eq!(Hosting::default().public_site(&site), Ok(None));
             assert_eq!(
-                typed(&site).public_site(LOCAL),
+                hosting.public_site_url(&site),
+                Ok(Some(EXAMPLE_ADDRESS.into()))
+            );
+            assert_eq!(Hosting::default().public_site_url(&site), Ok(None));
+            assert_eq!(
+                typed(&site).public_site_url(LOCAL),
                 Err(AddressError::Loopback(site))
             );
         }
@@ -189,7 +192,7 @@ mod tests {
             "[2001:db8::1]",
         ] {
             let site = format!("https://{public}/");
-            assert_eq!(hosting.public_site(&site), Ok(Some(site)));
+            assert_eq!(hosting.public_site_url(&site), Ok(Some(site)));
         }
     }
 
@@ -207,7 +210,7 @@ mod tests {
         ] {
             let hosting = typed(&format!("https://a.example:8443/카프카{end}"));
             let expected = Ok(Some("https://a.example:8443/카프카/".to_owned()));
-            assert_eq!(hosting.public_site(LOCAL), expected);
+            assert_eq!(hosting.public_site_url(LOCAL), expected);
             assert_eq!(hosting.self_hosted_url(), expected);
         }
         for (folder, url) in [
@@ -236,10 +239,13 @@ mod tests {
             "C:\\blog",
         ] {
             let error = |example| Err(AddressError::Malformed(address.to_owned(), example));
-            assert_eq!(typed(address).public_site(LOCAL), error(EXAMPLE_ADDRESS));
+            assert_eq!(
+                typed(address).public_site_url(LOCAL),
+                error(EXAMPLE_ADDRESS)
+            );
             assert_eq!(typed(address).self_hosted_url(), error(DEFAULT_FOLDER_URL));
         }
-        let error = typed("/lab/").public_site(LOCAL).expect_err("a path");
+        let error = typed("/lab/").public_site_url(LOCAL).expect_err("a path");
         let message = error.message(&Text::english());
         assert!(
             message.contains("/lab/") && message.contains(EXAMPLE_ADDRESS),

@@ -153,7 +153,7 @@ fn pictures_go_where_the_platform_publishes_them() {
 fn the_picture_follows_the_options_and_links_to_the_lab() {
     let text = Text::english();
     let embed = embed(Platform::Html, |form| {
-        form.figure.set_part(FigurePart::Lag, false);
+        form.figure.set_part_visible(FigurePart::Lag, false);
         form.figure.question = Some((widget::PredictionKind::Leader, String::new()));
     });
     let picture = embed.picture(&Session::from_link(LAB), &text);
@@ -241,11 +241,12 @@ fn dev_to_gets_a_frame_only_from_netlify() {
 #[test]
 fn the_last_view_stays() {
     let mut figure = EmbedForm::new(Locale::En).figure;
-    FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).for_each(|part| figure.set_part(part, false));
+    FigurePart::of(PartView::IN_SHOW_ATTRIBUTE)
+        .for_each(|part| figure.set_part_visible(part, false));
     assert_eq!(figure.attributes(), [("show", "visibility".to_owned())]);
-    figure.set_part(FigurePart::Requests, true);
+    figure.set_part_visible(FigurePart::Requests, true);
     assert_eq!(figure.attributes(), [("show", "messages".to_owned())]);
-    figure.set_part(FigurePart::Lag, true);
+    figure.set_part_visible(FigurePart::Lag, true);
     assert_eq!(figure.attributes(), [("show", "lag".to_owned())]);
 }
 
@@ -270,7 +271,7 @@ fn different_views_get_different_picture_names() {
     let views = [
         Embed::new(&compared, &Text::english(), SITE, plain.form.clone()),
         embed(Platform::Medium, |form| {
-            form.figure.set_part(FigurePart::Cluster, true)
+            form.figure.set_part_visible(FigurePart::Cluster, true)
         }),
         embed(Platform::Medium, |form| form.locale = Locale::Ko),
         embed(Platform::Medium, |form| {

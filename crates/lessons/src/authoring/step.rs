@@ -200,7 +200,7 @@ pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
     let mut parts = if listed.is_empty() {
         Parts::ALL
     } else {
-        Parts::leader_only()
+        Parts::leader_log_only()
     };
     listed.into_iter().for_each(|part| parts.set(part, true));
     parts

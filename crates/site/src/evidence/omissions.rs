@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn OmissionsSection<'a>(
+pub fn NotComparedSection<'a>(
     replays: &'a [Replay],
     measured: &'a TestResults,
 ) -> impl IntoView + use<> {

@@ -18,7 +18,7 @@ fn CountRow(#[prop(into)] name: String, count: u64) -> impl IntoView {
 }
 
 #[component]
-pub fn UnitTestsSection<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
+pub fn KafkaUnitTestsSection<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
     let text = use_text();
     let rows = classes(cases)
         .into_iter()
@@ -81,7 +81,7 @@ pub fn RecordingsSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
 }
 
 #[component]
-pub fn IncidentsSection<'a>(cases: &'a [UserCase]) -> impl IntoView + use<> {
+pub fn PublicIncidentsSection<'a>(cases: &'a [UserCase]) -> impl IntoView + use<> {
     let text = use_text();
     let (scripted, prose): (Vec<_>, Vec<_>) = cases.iter().partition(|case| case.sim.is_some());
     let groups = [
@@ -122,7 +122,7 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
 }
 
 #[component]
-pub fn SearchesSection<'a>(
+pub fn ExhaustiveSearchesSection<'a>(
     searches: &'a [SearchCase],
     measured: &'a TestResults,
 ) -> impl IntoView + use<> {

@@ -107,8 +107,8 @@ impl GalleryFigure {
         for (name, value) in [
             ("script", &script.unwrap_or_default()),
             ("heading", &words.heading),
-            ("rows", &TableEntry::write_all(rows)),
-            ("columns", &TableEntry::write_all(columns)),
+            ("rows", &TableEntry::format_all(rows)),
+            ("columns", &TableEntry::format_all(columns)),
             ("caption", &words.caption),
             ("height", &words.height),
         ] {

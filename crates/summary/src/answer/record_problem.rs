@@ -90,7 +90,7 @@ fn uses_idempotence(facts: Facts<'_>) -> bool {
 fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.duplicated)?;
     let (copies, idempotent) = (
-        facts.most_copies_in_a_log(&records),
+        facts.duplicate_copy_count(&records),
         uses_idempotence(facts),
     );
     let timeout = facts.settings().request_timeout;

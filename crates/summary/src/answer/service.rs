@@ -41,7 +41,8 @@ impl Availability {
         let outage = self.longest_outage.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
             wait.length() >= SHORTEST_STALL
-                && RelativeOutcome::of_durations(outage, wait.length()) == RelativeOutcome::Worse
+                && RelativeOutcome::compare_durations(outage, wait.length())
+                    == RelativeOutcome::Worse
         })
     }
 

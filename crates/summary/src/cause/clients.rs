@@ -32,7 +32,8 @@ pub fn explain_send_to_former_leader(
 /// Explains an interval in which a batch waited in the producer although the partition had a leader.
 pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     let settings = facts.settings();
-    let since = interval.extended_back(settings.retry_backoff.max(settings.retry_backoff_max));
+    let since =
+        interval.starting_earlier_by(settings.retry_backoff.max(settings.retry_backoff_max));
     let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
         let is_retry = matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. });
         let backoff = recorded_duration(event, Quantity::Backoff).filter(|_| is_retry)?;
@@ -76,7 +77,8 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
         _ => None,
     });
     let status = facts.index.at(interval.middle());
-    let cut_off = (status.partition.leader).filter(|id| status.is_blocked(Node::Consumer, *id));
+    let cut_off =
+        (status.partition.leader).filter(|id| status.is_link_blocked(Node::Consumer, *id));
     if let Some(cause) = stopped.or(cut_off.map(Cause::ConsumerCutOff)) {
         return Some(cause.into());
     }

@@ -122,7 +122,7 @@ fn timeout_that_delayed_fetch(
         return Some(wait);
     }
     let backoff = settings.replica_fetch_backoff;
-    let since = interval.extended_back(backoff);
+    let since = interval.starting_earlier_by(backoff);
     // Becoming the follower of a new leader ends the back-off early, so only later events count.
     let events = facts.events_during(&since).iter().rev();
     let mut events = events.take_while(|event| !matches!(event.kind, EventKind::BecameFollower { broker, .. } if broker == follower));

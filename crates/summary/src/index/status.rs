@@ -118,7 +118,7 @@ impl ClusterStatus {
     }
 
     /// Whether the link between `client` (or the controller) and a broker is cut, or holds messages back in either direction.
-    pub(crate) fn is_blocked(&self, client: Node, broker: BrokerId) -> bool {
+    pub(crate) fn is_link_blocked(&self, client: Node, broker: BrokerId) -> bool {
         let broker = Node::Broker(broker);
         self.is_cut(client, broker)
             || self.held.contains(&(client, broker))

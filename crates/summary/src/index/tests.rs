@@ -24,7 +24,7 @@ fn spans<T: PartialEq>(
 fn a_broker_that_starts_down_is_down_before_the_first_event() {
     let index =
         index("start leader=1 isr=1,2 / broker 1 / broker 2 / broker 3 down / at 1s start 3");
-    let roles = [1, 2, 3].map(|id| index.after_events(0).role_of(BrokerId(id)));
+    let roles = [1, 2, 3].map(|id| index.status_after_events(0).role_of(BrokerId(id)));
     assert_eq!(
         roles,
         [ReplicaRole::Leader, ReplicaRole::InSync, ReplicaRole::Down]
@@ -93,7 +93,7 @@ fn the_index_agrees_with_the_simulator_after_every_input() {
         });
         let index = RunIndex::from_events(&run);
         for (events, sets, cuts, partition) in expected {
-            let s = index.after_events(events);
+            let s = index.status_after_events(events);
             let found = [&s.down, &s.leaders, &s.stopping, &s.frozen, &s.silent];
             assert_eq!(found, sets.each_ref(), "seed {seed}, event {events}");
             assert_eq!(s.partition, partition, "seed {seed}, event {events}");

@@ -104,7 +104,9 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
             Some(at) if is_late || is_consumer_stuck(facts, broker) => {
                 // A fetch that was sent to a reachable broker was a normal long poll until the fault, so count from there.
                 let before = facts.index.at(start);
-                if !before.is_blocked(Node::Consumer, broker) && !before.is_unresponsive(broker) {
+                if !before.is_link_blocked(Node::Consumer, broker)
+                    && !before.is_unresponsive(broker)
+                {
                     request.start = at;
                 }
                 waits.push(request);
@@ -145,7 +147,7 @@ fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
         EventKind::ConsumerMoved { .. } | EventKind::Consumed { .. } => Some(false),
         _ => None,
     });
-    has_stopped == Some(true) || facts.index.last().is_blocked(Node::Consumer, broker)
+    has_stopped == Some(true) || facts.index.last().is_link_blocked(Node::Consumer, broker)
 }
 
 /// The replica that the script tells the consumer to read from, if it is frozen or blackholed when the run ends.

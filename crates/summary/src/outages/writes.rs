@@ -14,7 +14,7 @@ use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::index::ClusterStatus;
 use crate::interval::{
-    FOREVER, Gap, Interval, Period, intervals_of_waits, overlay, remove_overlaps,
+    FOREVER, Gap, Interval, Period, intervals_of_waits, merge_preferring_first, remove_overlaps,
 };
 
 pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
@@ -69,7 +69,9 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
         follower_faults_that_block_sends(facts, &faults),
         vague,
     ];
-    let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| overlay(upper, lower));
+    let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| {
+        merge_preferring_first(upper, lower)
+    });
 
     let mut gaps = Gap::from_intervals(&blocked, &acks);
     gaps.retain(|gap| {
@@ -103,7 +105,7 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
 fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     facts.blocked_intervals(&|status| {
         let leader = status.partition.leader?;
-        (status.is_blocked(Node::Producer, leader)).then_some(Blocker::Unreachable(leader))
+        (status.is_link_blocked(Node::Producer, leader)).then_some(Blocker::Unreachable(leader))
     })
 }
 

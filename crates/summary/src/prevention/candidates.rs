@@ -47,7 +47,7 @@ pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     }];
     for addition in helpful.iter().chain(releases.last()) {
         let extend = |base: &Candidate| {
-            let change = base.change.merged(addition)?;
+            let change = base.change.merge_disjoint(addition)?;
             let size = base.size + 1;
             Some(Candidate { size, change })
         };

@@ -23,13 +23,13 @@ pub enum ChangeCost {
     /// Writes, reads or both are delayed or stopped for longer.
     Slower(Traffic, Slowdown),
     /// A record in the log is still unreadable when the run ends. Not reported if the outage of reads is endless.
-    Hidden,
+    UnreadableRecords,
     /// The number of additional records whose sends fail. Records in `Refused` and `Unacknowledged` are not counted again.
     FailedSends(u64),
     /// Records are acknowledged with fewer copies: for example, the worst case drops from three copies to one.
     FewerCopies(Copies),
     /// The new settings risk loss in other failures, as a lower `acks` does. Omitted if `Data` or `FewerCopies` shows the risk.
-    Risk,
+    WeakerDurability,
 }
 
 /// The requests that a [`Slowdown`] affects.
@@ -60,7 +60,7 @@ pub enum Slowdown {
 
 impl Slowdown {
     fn of(before: Availability, after: Availability) -> Option<Slowdown> {
-        if RelativeOutcome::of_availability(before, after) != RelativeOutcome::Worse {
+        if RelativeOutcome::compare_availability(before, after) != RelativeOutcome::Worse {
             return None;
         }
         if after.endless {
@@ -70,7 +70,7 @@ impl Slowdown {
             return Some(Slowdown::Unfinished);
         }
         let is_longer =
-            |old, new| RelativeOutcome::of_durations(old, new) == RelativeOutcome::Worse;
+            |old, new| RelativeOutcome::compare_durations(old, new) == RelativeOutcome::Worse;
         let late = after.wait_longer_than_outage().and_then(Period::duration);
         if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
             return Some(Slowdown::Late(late));
@@ -82,7 +82,7 @@ impl Slowdown {
 
     /// Whether two slowdowns are so similar that one phrase can describe both.
     fn is_similar_to(self, other: Slowdown) -> bool {
-        let is_same = |a, b| RelativeOutcome::of_durations(a, b) == RelativeOutcome::Same;
+        let is_same = |a, b| RelativeOutcome::compare_durations(a, b) == RelativeOutcome::Same;
         match (self, other) {
             (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
             (
@@ -142,7 +142,7 @@ impl Harm {
         }
         if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless
         {
-            costs.push(ChangeCost::Hidden);
+            costs.push(ChangeCost::UnreadableRecords);
         }
         if after.failed > explained {
             costs.push(ChangeCost::FailedSends(after.failed - explained));
@@ -154,7 +154,7 @@ impl Harm {
         let shows_risk =
             |cost: &ChangeCost| matches!(cost, ChangeCost::Data(_) | ChangeCost::FewerCopies(_));
         if weakens_durability(settings) && !costs.iter().any(shows_risk) {
-            costs.push(ChangeCost::Risk);
+            costs.push(ChangeCost::WeakerDurability);
         }
         costs
     }
@@ -196,9 +196,9 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
         ChangeCost::Data(data) => (7, data.lost_records().len() as u64),
         ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
-        ChangeCost::Hidden => (5, 0),
+        ChangeCost::UnreadableRecords => (5, 0),
         ChangeCost::Slower(_, Slowdown::Unfinished) => (1, u64::MAX),
-        ChangeCost::Risk => (0, 0),
+        ChangeCost::WeakerDurability => (0, 0),
         ChangeCost::Refused(records) | ChangeCost::Unacknowledged(records) => {
             (4, records.len() as u64)
         }

@@ -63,8 +63,7 @@ pub fn assign_roles(
         }
     }
     for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-        root_cause_events(run, answer, &found.cause)
-            .for_each(|event| mark(event, Role::Cause));
+        root_cause_events(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
     }
 }
 

@@ -57,6 +57,6 @@ fn outcome_flags(record: &RecordVerdict) -> [bool; 9] {
 /// The durations of two waits, if both ended and they differ by over 10 % and by at least [`NOTICEABLE`].
 fn differing_wait_durations(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
     let (before, after) = (before?.duration()?, after?.duration()?);
-    let differs = RelativeOutcome::of_durations(before, after) != RelativeOutcome::Same;
+    let differs = RelativeOutcome::compare_durations(before, after) != RelativeOutcome::Same;
     (differs && before.0.abs_diff(after.0) >= NOTICEABLE.0).then_some([before, after])
 }

@@ -67,7 +67,7 @@ pub fn ReplicaCellView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl 
     move || {
         let (cell, flash) = cell.get();
         let description = cell.describe(text);
-        let lag = cell.lag.map(|lag| view! { <p class="st-lag" class:st-lag-matters=lag.matters style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
+        let lag = cell.lag.map(|lag| view! { <p class="st-lag" class:st-lag-matters=lag.contributes_to_loss style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
         let blocks = cell.blocks.into_iter().map(
             |LogBlock { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
         );

@@ -14,7 +14,7 @@ use highwater_summary::{LONG_WAIT, Limit, Part, Severity};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 use crate::text as ladder_text;
-use crate::what_if::{Incident, LaggingOutcome, Simulated, WhatIfRow};
+use crate::what_if::{Incident, LaggingOutcome, SimulatedRun, WhatIfRow};
 
 /// Other client libraries handle these waits differently, so a simulated delay that one of them causes holds only for Java.
 const JAVA_CLIENT_TIMEOUTS: [&str; 4] = [
@@ -78,10 +78,10 @@ pub struct RowText {
 impl RowText {
     /// Runs a row's scripts and formats the results. Returns `None` if the row's script is invalid.
     pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
-        let (run, client) = (Simulated::of(&row.script)?, cluster.client());
+        let (run, client) = (SimulatedRun::of(&row.script)?, cluster.client());
         let [(writes, write_timeout), (reads, read_timeout)] =
             [Part::Writes, Part::Reads].map(|part| {
-                let other = row.worst_script_for(part).and_then(Simulated::of);
+                let other = row.worst_script_for(part).and_then(SimulatedRun::of);
                 let (mut cell, timeout) =
                     availability_cell(text, client, other.as_ref().unwrap_or(&run), part);
                 cell.script = other.map(|run| run.script);
@@ -152,7 +152,7 @@ impl RowText {
 }
 
 /// Builds the Data cell from the simulated runs alone. The cell names no records, because the table never introduces them.
-fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
+fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
         ..CellText::new(say!(text, WhatIfCanLose), note, Severity::Loss)
@@ -180,7 +180,7 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellTex
 fn availability_cell(
     text: &Text,
     client: Option<Client>,
-    run: &Simulated,
+    run: &SimulatedRun,
     part: Part,
 ) -> (CellText, Option<String>) {
     let is_writes = part == Part::Writes;
@@ -231,7 +231,7 @@ fn availability_cell(
 
 /// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
 /// controller failover the text names the election as well as the session timeout.
-fn describe_timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
+fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Limit) -> String {
     let words = headline::describe_limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
@@ -250,7 +250,7 @@ fn simulated_notes(
     text: &Text,
     cluster: &Script,
     row: &WhatIfRow,
-    run: &Simulated,
+    run: &SimulatedRun,
 ) -> Vec<NoteText> {
     let mut notes = Vec::new();
     let mut add = |text, script: Option<&str>| {
@@ -267,10 +267,10 @@ fn simulated_notes(
     {
         add(say!(text, WhatIfLatestHidden), None);
     }
-    if let Some(silent) = row.silent.as_deref().and_then(Simulated::of) {
+    if let Some(silent) = row.silent.as_deref().and_then(SimulatedRun::of) {
         let parts = [Part::Writes, Part::Reads];
         let is_worse = |part| {
-            RelativeOutcome::of_durations(run.delay(part), silent.delay(part))
+            RelativeOutcome::compare_durations(run.delay(part), silent.delay(part))
                 == RelativeOutcome::Worse
         };
         if parts.into_iter().any(is_worse) {

@@ -33,7 +33,7 @@ pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> La
 }
 
 /// A longer form of [`short_label`] for the sequence diagram, such as "produce m3, acks=all" in place of "m3".
-pub fn full_label(text: &Text, body: &Body) -> Label {
+pub fn sequence_diagram_label(text: &Text, body: &Body) -> Label {
     let mut label = short_label(text, body, Parts::ALL);
     let gist = label.text;
     label.text = match body {

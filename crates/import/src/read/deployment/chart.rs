@@ -141,7 +141,8 @@ impl Deployment<'_> {
                 if controller_omits {
                     self.warn(node, Problem::ControllerOmits(name.to_owned()));
                 }
-                self.reading.add_default((self.locate)(node), name, "1");
+                self.reading
+                    .add_kafka_default((self.locate)(node), name, "1");
             }
         }
     }

@@ -172,7 +172,10 @@ fn relative_width(part: Part) -> u32 {
 /// smaller than both, because it explains why an acknowledged record has few copies.
 fn describe_isr(text: &Text, session: &Session) -> String {
     let index = session.result.index();
-    let (first, last) = (&index.after_events(0).partition, &index.last().partition);
+    let (first, last) = (
+        &index.status_after_events(0).partition,
+        &index.last().partition,
+    );
     let isrs = index.spans(|status| Some(status.partition.isr.clone()));
     let smallest = (isrs.iter().map(|span| &span.value)).min_by_key(|isr| isr.len());
     let dip = smallest.filter(|isr| isr.len() < first.isr.len().min(last.isr.len()));

@@ -429,7 +429,10 @@ fn every_replication_factor_has_a_row_per_replica() {
         let end = checked(&run, run.end());
         assert_eq!(end.brokers.len(), factor);
         assert_eq!(names(&end, factor - 1), "⋯ m16 m17 m18 m19 m20");
-        assert_eq!(end.rows(Parts::leader_only()), [Node::Broker(BrokerId(1))]);
+        assert_eq!(
+            end.rows(Parts::leader_log_only()),
+            [Node::Broker(BrokerId(1))]
+        );
     }
 }
 
@@ -467,7 +470,7 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
     let replica = &checked(&run, run.end()).brokers[0];
     assert_eq!((replica.hw, replica.leo), (Offset(1), Offset(1)));
     assert_eq!(
-        labels::describe_log(&Text::english(), replica, Parts::leader_only()),
+        labels::describe_log(&Text::english(), replica, Parts::leader_log_only()),
         "on a broker that is down: m1; dropped: m2"
     );
 }

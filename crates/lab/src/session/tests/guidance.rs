@@ -5,7 +5,7 @@ use highwater_summary::Part;
 use highwater_summary::prevention::Prevention;
 
 use super::*;
-use crate::explain::Remark;
+use crate::explain::ChangeRemark;
 use crate::link::query_or_front_page;
 use crate::session::naming;
 use crate::toggle::Toggle;
@@ -29,7 +29,7 @@ fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
 /// The reason that the session gives for "Same outcome".
 fn no_effect(session: &Session) -> Option<Key> {
     match session.remark()? {
-        Remark::NoEffect(note) => Some(note.reason),
+        ChangeRemark::NoEffect(note) => Some(note.reason),
         _ => None,
     }
 }
@@ -40,11 +40,13 @@ fn the_remark_says_what_became_of_the_record() {
     let remark = |mut session: Session, name, value| {
         session.apply(set(name, value));
         match session.remark()? {
-            Remark::Prevented(harm, costs) => {
+            ChangeRemark::Prevented(harm, costs) => {
                 Some(prevention::describe_prevented_harm(&text, harm, costs))
             }
-            Remark::Record(change) => Some(prevention::describe_record_change(&text, *change)),
-            Remark::NoEffect(note) => Some(text.fill(note.reason, &[])),
+            ChangeRemark::Record(change) => {
+                Some(prevention::describe_record_change(&text, *change))
+            }
+            ChangeRemark::NoEffect(note) => Some(text.fill(note.reason, &[])),
         }
     };
     let front = || Session::new("four-toggles");
@@ -81,7 +83,7 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
         for remedy in found.into_iter().flat_map(|found| found.remedies) {
             session.apply(Command::ChangeSettings(remedy.change));
             assert!(
-                matches!(session.remark(), Some(Remark::Prevented(_, costs)) if *costs == remedy.costs)
+                matches!(session.remark(), Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs)
             );
             let reopened = Session::from_link(&session.link(None));
             assert_eq!(*reopened.result().answer(), remedy.answer, "{}", entry.id);

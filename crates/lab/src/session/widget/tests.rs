@@ -176,7 +176,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
 #[test]
 fn one_invalid_setting_rejects_the_message() {
     let session = Session::default();
-    let accepts = |text: &str| session.accepts_host_requests(&message(text).expect(text));
+    let accepts = |text: &str| session.can_apply_host_requests(&message(text).expect(text));
     assert!(accepts("highwater:1?acks=0&at=0"));
     for wrong in ["highwater:1?acks=9&at=0", "highwater:1?at=10&acks=9"] {
         assert!(!accepts(wrong), "{wrong}");

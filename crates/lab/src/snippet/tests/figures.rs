@@ -150,17 +150,17 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
             embed.picture(&session, &text).svg
         };
         let whole = draw(&form);
-        for part in form.optional_parts() {
-            form.figure.set_part(part, false);
+        for part in form.hideable_parts() {
+            form.figure.set_part_visible(part, false);
             let without = draw(&form);
             assert_ne!(without, whole, "{part:?}");
-            if form.optional_parts().contains(&FigurePart::Offsets) {
-                form.figure.set_part(FigurePart::Offsets, false);
+            if form.hideable_parts().contains(&FigurePart::Offsets) {
+                form.figure.set_part_visible(FigurePart::Offsets, false);
                 assert_ne!(draw(&form), without);
-                form.figure.set_part(FigurePart::Offsets, true);
+                form.figure.set_part_visible(FigurePart::Offsets, true);
                 offered.push(FigurePart::Offsets);
             }
-            form.figure.set_part(part, true);
+            form.figure.set_part_visible(part, true);
             offered.push(part);
         }
         assert_eq!(draw(&form), whole);
@@ -198,8 +198,8 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
 fn a_table_keeps_its_last_part() {
     let mut form = EmbedForm::default();
     form.choose_kind(FigureKind::Table, &Session::from_link("?scenario=state-c"));
-    for part in form.optional_parts() {
-        form.figure.set_part(part, false);
+    for part in form.hideable_parts() {
+        form.figure.set_part_visible(part, false);
     }
     let hidden = ("hide", "data,copies,writes,settings".to_owned());
     assert!(form.figure.attributes().contains(&hidden));

@@ -23,7 +23,7 @@ fn own_files(folder: &str) -> Hosting {
 
 /// The snippet and the file that goes with it.
 fn pasted(embed: Embed) -> String {
-    let setup = embed.setup_file().unwrap_or_default().1;
+    let setup = embed.hugo_shortcode_file().unwrap_or_default().1;
     setup + &embed.with_gallery_picture("id").code()
 }
 
