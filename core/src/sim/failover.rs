@@ -19,7 +19,7 @@ const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
 /// A pending election of the active controller.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct PendingFailover {
+pub(crate) struct PendingControllerElection {
     pub ends: Millis,
     /// Whether `Action::CONTROLLER_RETURN` can cancel the election. False once another failover begins during it.
     pub is_reversible: bool,
@@ -54,7 +54,7 @@ impl Simulation {
         if self.cluster.controller.running {
             let trigger = self.stop_controller(recorder);
             let ends = self.now.plus(QUORUM_FETCH_TIMEOUT);
-            self.failover = Some(PendingFailover {
+            self.failover = Some(PendingControllerElection {
                 ends,
                 is_reversible: true,
                 trigger,

@@ -4,7 +4,7 @@
 use super::agenda::{Agenda, Due, Stalls, is_recurring};
 use super::connections::Connections;
 use super::event_log::Recorder;
-use super::failover::PendingFailover;
+use super::failover::PendingControllerElection;
 use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
@@ -43,7 +43,7 @@ pub struct Simulation {
     pub now: Millis,
     /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
-    pub(crate) failover: Option<PendingFailover>,
+    pub(crate) failover: Option<PendingControllerElection>,
     /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller must handle them.
     pub(super) has_unhandled_session_ends: bool,
     pub(super) stalls: Stalls,

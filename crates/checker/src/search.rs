@@ -211,12 +211,12 @@ fn final_outcome(
         Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),
         Answer::Violated { length } => Outcome::Violated {
             events: length,
-            script: example.and_then(|example| replay_script(checker, example)),
+            script: example.and_then(|example| counterexample_script(checker, example)),
         },
     }
 }
 
-fn replay_script(checker: &Checker, example: &Counterexample) -> Option<String> {
+fn counterexample_script(checker: &Checker, example: &Counterexample) -> Option<String> {
     let mut scenario = example.scenario(checker.question()).ok()?;
     scenario.title.clear();
     Some(print(&scenario))

@@ -30,7 +30,7 @@ pub fn analyze(
     ignore: &[String],
 ) -> Result<ImportReport, InputLimit> {
     let mut config = Config::resolve(&mut reading, edits);
-    let examples = example_partitions(&reading, &config).into_iter();
+    let examples = invent_unlisted_partitions(&reading, &config).into_iter();
     let examples = examples.map(|partition| (None, partition));
     let read = std::mem::take(&mut reading.partitions).into_iter();
     let read = read.map(|(at, partition)| (Some(at), partition));
@@ -106,7 +106,7 @@ pub fn analyze(
 
 /// Invents a healthy partition for each topic whose partitions the input does not list, so that its settings can still be
 /// simulated. Internal topics get one only if their replication factor is a risk.
-fn example_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
+fn invent_unlisted_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described
         && !reading.has_file_settings

@@ -28,7 +28,7 @@ pub const CONTROLLER_BOOTSTRAP_SERVERS: &str = "controller.quorum.bootstrap.serv
 pub const RACK: &str = "broker.rack";
 
 /// The settings for new topics that a KRaft controller takes from its own config. Both default to 1.
-pub const CONTROLLER_TOPIC_DEFAULT_KEYS: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];
+pub const NEW_TOPIC_DEFAULT_KEYS: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];
 
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";

@@ -155,7 +155,7 @@ pub struct Reading {
     pub containers: BTreeMap<Section, Location>,
     /// The sections that configure a dedicated controller, meaning a node without the broker role.
     pub controllers: BTreeMap<Section, Location>,
-    /// The `CONTROLLER_TOPIC_DEFAULT_KEYS` that a `KRaftController` resource omits. The import does not know the operator's
+    /// The `NEW_TOPIC_DEFAULT_KEYS` that a `KRaftController` resource omits. The import does not know the operator's
     /// defaults for them.
     pub controller_omissions: BTreeMap<&'static str, Location>,
     /// Keys that resemble a broker setting, each with the setting that was probably meant. Their warnings wait until all

@@ -336,7 +336,7 @@ pub const BITNAMI_CHART_32: Software = Software {
 };
 
 /// Bitnami's Helm chart before version 32 with the `config` value set, which replaces the generated `server.properties`.
-pub const BITNAMI_CHART_WITH_CONFIG: Software = Software {
+pub const BITNAMI_CHART_CUSTOM_PROPERTIES: Software = Software {
     name: "Bitnami's chart with its own config",
     configs: &[
         "config",

@@ -56,7 +56,7 @@ impl FigureSpec {
     }
 
     /// Shows or hides a part. The sequence diagram and the timelines exclude each other, so showing one hides the other.
-    /// The last diagram and the last table column cannot be hidden.
+    /// At least one diagram and one table column always stay visible.
     pub fn set_part_visible(&mut self, part: FigurePart, shown: bool) {
         let mut parts = self.parts;
         parts.set(part, shown);

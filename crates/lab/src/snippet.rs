@@ -180,7 +180,7 @@ impl Embed {
         if self.form.kind.is_lesson() {
             return Vec::new();
         }
-        let (_, options, outcomes) = self.simulate_widget(session);
+        let (_, options, outcomes) = self.preview_widget(session);
         if self.form.kind == FigureKind::Table && outcomes.is_none() && options.mistakes.is_empty()
         {
             return vec![say!(text, TableNoRows)];
@@ -190,7 +190,7 @@ impl Embed {
 
     /// Applies the Share dialog's options to a copy of `session`, as the published widget will. Also runs the figure's
     /// table of outcomes, if it has one.
-    fn simulate_widget(
+    fn preview_widget(
         &self,
         session: &Session,
     ) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
@@ -205,7 +205,7 @@ impl Embed {
 
     /// Draws `session` as the widget will show it.
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
-        let (session, options, outcomes) = self.simulate_widget(session);
+        let (session, options, outcomes) = self.preview_widget(session);
         let site = self.addresses.site.as_str();
         let mut export = ExportOptions {
             figure: options.figure,

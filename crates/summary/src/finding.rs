@@ -116,7 +116,7 @@ pub enum Finding {
     },
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
-    /// Why writes or reads (the `Part`) are still stopped when the run ends. Unlike `Because`, it needs no `Outage` before it.
+    /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
     /// The time within an outage or record wait that the `Because` findings before this one leave unexplained.
     OtherWaits(Millis),

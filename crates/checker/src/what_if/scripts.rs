@@ -14,7 +14,7 @@ use super::incident::Incident;
 use crate::layout::format_ids;
 
 /// How long each broker is down in a rolling restart.
-pub const RESTART_TIME: Millis = Millis(10_000);
+pub const RESTART_DOWNTIME: Millis = Millis(10_000);
 /// A final step that runs the script past the default `metadata.max.age.ms`. Until their metadata expires, clients keep
 /// using an isolated leader, which does not know that it was replaced.
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
@@ -187,7 +187,7 @@ fn extend_past_metadata_refresh(scripts: Vec<String>) -> Vec<String> {
 
 fn rolling_restart_script(cluster: &Script) -> String {
     let replicas = &cluster.settings().replicas;
-    let (down, all) = (time::print(RESTART_TIME), format_ids(replicas));
+    let (down, all) = (time::print(RESTART_DOWNTIME), format_ids(replicas));
     let restart = |broker| {
         format!(
             "then stop {broker}\nafter 0ms produce\nafter {down} start {broker}\nafter 0ms await-isr {all}\n"

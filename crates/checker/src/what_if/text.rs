@@ -13,7 +13,7 @@ pub use advice::{AdviceText, describe_advice, describe_no_fix};
 pub use row::{CellText, NoteText, RowText};
 pub use scope::{caveats, describe_defaults, describe_settings, warnings};
 
-use super::scripts::RESTART_TIME;
+use super::scripts::RESTART_DOWNTIME;
 use super::{Incident, RowChange};
 
 /// The translated name of a failure, which labels its row.
@@ -34,7 +34,7 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
 
 pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> String {
     match incident {
-        Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_TIME)),
+        Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_DOWNTIME)),
         Incident::Crash => say!(text, RungOneCrashHelp),
         Incident::Silent => say!(text, WhatIfSilentHelp),
         Incident::Hang => say!(text, WhatIfHangHelp),

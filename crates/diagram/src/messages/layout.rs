@@ -63,7 +63,7 @@ pub struct Diagram {
     pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.
     pub(super) lane_spacing: u32,
-    /// The width of the column of times.
+    /// The width in px of the left column, which shows each row's time.
     pub(super) time_width: u32,
     /// The brokers' roles before the first row, and the role labels to draw there, such as "leader" on broker 1's line.
     pub(super) start: (BrokerRoles, Vec<(BrokerId, String)>),

@@ -11,7 +11,7 @@ use super::release::{self, leading_version};
 use super::tree::Node;
 use super::{compose, container, uncertain_config};
 use crate::entry::{Layer, Scope};
-use crate::keys::{CONTROLLER_TOPIC_DEFAULT_KEYS, MIN_ISR, VERSION};
+use crate::keys::{MIN_ISR, NEW_TOPIC_DEFAULT_KEYS, VERSION};
 use crate::location::Location;
 use crate::problem::{Problem, UncertainConfig};
 use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
@@ -185,7 +185,7 @@ impl Deployment<'_> {
             node.get("spec/replicas"),
             roles,
         );
-        let names = CONTROLLER_TOPIC_DEFAULT_KEYS.into_iter();
+        let names = NEW_TOPIC_DEFAULT_KEYS.into_iter();
         let omitted = names.filter(|name| !node.has_setting(name));
         self.reading
             .controller_omissions

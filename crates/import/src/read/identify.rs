@@ -208,7 +208,7 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     {
         &known::BITNAMI_CHART_32
     } else if has_own_file {
-        &known::BITNAMI_CHART_WITH_CONFIG
+        &known::BITNAMI_CHART_CUSTOM_PROPERTIES
     } else if release >= Some(Version::V3_6)
         || node.has_any(&["controller", "broker", "extraConfig", "extraConfigYaml"])
     {

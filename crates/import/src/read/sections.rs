@@ -6,8 +6,7 @@ use std::mem::take;
 use super::mention;
 use crate::entry::Scope;
 use crate::keys::{
-    self, CONTROLLER_TOPIC_DEFAULT_KEYS, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE,
-    REPLICATION_FACTOR,
+    self, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE, NEW_TOPIC_DEFAULT_KEYS, REPLICATION_FACTOR,
 };
 use crate::problem::Problem;
 use crate::reading::Reading;
@@ -15,7 +14,7 @@ use crate::reading::Reading;
 pub fn finalize_entries(reading: &mut Reading) {
     assign_profiles_and_drop_ignored(reading);
     record_unknown_software(reading);
-    for name in CONTROLLER_TOPIC_DEFAULT_KEYS {
+    for name in NEW_TOPIC_DEFAULT_KEYS {
         add_default_where_omitted(name, reading);
     }
 }

@@ -12,8 +12,8 @@ use crate::keys;
 use crate::problem::UncertainConfig;
 use crate::reading::Format;
 use crate::software::{
-    BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_WITH_CONFIG, KAFKA, PASS_THROUGH_RESOURCE,
-    TOOLS, ValueType, join_dotted,
+    BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_CUSTOM_PROPERTIES, KAFKA,
+    PASS_THROUGH_RESOURCE, TOOLS, ValueType, join_dotted,
 };
 
 /// Keys of Bitnami's Helm chart. Each is paired with the Kafka release that the chart shipped when the key was added.
@@ -120,7 +120,7 @@ fn find_ineffective_bitnami_value<'a>(
     let charts = [
         &BITNAMI_CHART_24,
         &BITNAMI_CHART_32,
-        &BITNAMI_CHART_WITH_CONFIG,
+        &BITNAMI_CHART_CUSTOM_PROPERTIES,
     ];
     if !charts.iter().any(|chart| context.is_software(chart)) {
         return None;

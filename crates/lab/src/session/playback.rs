@@ -317,7 +317,7 @@ impl Session {
         times.fold(0.0, f64::max)
     }
 
-    /// The current frame's real duration in ms at normal speed. [`Session::min_frame_ms`] may lengthen it.
+    /// The current frame's real duration in ms, before the user's speed setting and [`Session::min_frame_ms`] apply.
     fn base_frame_ms(&self) -> f64 {
         let time = if self.moves_by_scene() {
             self.scene_frame_ms()

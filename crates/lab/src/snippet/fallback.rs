@@ -38,7 +38,7 @@ impl Embed {
 
     /// Summarizes the figure's main content as lines of text: its table, its question, its outcome or a description of it.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
-        let (run, options, outcomes) = self.simulate_widget(session);
+        let (run, options, outcomes) = self.preview_widget(session);
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
             let settings =

@@ -131,7 +131,7 @@ impl EmbedForm {
             _ => Vec::new(),
         };
         if kind == FigureKind::Table && figure.rows.trim().is_empty() {
-            figure.rows = kind::rows_for_comparison(session).unwrap_or_else(|| {
+            figure.rows = kind::comparison_rows_attribute(session).unwrap_or_else(|| {
                 kind::rows_for_toggle(kind::default_table_toggle(session), session)
             });
         }

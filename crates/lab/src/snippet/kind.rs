@@ -127,7 +127,7 @@ pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
 
 /// Returns a `rows` attribute with one row for run A and one for run B. `None` if there is no run B, or if it has the
 /// same settings as A.
-pub(super) fn rows_for_comparison(session: &Session) -> Option<String> {
+pub(super) fn comparison_rows_attribute(session: &Session) -> Option<String> {
     let changed = session
         .compared()?
         .changed_settings(&session.result().script);
@@ -144,7 +144,7 @@ pub(super) fn rows_for_comparison(session: &Session) -> Option<String> {
 pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)> {
     let toggles = Toggle::ALL.into_iter();
     let toggles = toggles.filter(|toggle| toggle.exists_in(&session.scenario().settings));
-    let compared = rows_for_comparison(session).map(|rows| (rows, "A / B".to_owned()));
+    let compared = comparison_rows_attribute(session).map(|rows| (rows, "A / B".to_owned()));
     let of_toggles = toggles.map(|toggle| (rows_for_toggle(toggle, session), toggle.label(text)));
     compared.into_iter().chain(of_toggles).collect()
 }

@@ -18,8 +18,8 @@ pub enum Data {
         initial: u64,
         /// Whether all of `records` had been acknowledged.
         acknowledged: bool,
-        /// The brokers from which the most of `records` could be recovered at the end. All of them hold the same ones, `kept`.
-        /// If none of `records` survives, the brokers that still hold the first lost record of the initial state.
+        /// The best brokers to recover lost records from: those whose final logs hold the largest number of `records` or,
+        /// failing that, the first lost record of the initial state.
         kept_by: BrokerSet,
         /// The lost records that are still in the log of every broker in `kept_by`.
         kept: Records,

@@ -173,7 +173,7 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().end_or_forever());
-    // A broker with outdated metadata can also claim to lead, so require that the controller really replaced it.
+    // Require `replaced` too, to leave out a broker that has restarted since and claims to lead from outdated metadata.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
     // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));

@@ -1,7 +1,7 @@
 //! Reads the `values.yaml` of Bitnami's and Confluent's Kafka Helm charts.
 
 use super::{BROKER_ONLY_ROLES, Deployment};
-use crate::keys::CONTROLLER_TOPIC_DEFAULT_KEYS;
+use crate::keys::NEW_TOPIC_DEFAULT_KEYS;
 use crate::problem::Problem;
 use crate::read::identify::{bitnami_root_and_groups, is_set};
 use crate::read::image::Image;
@@ -125,7 +125,7 @@ impl Deployment<'_> {
         // nodes, so they use Kafka's default of 1.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
-        for name in CONTROLLER_TOPIC_DEFAULT_KEYS {
+        for name in NEW_TOPIC_DEFAULT_KEYS {
             let is_stated = |group| node.get(group).is_some_and(|group| group.has_setting(name));
             let is_shared = node.entries().iter().any(|(key, value)| {
                 !["controller", "broker", "provisioning"].contains(&&**key)
