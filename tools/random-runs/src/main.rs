@@ -1,16 +1,16 @@
 //! Runs random scenarios from the command line.
 //!
 //! - `random-runs runs RUNS SEED [THREADS]` runs the seeds SEED, SEED + 1, … and prints the results.
-//! - `random-runs only SEED` prints and runs the scenario of one seed.
+//! - `random-runs only SEED` prints one seed's random scenario, and runs every check that `runs` does for that seed.
 //! - `random-runs find PROPERTY SEED` searches from that seed for a violation of the property, allowed or not, and
 //!   prints a shrunk scenario.
 
 use std::process::ExitCode;
 use std::time::Instant;
 
-use highwater_core::check::{Property, observe, random, shrink, trial};
+use highwater_core::check::{Property, observe, random, shrink};
 use highwater_core::scenario::{Scenario, print};
-use random_runs::{MOST_EVENTS, run_seeds};
+use random_runs::run_seeds;
 
 /// The maximum number of candidates to try when shrinking the scenario that the `find` command found.
 const FIND_BUDGET: usize = 1_000;
@@ -26,7 +26,10 @@ fn main() -> ExitCode {
     let cores = std::thread::available_parallelism().map_or(1, |n| n.get() as u64);
     match (arguments.first().map(String::as_str), property, number(1)) {
         (Some("find"), Some(property), _) => find(property, number(2).unwrap_or(1)),
-        (Some("only"), _, Some(seed)) => run_and_print_seed(seed),
+        (Some("only"), _, Some(seed)) => {
+            print!("{}", print(&random::scenario(seed)));
+            run_and_report_seeds(1, seed, 1)
+        }
         (Some("runs"), _, Some(runs)) => {
             run_and_report_seeds(runs, number(2).unwrap_or(1), number(3).unwrap_or(cores))
         }
@@ -58,25 +61,6 @@ fn find(property: Property, first: u64) -> ExitCode {
         }
     }
     ExitCode::FAILURE
-}
-
-fn run_and_print_seed(seed: u64) -> ExitCode {
-    let scenario = random::scenario(seed);
-    print!("{}", print(&scenario));
-    match trial(&scenario, MOST_EVENTS) {
-        Ok(passed) => {
-            println!(
-                "# {} events, findings {:?}",
-                passed.run.events.len(),
-                passed.findings
-            );
-            ExitCode::SUCCESS
-        }
-        Err(why) => {
-            println!("# {why}");
-            ExitCode::FAILURE
-        }
-    }
 }
 
 fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
