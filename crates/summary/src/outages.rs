@@ -40,8 +40,8 @@ pub struct ServiceOutage {
     pub period: Period,
     /// Whether the outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress. If the
-    /// run uses `acks=all`, only sends with `acks=all` count.
+    /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress. In a
+    /// run with `acks=all`, a real send with weaker `acks` is ignored.
     pub hypothetical: Option<HypotheticalSend>,
     /// The condition that blocked the client longest without a break. `None` if a hanging transaction stops reads.
     pub blocker: Option<Blocker>,

@@ -50,7 +50,7 @@ impl Context {
     }
 
     /// Makes a dotted document path relative to the config of `software`.
-    pub fn relative_path(&self, path: &str) -> String {
+    pub fn key_path_from_root(&self, path: &str) -> String {
         let own = path.get(self.root..).unwrap_or_default();
         join_dotted(
             self.prefix.as_deref().unwrap_or_default(),
@@ -60,7 +60,7 @@ impl Context {
 
     /// The dotted path of the map or string that holds `key`, relative to the config of `software`.
     pub fn parent_path(&self, path: &str, key: &str) -> String {
-        self.relative_path(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
+        self.key_path_from_root(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
     /// A key's parent path as an application such as Spring sees it, or `None` if the key never reaches an application.
@@ -96,7 +96,7 @@ impl Context {
     /// Whether `software` passes the settings in the current text to Kafka unchanged.
     pub fn passes_settings_to_kafka(&self) -> bool {
         self.software
-            .is_some_and(|software| software.expects_config_at(&self.relative_path("")))
+            .is_some_and(|software| software.expects_config_at(&self.key_path_from_root("")))
     }
 
     /// The software that treats the map at `path` as a topic definition, if any.
@@ -105,7 +105,7 @@ impl Context {
             .applications
             .iter()
             .filter(|_| self.is_software(&KAFKA));
-        let path = self.relative_path(path);
+        let path = self.key_path_from_root(path);
         self.software
             .iter()
             .chain(applications)

@@ -341,7 +341,7 @@ impl<'a> Visitor<'a> {
         let mut context = Context {
             embedded: true,
             root: 0,
-            prefix: Some(outer.relative_path(&self.path).into()),
+            prefix: Some(outer.key_path_from_root(&self.path).into()),
             ..outer.clone()
         };
         if [".properties", ".yml", ".yaml"]

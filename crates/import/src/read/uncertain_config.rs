@@ -69,7 +69,7 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
         .iter()
         .filter(|(key, _)| key_may_hold_config(key));
     entries.find_map(|(key, value)| {
-        let path = join_dotted(&context.relative_path(path), &keys::dotted(key));
+        let path = join_dotted(&context.key_path_from_root(path), &keys::dotted(key));
         (context.software?.expected_value_type(&path)? != value_type(value)?).then_some(value)
     })
 }
