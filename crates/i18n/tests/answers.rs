@@ -377,6 +377,18 @@ fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected
         settings,
         "1 send rejected",
     );
+    let both = Answer::of(&run(
+        "at 1s kill 2,3 / at 2s produce / at 20s produce",
+        settings,
+    ));
+    let full = format!(
+        "{:?}",
+        highwater_i18n::headline::headline(&Text::english(), &both)
+    );
+    assert!(
+        full.contains("m1 failed with") && full.contains("m2 was rejected with"),
+        "{full}"
+    );
 }
 
 #[test]

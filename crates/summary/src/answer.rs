@@ -43,12 +43,6 @@ pub fn is_rejection(outcome: Outcome) -> bool {
     }
 }
 
-/// A retry can be rejected after an earlier attempt appended the records, and such a send does not count as rejected.
-fn is_rejected(write: &Write) -> bool {
-    let was_appended = write.hidden.is_some();
-    !was_appended && matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))
-}
-
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -66,7 +60,7 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
-    /// Whether every failed send was [rejected](is_rejection) and never appended. Also true if no send failed.
+    /// Whether every failed send was rejected, with no attempt that may have appended it. Also true if no send failed.
     pub all_rejected: bool,
     /// The last error with which a broker rejected a send, if the ISR fell below `min.insync.replicas` and writes never resumed.
     pub rejection: Option<KafkaError>,
@@ -165,7 +159,9 @@ impl Answer {
             reads: services[1].availability,
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
-            all_rejected: failed.clone().all(is_rejected),
+            all_rejected: failed
+                .clone()
+                .all(|write| failures::is_rejected(facts, write)),
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),

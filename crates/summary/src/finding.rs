@@ -143,7 +143,12 @@ pub enum Finding {
     },
 
     /// The sends of these records failed with this outcome.
-    Failed { records: Records, outcome: Outcome },
+    Failed {
+        records: Records,
+        outcome: Outcome,
+        /// Whether none of the attempts can have appended the records.
+        is_rejected: bool,
+    },
     /// The producer failed these records without sending them, because their transaction was unusable.
     Discarded(Records),
     /// These records expired in the producer. `setting` names the timeout.

@@ -504,7 +504,10 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
 #[test]
 fn a_rejected_retry_after_a_timeout_leaves_the_result_unknown() {
     let outage = "set retries=1 min.insync.replicas=2 enable.idempotence=false request.timeout.ms=15s / at 1s kill 2,3";
-    assert_tells(&[&run(&format!("{outage} / at 2s produce"))], "m1 unknown");
+    assert_tells(
+        &[&run(&format!("{outage} / at 2s produce"))],
+        "m1 outcome unknown",
+    );
     assert_tells(
         &[&run(&format!("{outage} / at 20s produce"))],
         "m1 rejected",

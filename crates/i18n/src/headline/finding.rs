@@ -182,7 +182,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             at = duration(expires)
         ),
 
-        Finding::Failed { records, outcome } => failure(text, names(records), *outcome),
+        Finding::Failed {
+            records,
+            outcome,
+            is_rejected,
+        } => failure(text, names(records), *outcome, *is_rejected),
         Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
         Finding::TimedOut {
             records,
@@ -286,9 +290,9 @@ fn outage_sentence(
     }
 }
 
-fn failure(text: &Text, records: Arg<'_>, outcome: Outcome) -> String {
+fn failure(text: &Text, records: Arg<'_>, outcome: Outcome, is_rejected: bool) -> String {
     match outcome {
-        Outcome::Refused(error) if error.excludes_append() => say!(text, Refused, records, error),
+        Outcome::Refused(error) if is_rejected => say!(text, Refused, records, error),
         Outcome::Refused(error) => say!(text, SendFailed, records, error),
         Outcome::NoLeader | Outcome::LeaderDown => say!(text, SendNoLeader, records),
         _ => say!(text, SendDisconnected, records),

@@ -6,6 +6,7 @@ use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
+use super::is_rejection;
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, Records};
@@ -16,6 +17,14 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
 }
 
+/// Whether the send failed, and none of its attempts can have appended its records. A rejected retry alone does not prove that.
+pub fn is_rejected(facts: Facts<'_>, write: &Write) -> bool {
+    let records = &facts.verdict.records;
+    let first = records.get(records.partition_point(|record| record.record < write.records.start));
+    matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))
+        && first.is_some_and(|record| !record.unknown && record.appended.is_empty())
+}
+
 /// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
 pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
@@ -23,10 +32,10 @@ pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
         if record.acknowledged.is_none()
             && let Some(write) = facts.impact.record(record.record)
         {
-            match groups
-                .iter_mut()
-                .find(|(_, first, _)| first.delivery == write.delivery)
-            {
+            match groups.iter_mut().find(|(_, first, _)| {
+                first.delivery == write.delivery
+                    && is_rejected(facts, first) == is_rejected(facts, write)
+            }) {
                 Some((.., records)) => records.push(record.record),
                 None => groups.push((record, write, vec![record.record])),
             }
@@ -51,7 +60,11 @@ fn explain_failure(
             findings.push(Finding::Discarded(records))
         }
         Delivery::Failed(outcome) => {
-            findings.push(Finding::Failed { records, outcome });
+            findings.push(Finding::Failed {
+                records,
+                outcome,
+                is_rejected: is_rejected(facts, write),
+            });
             let call = facts.calls().get(write.send.0 as usize)?;
             if was_misdirected(first)
                 && call.to.is_none()
