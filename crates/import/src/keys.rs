@@ -40,7 +40,7 @@ pub struct InternalTopic {
     pub name: &'static str,
     /// The name of the setting for the topic's replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The name of the setting for the topic's min ISR, such as `transaction.state.log.min.isr`.
+    /// The name of the setting for the topic's min ISR. A topic's own, such as `transaction.state.log.min.isr`, defaults to 2.
     pub min_isr: &'static str,
 }
 

@@ -58,7 +58,7 @@ pub struct Diagram {
     pub rows: Vec<MessageRow>,
     /// The width of the whole diagram in px, including the column of times.
     pub width: u32,
-    /// Whether the diagram hides any [idle messages](MessageIndex::is_idle). Those just after the last row may not count.
+    /// Whether the diagram hides any [idle messages](MessageIndex::is_idle).
     pub omits_idle: bool,
     pub(super) lanes: Vec<Lifeline>,
     /// The distance in px between the vertical lines of two neighbouring nodes.

@@ -276,6 +276,7 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
     /// A longer list of profiles is not evaluated.
     const MAX_BYTES: usize = 200;
     let profiles = &mut reading.profiles;
+    // These characters mark a placeholder or an expression, whose value is known only at run time.
     let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
     match path {
         "spring.profiles.active" | "quarkus.profile" => {
