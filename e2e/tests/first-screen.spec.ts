@@ -13,6 +13,12 @@ async function holdWasm(page) {
   };
 }
 
+/** Opens a page and waits for its style sheet. The browser paints nothing earlier, but DOMContentLoaded can fire first. */
+async function openStyled(page, url) {
+  await page.goto(url, { waitUntil: "domcontentloaded" });
+  await page.waitForFunction(() => document.styleSheets.length > 0);
+}
+
 /** The text and position of every innermost element on screen. */
 const layout = (page) =>
   page.locator("main").evaluate((main) =>
@@ -32,7 +38,7 @@ for (const [locale, word] of [
     test.use({ locale });
     test("the bare address is readable without the wasm, and nothing moves when it starts @phone", async ({ page }) => {
       const start = await holdWasm(page);
-      await page.goto("./", { waitUntil: "domcontentloaded" });
+      await openStyled(page, "./");
       await expect(page.getByRole("main").getByRole("status").filter({ hasText: word }).first()).toBeInViewport();
       const acks = page.getByRole("radio", { name: "all", exact: true });
       await expect(acks).toBeChecked();
@@ -49,7 +55,7 @@ for (const [locale, word] of [
 test("a link never shows the default scenario, and its language loads beside the wasm", async ({ page }) => {
   const start = await holdWasm(page);
   const language = page.waitForResponse(/ko-\w+\.txt/);
-  await page.goto("./?scenario=state-e&lang=ko&v=1", { waitUntil: "domcontentloaded" });
+  await openStyled(page, "./?scenario=state-e&lang=ko&v=1");
   await language;
   expect((await page.locator("body").innerText()).trim()).toBe("불러오는 중…");
   await page.route("**/*.txt", (route) => route.abort());
