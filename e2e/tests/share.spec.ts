@@ -28,7 +28,8 @@ test("a copied figure shows on another origin what the preview showed", async ({
   const dialog = await openShare(page);
   const words = `"State E" & <more>`;
   await dialog.getByLabel("Title").fill(words);
-  await expect(dialog.locator("iframe").first().contentFrame().getByRole("heading")).toHaveText(words);
+  // The list form retries while the preview still lacks its style sheet, and so has a heading for each language.
+  await expect(dialog.locator("iframe").first().contentFrame().getByRole("heading")).toHaveText([words]);
   await snippetOf(dialog);
   await expect(button(dialog, "Copy embed")).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
