@@ -16,7 +16,7 @@ use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset}
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
 use highwater_summary::losses::UnnamedLoss;
-use highwater_summary::{BrokerFault, Prominence, RunIndex};
+use highwater_summary::{BrokerFault, Prominence, RunIndex, ServiceOutages, Summary};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,6 +30,8 @@ pub struct Timeline {
     pub spans: Vec<Span>,
     /// The latencies of each batch, in order of sending.
     pub sends: Vec<SendLatency>,
+    /// The stops of writes and reads, as the run's answer counts them.
+    pub outages: ServiceOutages,
     /// The end of the run, or the `until` time if the timeline was built to stop earlier.
     pub end: Millis,
 }
@@ -221,6 +223,7 @@ struct VisibleRun<'a> {
     verdict: &'a Verdict,
     impact: &'a Impact,
     index: &'a RunIndex,
+    unnamed_losses: &'a [(EventId, UnnamedLoss)],
     events: &'a [Event],
     /// The time from which significant events are hidden, or `None` if the whole run is shown.
     hidden_from: Option<Millis>,
@@ -244,7 +247,7 @@ impl Timeline {
         run: &Run,
         verdict: &Verdict,
         impact: &Impact,
-        index: &RunIndex,
+        summary: &Summary,
         until: Option<Instant>,
     ) -> Timeline {
         let count = until.map_or(run.events.len(), |until| run.events_before(until));
@@ -259,12 +262,14 @@ impl Timeline {
             run,
             verdict,
             impact,
-            index,
+            index: &summary.index,
+            unnamed_losses: &summary.unnamed_losses,
             events,
             hidden_from,
         };
         let mut timeline = Timeline {
             brokers: run.scenario.all_replicas(),
+            outages: summary.outages.clone(),
             end: until.map_or(run.end, |until| until.at.min(run.end)),
             ..Timeline::default()
         };

@@ -32,7 +32,7 @@ use service::ServiceDelays;
 use crate::cause::Cause;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
-use crate::outages::ServiceOutage;
+use crate::outages::{ServiceOutage, ServiceOutages};
 use crate::{NOTICEABLE, Summary};
 
 /// Whether the outcome of a produce attempt proves that the attempt appended nothing.
@@ -133,13 +133,16 @@ impl Answer {
         Summary::new(run, verdict, &Impact::new(run, verdict)).answer
     }
 
-    pub(crate) fn new(facts: Facts<'_>) -> Answer {
+    pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages) -> Answer {
         let record_problems = record_problem::find_all(facts);
         let data = (record_problems.first()).map_or_else(
             || Data::without_record_problems(facts),
             |problem| problem.data.clone(),
         );
-        let services = [ServiceDelays::writes(facts), ServiceDelays::reads(facts)];
+        let services = [
+            ServiceDelays::writes(facts, &outages.writes),
+            ServiceDelays::reads(facts, &outages.reads),
+        ];
         let write_outage = services[0].longest_outage();
         let is_during_outage = |at: Millis| {
             write_outage.is_some_and(|outage| {

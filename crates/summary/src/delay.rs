@@ -90,8 +90,8 @@ impl RecordWait<'_> {
         self.causes(facts, explain)
     }
 
-    /// The causes of a wait for the consumer, the most important first.
-    pub fn read_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
+    /// The causes of a wait for the consumer, the most important first. `outages` are those of reads.
+    pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
         let mut causes = self.causes(facts, explain_unreadable_record);
         let total = self.period.length();
         let delivery = self.wait.end.map(|start| Interval {
@@ -100,7 +100,7 @@ impl RecordWait<'_> {
             by: Blocker::Network,
         });
         if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
-            && let Some(cause) = explain_delivery_delay(facts, &delivery)
+            && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {
             let share = |cause: &WaitCause| cause.share.unwrap_or(total);
             causes.retain(|cause| is_major_share(share(cause), total));
@@ -126,9 +126,12 @@ impl RecordWait<'_> {
 }
 
 /// Explains the time between a record becoming readable and the consumer receiving it.
-fn explain_delivery_delay(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let mut outages = facts.index.service_outages.reads.iter();
-    let outage = outages.find(|outage| {
+fn explain_delivery_delay(
+    facts: Facts<'_>,
+    outages: &[ServiceOutage],
+    interval: &Interval,
+) -> Option<WaitCause> {
+    let outage = outages.iter().find(|outage| {
         (outage.period.start..outage.period.end_or_forever()).contains(&interval.middle())
     });
     match outage {

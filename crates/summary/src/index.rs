@@ -1,33 +1,23 @@
-//! Indexes a run's state: the faults, the replica roles and the ISR after each event, and the outages of writes and reads.
+//! Indexes a run's state: the faults, the replica roles and the ISR after each event.
 //!
-//! The index is built once per run. The run's [`Answer`](crate::Answer) and every view read it, so they agree.
+//! The index is built once per run, from its events alone. The run's [`Answer`](crate::Answer) and every view read it, so they agree.
 
 mod status;
 #[cfg(test)]
 mod tests;
 
 use highwater_core::kafka::event::{EventKind, TransactionState};
-use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Map;
-use highwater_core::sim::{Impact, Run, Verdict};
+use highwater_core::sim::Run;
 
 pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
 
-use crate::cause::HangingTransaction;
-use crate::facts::Facts;
 use crate::interval::Period;
-use crate::losses::{UnnamedLoss, unnamed_losses};
-use crate::outages::ServiceOutages;
 
 /// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunIndex {
-    /// The periods in which the producer could get no ack, or the consumer no committed record.
-    pub service_outages: ServiceOutages,
-    /// Lost log entries that have no name like m1 (transaction markers, initial records), each with the event that lost it.
-    pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
-    pub(crate) hanging_transaction: Option<HangingTransaction>,
-    pub(crate) controller_outages: Vec<Period>,
     /// The times at which the consumer received records.
     pub(crate) read_times: Vec<Millis>,
     /// The initial cluster status, then the status after each event that changed it.
@@ -54,24 +44,7 @@ pub struct StatusSpan<T> {
 }
 
 impl RunIndex {
-    pub(crate) fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> RunIndex {
-        let mut index = RunIndex::from_events(run);
-        index.hanging_transaction = HangingTransaction::find(run, verdict, impact);
-        let outages = index.spans(|status| status.controller_down.then_some(()));
-        let period = |StatusSpan { start, end, .. }| Period { start, end };
-        index.controller_outages = outages.into_iter().map(period).collect();
-        let facts = Facts {
-            run,
-            index: &index,
-            verdict,
-            impact,
-        };
-        (index.service_outages, index.unnamed_losses) =
-            (ServiceOutages::new(facts), unnamed_losses(facts));
-        index
-    }
-
-    fn from_events(run: &Run) -> RunIndex {
+    pub(crate) fn new(run: &Run) -> RunIndex {
         let mut status = ClusterStatus::initial(run);
         let mut changes = vec![StatusChange {
             event_count: 0,
@@ -104,10 +77,6 @@ impl RunIndex {
             }
         }
         RunIndex {
-            service_outages: ServiceOutages::default(),
-            unnamed_losses: Vec::new(),
-            hanging_transaction: None,
-            controller_outages: Vec::new(),
             read_times,
             changes,
             transaction_ends,
@@ -135,6 +104,15 @@ impl RunIndex {
         let end = self.transaction_ends.get(&transaction);
         end.filter(|(ended, _)| *ended <= at)
             .map_or(TransactionState::Began, |(_, state)| *state)
+    }
+
+    /// The periods without a controller.
+    pub(crate) fn controller_outages(&self) -> Vec<Period> {
+        let spans = self.spans(|status| status.controller_down.then_some(()));
+        let periods = spans.into_iter();
+        periods
+            .map(|StatusSpan { start, end, .. }| Period { start, end })
+            .collect()
     }
 
     /// Splits the run wherever `property` changes, and omits the periods in which it is `None`. For example,

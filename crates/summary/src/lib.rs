@@ -1,5 +1,5 @@
-//! Summarizes a run. The [`RunIndex`] has its faults, roles, ISR and service outages (periods without writes or reads).
-//! The [`Answer`] has the outcome for the application, in four [`Part`]s: data, copies, writes and reads.
+//! Summarizes a run. The [`RunIndex`] has its faults, roles and ISR, and [`ServiceOutages`] its periods without writes or
+//! reads. The [`Answer`] has the outcome for the application, in four [`Part`]s: data, copies, writes and reads.
 //!
 //! The facts come from `highwater-core`, and `highwater-i18n` puts the findings into words.
 
@@ -18,6 +18,7 @@ mod prominence;
 pub mod scenes;
 pub mod trial;
 
+use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
@@ -27,27 +28,38 @@ pub use facts::NOTICEABLE;
 pub use finding::{Finding, LONG_WAIT, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 pub use limit::Limit;
+use losses::UnnamedLoss;
 pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
 pub use prominence::Prominence;
 
 /// What happened in a run, to the cluster (`index`) and to the application (`answer`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// The faults, replica roles, ISR and outages of writes and reads throughout the run.
+    /// The faults, replica roles and ISR throughout the run.
     pub index: RunIndex,
+    /// The periods in which the producer could get no ack, or the consumer no committed record.
+    pub outages: ServiceOutages,
+    /// Lost log entries that have no name like m1 (transaction markers, initial records), each with the event that lost it.
+    pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     /// The run's effect on the application's data, copies, writes and reads.
     pub answer: Answer,
 }
 
 impl Summary {
     pub fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
-        let index = RunIndex::new(run, verdict, impact);
-        let answer = Answer::new(Facts {
+        let index = RunIndex::new(run);
+        let facts = Facts {
             run,
             index: &index,
             verdict,
             impact,
-        });
-        Summary { index, answer }
+        };
+        let outages = ServiceOutages::new(facts);
+        Summary {
+            answer: Answer::new(facts, &outages),
+            unnamed_losses: losses::unnamed_losses(facts),
+            outages,
+            index,
+        }
     }
 }

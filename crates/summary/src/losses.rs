@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::{EventId, Offset};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, RecordVerdict, Run};
 
+use crate::cause::HangingTransaction;
 use crate::facts::{Facts, is_missing};
 
 /// Lost log entries that have no name like m1, because the script did not send them as records.
@@ -103,7 +104,7 @@ pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
 }
 
 fn lost_transaction_marker(facts: Facts<'_>) -> Option<(EventId, UnnamedLoss)> {
-    let lost = facts.index.hanging_transaction?.lost_marker?;
+    let lost = HangingTransaction::find(facts)?.lost_marker?;
     let commit = lost.commit;
     Some((lost.election, UnnamedLoss::Marker { commit }))
 }

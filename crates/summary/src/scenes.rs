@@ -106,11 +106,7 @@ impl Scenes {
         impact: &Impact,
         summary: &Summary,
     ) -> Scenes {
-        let mut scenes = Scenes(builder::build_scenes(
-            script,
-            run,
-            &summary.index.service_outages,
-        ));
+        let mut scenes = Scenes(builder::build_scenes(script, run, &summary.outages));
         scenes.set_ends(run);
         causes::assign_roles(&mut scenes, run, verdict, impact, summary);
         scenes

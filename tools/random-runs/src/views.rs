@@ -163,7 +163,7 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
             ));
         }
     }
-    let stops = &views.summary.index.service_outages;
+    let stops = &views.summary.outages;
     let writes = check_story_shows_outages(&story, "writes", &stops.writes)?;
     let reads = check_story_shows_outages(&story, "reads", &stops.reads)?;
     let harms = all
@@ -301,7 +301,7 @@ impl ViewInputs {
         let impact = Impact::new(&run, &verdict);
         let summary = Summary::new(&run, &verdict, &impact);
         ViewInputs {
-            timeline: Timeline::new(&run, &verdict, &impact, &summary.index, None),
+            timeline: Timeline::new(&run, &verdict, &impact, &summary, None),
             run,
             verdict,
             impact,

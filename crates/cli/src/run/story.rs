@@ -19,12 +19,11 @@ pub fn format_scenes(
     impact: &Impact,
     summary: &Summary,
 ) -> String {
-    let index = &summary.index;
     let source = StorySource {
         source: Source {
             run,
-            index,
-            timeline: &Timeline::new(run, verdict, impact, index, None),
+            index: &summary.index,
+            timeline: &Timeline::new(run, verdict, impact, summary, None),
             name: String::new(),
         },
         placement: script.placement(),

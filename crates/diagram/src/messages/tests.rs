@@ -40,8 +40,9 @@ fn of(script: &str) -> (Run, MessageIndex) {
 
 fn draw(text: &Text, run: &Run, layout: Layout, expanded: &Set<Millis>) -> Diagram {
     let (verdict, impact) = (verdict(run), impact(run));
-    let index = &Summary::new(run, &verdict, &impact).index;
-    let timeline = &Timeline::new(run, &verdict, &impact, index, layout.until);
+    let summary = Summary::new(run, &verdict, &impact);
+    let index = &summary.index;
+    let timeline = &Timeline::new(run, &verdict, &impact, &summary, layout.until);
     let source = Source {
         run,
         index,

@@ -19,8 +19,8 @@ pub fn outages_overlapping_row<'a>(
     service: Service,
 ) -> impl Iterator<Item = &'a ServiceOutage> {
     context
-        .index()
-        .service_outages
+        .timeline()
+        .outages
         .long_outages(service)
         .filter(move |outage| {
             let (period, times) = (&outage.period, &context.times);
@@ -91,7 +91,7 @@ pub fn explain_ended_outage(context: &SceneContext<'_>, scene: &Scene) -> Option
     let Opening::Recovery(service) = scene.opening else {
         return None;
     };
-    let mut outages = context.index().service_outages.long_outages(service);
+    let mut outages = context.timeline().outages.long_outages(service);
     describe_outage_cause(
         context.text,
         outages.find(|outage| outage.period.end == Some(scene.start.at))?,

@@ -26,9 +26,8 @@ fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[Fig
             let summary = Summary::new(run, &verdict, &impact);
             let script = run.scenario.clone().into();
             let scenes = Scenes::new(&script, run, &verdict, &impact, &summary);
-            let index = summary.index;
-            let timeline = Timeline::new(run, &verdict, &impact, &index, until);
-            (timeline, scenes, verdict, impact, index)
+            let timeline = Timeline::new(run, &verdict, &impact, &summary, until);
+            (timeline, scenes, verdict, impact, summary.index)
         })
         .collect();
     let placement = Placement::default();

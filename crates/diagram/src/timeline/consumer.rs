@@ -88,7 +88,7 @@ pub(super) fn add_record_visibility(
             lost: loss.is_some(),
         });
     }
-    for &(event, loss) in &visible_run.index.unnamed_losses {
+    for &(event, loss) in visible_run.unnamed_losses {
         let kind = MarkKind::LostUnnamed(loss);
         let mark = |event| Mark::from_event(Lane::Consumer, event, kind, None);
         timeline.marks.extend(visible_run.event(event).map(mark));

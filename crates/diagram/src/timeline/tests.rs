@@ -16,8 +16,8 @@ fn run(script: &str) -> Run {
     sim::run(&parse(script).expect("a valid script"))
 }
 
-fn index(run: &Run) -> RunIndex {
-    highwater_summary::Summary::new(run, &sim::verdict(run), &sim::impact(run)).index
+fn summary(run: &Run) -> Summary {
+    Summary::new(run, &sim::verdict(run), &sim::impact(run))
 }
 
 fn timeline(run: &Run, until: Option<Instant>) -> Timeline {
@@ -25,14 +25,14 @@ fn timeline(run: &Run, until: Option<Instant>) -> Timeline {
         run,
         &sim::verdict(run),
         &sim::impact(run),
-        &index(run),
+        &summary(run),
         until,
     )
 }
 
 fn views(runs: &[&Run], until: Option<Instant>) -> (Steps, Charts) {
     let timelines: Vec<_> = runs.iter().map(|run| timeline(run, until)).collect();
-    let indexes: Vec<_> = runs.iter().map(|run| index(run)).collect();
+    let indexes: Vec<_> = runs.iter().map(|run| summary(run).index).collect();
     let pairs = runs.iter().zip(&timelines).zip(&indexes);
     let sources: Vec<_> = pairs
         .map(|((run, timeline), index)| Source {

@@ -26,7 +26,7 @@ pub fn timelines(session: &Session) -> Vec<Timeline> {
             &result.run,
             &result.verdict,
             &result.impact,
-            result.index(),
+            &result.summary,
             session.until(),
         )
     })

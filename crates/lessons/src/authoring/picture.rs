@@ -31,7 +31,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         &result.run,
         &result.verdict,
         &result.impact,
-        result.index(),
+        &result.summary,
         until,
     );
     let source = Source {

@@ -41,7 +41,7 @@ impl FullVerdict {
         problems.extend(notes::falling_latest_offset_findings(facts));
         problems.extend(service_outage_findings(writes, &[]));
         problems.extend(service_outage_findings(reads, writes.outages));
-        problems.extend(failed_send_findings(facts));
+        problems.extend(failed_send_findings(facts, writes.outages));
         problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));
         problems.extend(wait_findings(facts, writes, reads));
@@ -140,7 +140,7 @@ fn wait_findings(
     );
     let waits = [
         ack.map(|wait| (Part::Writes, wait, wait.ack_causes(facts))),
-        read.map(|wait| (Part::Reads, wait, wait.read_causes(facts))),
+        read.map(|wait| (Part::Reads, wait, wait.read_causes(facts, reads.outages))),
     ];
     let findings = waits.into_iter().flatten().map(|(part, wait, causes)| {
         let statement = Finding::Waited {

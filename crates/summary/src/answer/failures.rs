@@ -10,6 +10,7 @@ use super::is_rejection;
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, Records};
+use crate::outages::ServiceOutage;
 
 /// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
@@ -26,7 +27,8 @@ pub fn is_rejected(facts: Facts<'_>, write: &Write) -> bool {
 }
 
 /// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
-pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
+/// `outages` are those of writes.
+pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
         if record.acknowledged.is_none()
@@ -43,12 +45,15 @@ pub fn failed_send_findings(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     }
     groups
         .into_iter()
-        .filter_map(|(first, write, records)| explain_failure(facts, first, write, records))
+        .filter_map(|(first, write, records)| {
+            explain_failure(facts, outages, first, write, records)
+        })
         .collect()
 }
 
 fn explain_failure(
     facts: Facts<'_>,
+    outages: &[ServiceOutage],
     first: &RecordVerdict,
     write: &Write,
     records: Records,
@@ -96,7 +101,7 @@ fn explain_failure(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
     );
-    let mut outages = facts.index.service_outages.writes.iter();
+    let mut outages = outages.iter();
     let overlaps_outage = outages.any(|outage| outage.period.overlap(wait.into()) > Millis(0));
     let hold = wait.main_hold().filter(|hold| {
         hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. })

@@ -45,7 +45,7 @@ pub(super) fn choose_reasons(
         _ => reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len())),
     }
     if reasons.is_empty() {
-        reasons.extend(fallback_reason(facts, weakest));
+        reasons.extend(fallback_reason(facts, &services[0], weakest));
     }
     reasons
 }
@@ -127,8 +127,13 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
 }
 
 /// Chooses the most informative finding when no loss, outage or delay has supplied a reason.
-fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
-    let failure = failed_send_findings(facts).into_iter().flatten().next();
+fn fallback_reason(
+    facts: Facts<'_>,
+    writes: &ServiceDelays<'_>,
+    weakest: Option<WeakestAck>,
+) -> Option<Finding> {
+    let failures = failed_send_findings(facts, writes.outages);
+    let failure = failures.into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
     failure
         .or_else(|| risk().map(|ack| explain_weakest_ack(facts, ack)))

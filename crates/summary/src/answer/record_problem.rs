@@ -5,6 +5,7 @@ use highwater_core::sim::impact::Blocker;
 
 use super::{Data, loss};
 
+use crate::cause::HangingTransaction;
 use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
 
@@ -71,7 +72,7 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
 }
 
 fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
-    let hanging = facts.index.hanging_transaction?;
+    let hanging = HangingTransaction::find(facts)?;
     let marker = hanging.lost_marker?;
     let data = Data::MarkerLost {
         transaction: hanging.number,

@@ -65,14 +65,16 @@ pub(super) struct ServiceDelays<'a> {
 }
 
 impl<'a> ServiceDelays<'a> {
-    pub fn writes(facts: Facts<'a>) -> ServiceDelays<'a> {
-        let (outages, waits) = (&facts.index.service_outages.writes, delay::ack_waits(facts));
+    pub fn writes(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
+        let waits = delay::ack_waits(facts);
         ServiceDelays::new(Part::Writes, outages, waits, |wait| wait.ack_causes(facts))
     }
 
-    pub fn reads(facts: Facts<'a>) -> ServiceDelays<'a> {
-        let (outages, waits) = (&facts.index.service_outages.reads, delay::read_waits(facts));
-        ServiceDelays::new(Part::Reads, outages, waits, |wait| wait.read_causes(facts))
+    pub fn reads(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
+        let waits = delay::read_waits(facts);
+        ServiceDelays::new(Part::Reads, outages, waits, |wait| {
+            wait.read_causes(facts, outages)
+        })
     }
 
     fn new(

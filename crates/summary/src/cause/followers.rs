@@ -103,7 +103,7 @@ fn proposed_isr_shrink_rule(
 
 /// Whether the controller was down for at least half of the interval.
 fn was_controller_mostly_down(facts: Facts<'_>, interval: &Interval) -> bool {
-    let outages = facts.index.controller_outages.iter();
+    let outages = facts.index.controller_outages().into_iter();
     let overlaps = outages.map(|outage| outage.overlap(interval.period()));
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }

@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
-use highwater_core::sim::{Impact, Run, Verdict};
+use highwater_core::sim::Run;
 
 use super::{Cause, WaitCause};
 use crate::facts::Facts;
@@ -36,7 +36,8 @@ pub struct LostMarker {
 }
 
 impl HangingTransaction {
-    pub fn find(run: &Run, verdict: &Verdict, impact: &Impact) -> Option<HangingTransaction> {
+    pub fn find(facts: Facts<'_>) -> Option<HangingTransaction> {
+        let (run, verdict, impact) = (facts.run, facts.verdict, facts.impact);
         let open =
             (impact.open_transaction).filter(|open| open.expires.is_none() && !run.cut_off)?;
         let leader = run.last().cluster().acting_leader()?;

@@ -8,7 +8,7 @@ use highwater_core::sim;
 use super::*;
 
 fn index(script: &str) -> RunIndex {
-    RunIndex::from_events(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()))
+    RunIndex::new(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()))
 }
 
 /// Each span as its start, end and value.
@@ -91,7 +91,7 @@ fn the_index_agrees_with_the_simulator_after_every_input() {
             let partition = state.cluster.controller.partition.clone();
             expected.push((events.len() as u32, sets, cuts, partition));
         });
-        let index = RunIndex::from_events(&run);
+        let index = RunIndex::new(&run);
         for (events, sets, cuts, partition) in expected {
             let s = index.status_after_events(events);
             let found = [&s.down, &s.leaders, &s.stopping, &s.frozen, &s.silent];

@@ -52,7 +52,7 @@ fn hanging_transaction_outage(
         number,
         offset,
         lost_marker,
-    } = facts.index.hanging_transaction?;
+    } = HangingTransaction::find(facts)?;
     if facts.settings().isolation != Isolation::ReadCommitted {
         return None;
     }

@@ -4,19 +4,19 @@ use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 use super::*;
-use crate::{NOTICEABLE, RunIndex};
+use crate::{NOTICEABLE, Summary};
 
-fn index(run: &Run) -> (RunIndex, Verdict) {
+fn summarize(run: &Run) -> (Summary, Verdict) {
     let verdict = sim::verdict(run);
     (
-        RunIndex::new(run, &verdict, &Impact::new(run, &verdict)),
+        Summary::new(run, &verdict, &Impact::new(run, &verdict)),
         verdict,
     )
 }
 
 fn outages(script: &str) -> (ServiceOutages, Verdict) {
-    let (index, verdict) = index(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()));
-    (index.service_outages, verdict)
+    let (summary, verdict) = summarize(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()));
+    (summary.outages, verdict)
 }
 
 fn only(outages: &[ServiceOutage]) -> &ServiceOutage {
@@ -163,14 +163,14 @@ fn outages_are_in_order_and_no_client_is_served_during_one() {
     let mut checked = 0;
     for seed in 0..150 {
         let run = sim::run_watched(&random::scenario(seed), 2_000, &mut |_, _| {});
-        let (index, verdict) = index(&run);
+        let (summary, verdict) = summarize(&run);
         let calls = &run.last().cluster().producer.calls;
         let records = verdict.records.iter();
         let of_acks_all = records.filter(|record| calls[record.send.0 as usize].acks == Acks::All);
         let acks = Vec::from_iter(of_acks_all.filter_map(|record| Some(record.acknowledged?.at)));
         for (outages, served) in [
-            (&index.service_outages.writes, &acks),
-            (&index.service_outages.reads, &index.read_times),
+            (&summary.outages.writes, &acks),
+            (&summary.outages.reads, &summary.index.read_times),
         ] {
             let mut previous_end = Millis(0);
             for ServiceOutage { period, .. } in outages {

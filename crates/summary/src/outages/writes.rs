@@ -155,7 +155,8 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
         .plus(settings.lag_check_period())
         .plus(NOTICEABLE);
     // The exception is a KRaft controller outage: the ISR cannot shrink, so a stall blocks sends for that whole time.
-    let outages = (facts.index.controller_outages.iter()).filter(|_| !facts.uses_zookeeper());
+    let outages = facts.index.controller_outages();
+    let outages = outages.iter().filter(|_| !facts.uses_zookeeper());
     let stalls = faults.iter().flat_map(|fault| {
         let whole = Some(fault.clone()).filter(|_| fault.length() <= max_isr_shrink_delay);
         let without_controller = outages.clone().filter_map(|outage| {

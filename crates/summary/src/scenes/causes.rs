@@ -32,7 +32,7 @@ pub fn assign_roles(
             mark(*event, Role::Cause);
         }
     }
-    for (event, _) in &summary.index.unnamed_losses {
+    for (event, _) in &summary.unnamed_losses {
         mark(*event, Role::Loss);
     }
     if let Data::Lost { .. } = answer.data {
