@@ -208,7 +208,7 @@ pub enum Missing {
     Pending,
     /// The write was sent with `acks=0`.
     NotRequested,
-    /// The write failed, and the producer knows that no attempt appended anything.
+    /// The write failed, and no attempt appended anything.
     Rejected,
     /// The producer cannot tell whether the write was appended.
     Unknown,

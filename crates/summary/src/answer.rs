@@ -35,14 +35,6 @@ use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::outages::{ServiceOutage, ServiceOutages};
 use crate::{NOTICEABLE, Summary};
 
-/// Whether the outcome of a produce attempt proves that the attempt appended nothing.
-pub fn is_rejection(outcome: Outcome) -> bool {
-    match outcome {
-        Outcome::Refused(error) => error.excludes_append(),
-        _ => matches!(outcome, Outcome::NoLeader | Outcome::LeaderDown),
-    }
-}
-
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -164,7 +156,7 @@ impl Answer {
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             all_rejected: failed
                 .clone()
-                .all(|write| failures::is_rejected(facts, write)),
+                .all(|write| failures::is_write_rejected(facts, write)),
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),

@@ -15,6 +15,7 @@ pub mod losses;
 mod outages;
 pub mod prevention;
 mod prominence;
+pub mod rejection;
 pub mod scenes;
 pub mod trial;
 

@@ -11,6 +11,7 @@ use highwater_core::kafka::message::Body;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Run;
+use highwater_summary::rejection::excludes_append;
 
 /// The number of recent sends that the cluster view lists and checks against the leader's log.
 const LATEST_SENDS: usize = 6;
@@ -72,11 +73,7 @@ pub struct Sent {
 
 impl Sent {
     fn apply_response(&mut self, outcome: Outcome, retry: bool) {
-        self.may_be_appended |= match outcome {
-            Outcome::NoLeader | Outcome::LeaderDown => false,
-            Outcome::Refused(error) => !error.excludes_append(),
-            _ => true,
-        };
+        self.may_be_appended |= !excludes_append(outcome);
         self.state = match outcome {
             Outcome::Ok(offset) => SendState::Acknowledged(offset),
             Outcome::NoAnswerExpected => SendState::Unconfirmed,

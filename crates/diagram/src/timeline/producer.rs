@@ -2,8 +2,9 @@
 
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Verdict;
 use highwater_core::sim::impact::{Blocker, Hold};
-use highwater_summary::answer::is_rejection;
+use highwater_summary::rejection::is_rejected_by;
 
 use super::{Lane, Mark, MarkKind, Missing, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
@@ -50,7 +51,7 @@ pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -
             outcome,
         ) {
             (Some(call), Some(outcome)) if retry => call.retry(timeline, event, outcome),
-            (Some(call), _) => call.finish(timeline, event, outcome),
+            (Some(call), _) => call.finish(timeline, visible_run.verdict, event, outcome),
             (None, _) => {}
         }
     }
@@ -80,15 +81,12 @@ impl ProduceCall {
     }
 
     /// `last` is the outcome of the last attempt, or `None` for a delivery timeout.
-    fn why_not_acked(&self, last: Option<Outcome>) -> Missing {
-        // Check the earlier attempts too, because one that timed out may have appended the records.
-        let all_rejected = self
-            .retried
-            .iter()
-            .all(|(earlier, _)| is_rejection(*earlier));
-        match last {
-            Some(Outcome::NoAnswerExpected) => Missing::NotRequested,
-            Some(last) if all_rejected && is_rejection(last) => Missing::Rejected,
+    fn why_not_acked(&self, verdict: &Verdict, event: &Event, last: Option<Outcome>) -> Missing {
+        let records = &verdict.records;
+        let first = records.get(records.partition_point(|r| r.record < self.records.first));
+        match last.zip(first) {
+            Some((Outcome::NoAnswerExpected, _)) => Missing::NotRequested,
+            Some((last, record)) if is_rejected_by(record, last, event.id) => Missing::Rejected,
             _ => Missing::Unknown,
         }
     }
@@ -107,13 +105,19 @@ impl ProduceCall {
         }
     }
 
-    fn finish(&mut self, timeline: &mut Timeline, event: &Event, outcome: Option<Outcome>) {
+    fn finish(
+        &mut self,
+        timeline: &mut Timeline,
+        verdict: &Verdict,
+        event: &Event,
+        outcome: Option<Outcome>,
+    ) {
         let wait = event.at.since(self.at);
         let kind;
         (self.ack, kind) = match outcome {
             Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
             _ => {
-                let why = self.why_not_acked(outcome);
+                let why = self.why_not_acked(verdict, event, outcome);
                 (Err(why), MarkKind::NotAcked(why, outcome, (wait, wait)))
             }
         };

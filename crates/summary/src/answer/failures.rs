@@ -6,11 +6,11 @@ use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::is_rejection;
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, Records};
 use crate::outages::ServiceOutage;
+use crate::rejection::is_rejected;
 
 /// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
@@ -18,45 +18,58 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
 }
 
-/// Whether the send failed, and none of its attempts can have appended its records. A rejected retry alone does not prove that.
-pub fn is_rejected(facts: Facts<'_>, write: &Write) -> bool {
+/// Whether the send ended in an error that [rejects](is_rejected) its records.
+pub fn is_write_rejected(facts: Facts<'_>, write: &Write) -> bool {
     let records = &facts.verdict.records;
     let first = records.get(records.partition_point(|record| record.record < write.records.start));
-    matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))
-        && first.is_some_and(|record| !record.unknown && record.appended.is_empty())
+    matches!(write.delivery, Delivery::Failed(_)) && first.is_some_and(is_rejected)
+}
+
+/// Records whose sends failed in the same way. `first` and `write` describe the earliest one.
+struct FailureGroup<'a> {
+    first: &'a RecordVerdict,
+    write: &'a Write,
+    is_rejected: bool,
+    records: Records,
 }
 
 /// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
 /// `outages` are those of writes.
 pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Vec<Finding>> {
-    let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
+    let mut groups: Vec<FailureGroup<'_>> = Vec::new();
     for record in &facts.verdict.records {
         if record.acknowledged.is_none()
             && let Some(write) = facts.impact.record(record.record)
         {
-            match groups.iter_mut().find(|(_, first, _)| {
-                first.delivery == write.delivery
-                    && is_rejected(facts, first) == is_rejected(facts, write)
+            let is_rejected = matches!(write.delivery, Delivery::Failed(_)) && is_rejected(record);
+            match groups.iter_mut().find(|group| {
+                group.write.delivery == write.delivery && group.is_rejected == is_rejected
             }) {
-                Some((.., records)) => records.push(record.record),
-                None => groups.push((record, write, vec![record.record])),
+                Some(group) => group.records.push(record.record),
+                None => groups.push(FailureGroup {
+                    first: record,
+                    write,
+                    is_rejected,
+                    records: vec![record.record],
+                }),
             }
         }
     }
     groups
         .into_iter()
-        .filter_map(|(first, write, records)| {
-            explain_failure(facts, outages, first, write, records)
-        })
+        .filter_map(|group| explain_failure(facts, outages, group))
         .collect()
 }
 
 fn explain_failure(
     facts: Facts<'_>,
     outages: &[ServiceOutage],
-    first: &RecordVerdict,
-    write: &Write,
-    records: Records,
+    FailureGroup {
+        first,
+        write,
+        is_rejected,
+        records,
+    }: FailureGroup<'_>,
 ) -> Option<Vec<Finding>> {
     let (settings, wait) = (facts.settings(), write.ack.as_ref()?);
     let mut findings = Vec::new();
@@ -68,7 +81,7 @@ fn explain_failure(
             findings.push(Finding::Failed {
                 records,
                 outcome,
-                is_rejected: is_rejected(facts, write),
+                is_rejected,
             });
             let call = facts.calls().get(write.send.0 as usize)?;
             if was_misdirected(first)
