@@ -10,13 +10,11 @@ pub fn candidates(settings: &Settings) -> Vec<Query> {
     let elr = ("eligible.leader.replicas", "on");
     let min_isr = ("min.insync.replicas", "2");
     let third_replica = ("replication.factor", "3");
+    let clean_election = ("unclean.leader.election.enable", "false");
     let changes = [
         (settings.acks != Acks::All, ("acks", "all")),
         (settings.min_insync_replicas < 2, min_isr),
-        (
-            settings.unclean_leader_election,
-            ("unclean.leader.election.enable", "false"),
-        ),
+        (settings.unclean_leader_election, clean_election),
         (settings.rules.elr_available && !settings.elr, elr),
         (settings.replicas.len() < 3, third_replica),
     ];
@@ -40,6 +38,10 @@ pub fn candidates(settings: &Settings) -> Vec<Query> {
         let mut upgrade = vec![("kafka.version", "4.1"), elr];
         if settings.rules.controller == ControllerKind::ZooKeeper {
             upgrade.insert(0, ("rule.controller", "kraft"));
+        }
+        // An upgrade would put unclean election into effect where the controller has ignored it so far.
+        if settings.unclean_leader_election && !settings.rules.reads_unclean_config() {
+            subsets.retain(|subset| subset.contains(&clean_election));
         }
         candidates.extend(
             subsets
