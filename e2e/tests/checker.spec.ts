@@ -31,6 +31,7 @@ test("zones and voters add rows, and the advice moves to three zones", async ({ 
   await page.getByLabel("Controllers").selectOption({ label: "on the brokers" });
   await expect(cells(page, "A zone is lost")).toContainText(["nothing lost", "stay stopped", "stay stopped"], SEARCH);
   await expect(page.getByText("One zone can hold every copy").first()).toBeVisible();
+  await expect(page.getByRole("status").getByText("Losing zone a stops writes")).toBeVisible();
   await page.getByRole("button", { name: "Try this change" }).click(SEARCH);
   await expect(page.getByLabel("Replicas per zone")).toHaveValue("1:a,2:c,3:b");
   await expect(cells(page, "A zone is lost").nth(1)).toContainText(/stopped for 1[12]/, SEARCH);
@@ -42,7 +43,7 @@ test("zones and voters add rows, and the advice moves to three zones", async ({ 
 test("the headline is first, states the loss's condition, and says what a setting changed", async ({ page }) => {
   await open(page, "check/en/?eligible.leader.replicas=off");
   await expect(page.getByText("That happens if both followers have already left the ISR.")).toBeInViewport(SEARCH);
-  await expect(page.getByText("kafka-features.sh --bootstrap-server HOST upgrade")).toBeVisible(SEARCH);
+  await expect(page.getByText("before ELR is enabled or an upgrade is finalized")).toBeVisible(SEARCH);
   await page.getByRole("radiogroup", { name: "ELR" }).getByRole("radio", { name: "on" }).check();
   await expect(page.getByText("prevents the loss after “A machine goes silent” and “A machine loses power”")).toBeVisible(SEARCH);
 });

@@ -67,6 +67,7 @@ pub fn WhatIfTable(
         on_apply.run(change);
     });
     let headline = Memo::new(move |_| ladder_words::headline(text, &report.read().ladder));
+    let zones = Memo::new(move |_| words::describe_critical_zones(text, &report.read()));
     let warnings = move || {
         let warning = |words| view! { <p class="tool-error">{words}</p> };
         let warnings = words::warnings(text, &cluster.read());
@@ -115,6 +116,7 @@ pub fn WhatIfTable(
             <JobError job />
             <div role="status">
                 <p class="what-if-headline"><b>{say!(text, WhatIfCanItLose)}</b>" "<span>{move || headline.get()}</span></p>
+                {move || zones.get().map(|words| view! { <p class="what-if-headline">{words}</p> })}
                 {move || change.get().map(|words| view! { <p>{words}</p> })}
                 {warnings}
             </div>

@@ -136,10 +136,10 @@ impl Ladder {
         }
     }
 
-    /// Replaces the default candidate fixes. Each pair is a change and the settings after that change.
-    pub(crate) fn with_fix_candidates(self, candidates: Vec<(Query, Settings)>) -> Ladder {
+    /// Skips the search for a fix.
+    pub(crate) fn without_fix(self) -> Ladder {
         Ladder {
-            candidates: candidates.into_iter(),
+            candidates: Vec::new().into_iter(),
             ..self
         }
     }
@@ -219,32 +219,36 @@ impl Ladder {
     }
 
     fn search(&self, task: &Task) -> Search {
-        let (failure, mut settings) = (task.failure, task.settings.clone());
-        if settings.acks == Acks::None {
-            return Search::decided(unacknowledged::send_during(failure, &settings));
-        }
-        if settings.rules.controller == ControllerKind::ZooKeeper {
-            // Keep ZooKeeper's behaviour where the KRaft controller of the same release differs.
-            settings.rules.controller = ControllerKind::KRaft;
-            settings.rules.unclean_election_config = true;
-        }
-        // Before 3.6 each ISR shrink would use up an epoch of the bounds and multiply the states.
-        settings.rules.leader_epoch_bump_on_isr_shrink = false;
-        let is_large = settings.replicas.len() > 3;
-        let question = Question {
-            faults: failure.budget(),
-            bounds: BOUNDS,
-            properties: [Property::AckedDurable].into_iter().collect(),
-            symmetry: is_large,
-            ..Question::of(settings)
-        };
-        let search = Search::new(question, if is_large { self.max_states } else { u64::MAX });
+        let search = search_for_loss(task.failure, task.settings.clone(), self.max_states);
         if task.purpose == TaskPurpose::UserSettings {
             search
         } else {
             search.without_script().with_max_events(task.max_events())
         }
     }
+}
+
+/// Prepares the search of one rung. `max_states` applies only with four or more replicas.
+pub(crate) fn search_for_loss(failure: Failure, mut settings: Settings, max_states: u64) -> Search {
+    if settings.acks == Acks::None {
+        return Search::decided(unacknowledged::send_during(failure, &settings));
+    }
+    if settings.rules.controller == ControllerKind::ZooKeeper {
+        // Keep ZooKeeper's behaviour where the KRaft controller of the same release differs.
+        settings.rules.controller = ControllerKind::KRaft;
+        settings.rules.unclean_election_config = true;
+    }
+    // Before 3.6 each ISR shrink would use up an epoch of the bounds and multiply the states.
+    settings.rules.leader_epoch_bump_on_isr_shrink = false;
+    let is_large = settings.replicas.len() > 3;
+    let question = Question {
+        faults: failure.budget(),
+        bounds: BOUNDS,
+        properties: [Property::AckedDurable].into_iter().collect(),
+        symmetry: is_large,
+        ..Question::of(settings)
+    };
+    Search::new(question, if is_large { max_states } else { u64::MAX })
 }
 
 fn settings_with_change(settings: &Settings, change: &Query) -> Option<Settings> {

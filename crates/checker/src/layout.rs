@@ -115,6 +115,26 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
 }
 
+/// A `voters` value with an odd number of dedicated controllers, at least three, of which no zone holds half. The current
+/// voters keep their zones where possible.
+pub(crate) fn spread_dedicated_voters(cluster: &Script) -> String {
+    let placement = cluster.placement();
+    let count = placement.voters().len().max(3) | 1;
+    let load = |placed: &[&str], zone: &str| placed.iter().filter(|other| **other == zone).count();
+    let mut placed = Vec::new();
+    for voter in placement.voters() {
+        let zone = placement.zone_of_voter(voter);
+        placed.extend(zone.filter(|zone| load(&placed, zone) < count.div_ceil(3)));
+    }
+    let zones = at_least_three_zones(cluster);
+    for _ in placed.len()..count {
+        let emptiest = zones.iter().min_by_key(|zone| load(&placed, zone));
+        placed.extend(emptiest);
+    }
+    let voters: Vec<_> = placed.iter().map(|zone| format!("zone:{zone}")).collect();
+    voters.join(",")
+}
+
 /// Returns the change of settings that gives the partition `factor` replicas. If `spread`, they are spread evenly over
 /// [`at_least_three_zones`].
 ///

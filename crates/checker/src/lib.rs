@@ -6,6 +6,7 @@
 
 mod failure;
 mod fix;
+mod guidance;
 mod ladder;
 pub mod layout;
 mod query;

@@ -1,4 +1,4 @@
-//! Lets ladders on several threads share the searches that they have in common.
+//! Lets ladders on several threads, and the trials of What if's advice, share the searches that they have in common.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -31,6 +31,7 @@ impl SharedSearches {
         let canonical = Settings {
             brokers: replicas.clone(),
             replicas,
+            broker_racks: Vec::new(),
             min_insync_replicas: settings.effective_min_isr(settings.min_insync_replicas),
             elr: settings.elr_enabled(),
             ..settings.clone()

@@ -3,6 +3,7 @@
 use highwater_i18n::{Text, kafka_names, say};
 
 use crate::failure::Failure;
+use crate::guidance::Guidance;
 use crate::ladder::{BOUNDS, LadderReport};
 use crate::search::{LossCondition, Outcome};
 
@@ -84,8 +85,10 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {
         Some(change) => {
-            let change = kafka_names::settings(text, change.pairs());
-            say!(text, LadderFix, failure = rung, change)
+            let settings = kafka_names::settings(text, change.pairs());
+            let fix = say!(text, LadderFix, failure = rung, change = settings);
+            let guidance = Guidance::for_upgrade(text, change).sentences(text);
+            text.sentences([fix].into_iter().chain(guidance))
         }
         None if report.fix_unfinished => return None,
         None => say!(text, LadderNoFix, failure = rung),

@@ -74,16 +74,17 @@ impl Args {
 impl FinishedTable {
     fn text_lines(&self) -> Vec<String> {
         let (text, ladder) = (&self.text, &self.report.ladder);
-        let mut lines = vec![
-            text.sentences([
-                say!(text, WhatIfCanItLose),
-                ladder_words::headline(text, ladder),
-            ]),
+        let mut lines = vec![text.sentences([
+            say!(text, WhatIfCanItLose),
+            ladder_words::headline(text, ladder),
+        ])];
+        lines.extend(words::describe_critical_zones(text, &self.report));
+        lines.extend([
             String::new(),
             words::describe_settings(text, &self.query, &self.cluster),
             words::describe_defaults(text, &self.query, &self.cluster),
             String::new(),
-        ];
+        ]);
         for row in &self.rows {
             let help = words::incident_help(text, &self.cluster, row.incident);
             lines.push(format!(
@@ -104,8 +105,8 @@ impl FinishedTable {
         for advice in advice.filter_map(|advice| words::describe_advice(text, &self.query, advice))
         {
             lines.push(advice.goal);
-            lines.extend(advice.steps.iter().map(|step| format!("  - {step}")));
-            lines.extend([advice.costs, String::new()]);
+            lines.extend(advice.states.iter().map(|state| format!("  - {state}")));
+            lines.extend([advice.costs, advice.guidance, String::new()]);
         }
         lines.extend(words::describe_no_fix(text, &self.report));
         lines.extend(self.caveats());

@@ -26,15 +26,14 @@ pub fn AdviceList(
     });
     let no_fix = Memo::new(move |_| words::describe_no_fix(text, &report.read()));
     let card = move |(words, change): (AdviceText, Query)| {
-        let steps = words
-            .steps
-            .into_iter()
-            .map(|step| view! { <li>{step}</li> });
+        let states = words.states.into_iter();
+        let states = states.map(|state| view! { <li>{state}</li> });
         view! {
             <div class="what-if-advice">
                 <b>{words.goal}</b>
-                <ol>{steps.collect_view()}</ol>
+                <ul>{states.collect_view()}</ul>
                 <p>{words.costs}</p>
+                <p>{words.guidance}</p>
                 <button class="btn" on:click=move |_| on_apply.run(change.clone())>{say!(text, LadderApply)}</button>
             </div>
         }

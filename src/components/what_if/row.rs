@@ -23,14 +23,7 @@ pub fn FailureRow(
         let rows = row_texts.read();
         rows.iter().find(|row| row.incident == incident).cloned()
     });
-    let script = Memo::new(move |_| {
-        let report = report.read();
-        report
-            .rows
-            .iter()
-            .find(|row| row.incident == incident)
-            .map(|row| row.script.clone())
-    });
+    let script = Memo::new(move |_| Some(report.read().row(incident)?.script.clone()));
     let data = Memo::new(move |_| Some(row.read().as_ref()?.data(text, &report.read().ladder)));
     let notes = Memo::new(move |_| {
         let row = row.get()?;

@@ -1,17 +1,17 @@
-//! Finds the smallest change of settings that prevents a loss or an outage, and lists the rows that the change makes worse.
-//!
-//! Each change is tested by applying it on top of the user's settings, exactly as `--set` or a link would.
+//! Finds the changes of settings that prevent a loss and an outage, and lists the cells that each makes worse.
 
-use highwater_core::kafka::settings::{Acks, Settings};
+mod candidates;
+mod choice;
+mod trial;
+
 use highwater_core::scenario::Script;
-use highwater_core::scenario::names::VOTERS;
 use serde::{Deserialize, Serialize};
 
-use super::defaults::{self, PRESET_DURABILITY_SETTINGS};
-use super::lagging::zones_that_can_ack_alone;
-use super::{Incident, RowChange, SimulatedRun, WhatIfReport, WhatIfRow, effects, scripts};
+use super::{Incident, RowChange, WhatIfReport};
+use crate::layout;
 use crate::query::Query;
-use crate::{fix, layout};
+use choice::Choice;
+use trial::Baseline;
 
 /// The problem that a piece of advice prevents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,148 +31,137 @@ pub struct Advice {
     pub problem: AdviceGoal,
     /// The settings to change, with their new values. The advice was tested with exactly these.
     pub change: Query,
-    /// The rows that the change makes worse, and how. This comes from simulated runs only, not from exhaustive searches.
+    /// The rows that the change makes worse, and how.
     pub costs: Vec<(RowChange, Incident)>,
+    /// The costs that arise only if the advice before this one is followed too.
+    pub joint_costs: Vec<(RowChange, Incident)>,
 }
 
-pub(super) fn find_advice(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec<Advice> {
-    let loss = report.ladder.first_loss().zip(report.ladder.fix.clone());
-    let loss = loss.map(|(failure, change)| (failure.into(), AdviceGoal::Loss, change));
-    let outage = [Incident::Zone, Incident::Crash]
-        .into_iter()
+/// One step of the search for advice.
+#[derive(Clone, Copy)]
+enum Stage {
+    /// Looks for a change that prevents this problem after this failure.
+    Prevent(AdviceGoal, Incident),
+    /// Checks that the two pieces of advice work together.
+    Combine,
+}
+
+/// Looks for advice in slices, as a [`Search`](crate::Search) does.
+pub(super) struct AdviceSearch {
+    query: Query,
+    cluster: Script,
+    baseline: Baseline,
+    stages: std::vec::IntoIter<Stage>,
+    current: Option<(Stage, Choice)>,
+    loss: Option<Advice>,
+    outage: Option<Advice>,
+    has_unfinished_search: bool,
+}
+
+impl AdviceSearch {
+    /// Prepares the search. `table` must have all its rows and searches.
+    pub fn new(
+        query: &Query,
+        cluster: &Script,
+        table: &WhatIfReport,
+        max_states: u64,
+    ) -> AdviceSearch {
         // Skip zone advice if a broker has no rack, because that broker may be in any zone.
-        .filter(|incident| {
-            !incident.is_zone_failure() || layout::brokers_without_rack(cluster).is_empty()
+        let knows_zones = layout::brokers_without_rack(cluster).is_empty();
+        let outages = [Incident::Zone, Incident::Crash]
+            .into_iter()
+            .filter(|incident| table.row(*incident).is_some())
+            .filter(|incident| knows_zones || !incident.is_zone_failure())
+            .map(|incident| Stage::Prevent(AdviceGoal::Outage, incident));
+        // The outage comes first, because it decides where any new replicas go.
+        let loss = table.ladder.first_loss();
+        let loss = loss.map(|failure| Stage::Prevent(AdviceGoal::Loss, failure.into()));
+        let stages: Vec<_> = outages.chain(loss).chain([Stage::Combine]).collect();
+        AdviceSearch {
+            query: query.clone(),
+            cluster: cluster.clone(),
+            baseline: Baseline::new(table.clone(), cluster, max_states),
+            stages: stages.into_iter(),
+            current: None,
+            loss: None,
+            outage: None,
+            has_unfinished_search: false,
+        }
+    }
+
+    /// Does a slice of the work. Returns the advice once the search has ended.
+    pub fn advance(&mut self) -> Option<Vec<Advice>> {
+        if let Some((stage, mut choice)) = self.current.take() {
+            if choice.advance(&self.baseline) {
+                self.current = Some((stage, choice));
+            } else if let Stage::Prevent(problem, incident) = stage {
+                self.record_advice(problem, incident, choice);
+            } else {
+                self.record_combination(choice);
+            }
+        } else if let Some(stage) = self.stages.next() {
+            self.current = self.start(stage).map(|choice| (stage, choice));
+        } else {
+            return Some(self.loss.iter().chain(&self.outage).cloned().collect());
+        }
+        None
+    }
+
+    /// Whether a change against the loss was left unproved, because its search hit the state limit.
+    pub fn has_unfinished_search(&self) -> bool {
+        self.has_unfinished_search
+    }
+
+    /// Returns `None` if the stage has nothing to do.
+    fn start(&self, stage: Stage) -> Option<Choice> {
+        let (query, cluster) = (&self.query, &self.cluster);
+        Some(match stage {
+            Stage::Prevent(AdviceGoal::Outage, incident) => {
+                if self.outage.is_some() || trial::withstands_failure(cluster, incident) {
+                    return None;
+                }
+                let candidates = candidates::against_outage(query, cluster, incident);
+                Choice::new(vec![(AdviceGoal::Outage, incident)], candidates)
+            }
+            Stage::Prevent(AdviceGoal::Loss, incident) => {
+                let other = self.outage.as_ref().map(|advice| advice.change.clone());
+                let candidates =
+                    candidates::against_loss(query, cluster, &other.unwrap_or_default());
+                Choice::new(vec![(AdviceGoal::Loss, incident)], candidates)
+            }
+            Stage::Combine => {
+                let (loss, outage) = (self.loss.as_ref()?, self.outage.as_ref()?);
+                let both =
+                    candidates::normalize_change(query, cluster, loss.change.with(&outage.change));
+                let goals = [loss, outage].map(|advice| (advice.problem, advice.incident));
+                Choice::new(goals.into(), both.into_iter().collect())
+            }
         })
-        .find_map(|incident| {
-            let is_listed = report.rows.iter().any(|row| row.incident == incident);
-            (is_listed && !withstands_failure(cluster, incident)).then_some(())?;
-            let mut candidates = outage_fix_candidates(query, cluster, incident).into_iter();
-            let (change, _) = candidates.find(|(_, new)| withstands_failure(new, incident))?;
-            Some((incident, AdviceGoal::Outage, change))
-        });
-    let with_costs = |(incident, problem, change)| {
-        let new = defaults::cluster(&query.with(&change)).ok()?;
-        let rows = (report.rows.iter()).filter_map(|row| WhatIfRow::new(row.incident, &new));
-        let after = WhatIfReport {
-            rows: rows.collect(),
-            ..WhatIfReport::default()
-        };
-        let mut costs = effects(report, &after);
-        costs.retain(|(effect, _)| effect.is_worse());
-        Some(Advice {
+    }
+
+    fn record_advice(&mut self, problem: AdviceGoal, incident: Incident, choice: Choice) {
+        self.has_unfinished_search |= choice.has_unfinished_search;
+        let advice = choice.best.map(|(change, costs)| Advice {
             incident,
             problem,
             change,
             costs,
-        })
-    };
-    loss.into_iter()
-        .chain(outage)
-        .filter_map(with_costs)
-        .collect()
-}
-
-/// Whether writes resume in every variant of the failure. To withstand the loss of a zone, the cluster must also keep every
-/// acknowledged record in at least two zones.
-fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
-    let resumes = |script: &String| {
-        SimulatedRun::of(script).is_some_and(|run| !run.has_ongoing_write_outage())
-    };
-    (incident != Incident::Zone || zones_that_can_ack_alone(cluster).is_empty())
-        && scripts::variant_scripts(incident, cluster)
-            .iter()
-            .all(resumes)
-}
-
-/// The changes of settings to try against a loss, each with the resulting settings. A change of the replication factor
-/// becomes a reassignment to three replicas, with any brokers and racks that it needs.
-pub(super) fn loss_fix_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
-    let placed = |mut change: Query| {
-        if change.has("replication.factor") {
-            change.remove("replication.factor");
-            change = change.with(&layout::reassignment_change(cluster, 3, false));
-        }
-        let (change, new) = normalize_change(query, cluster, change)?;
-        Some((change, new.settings().clone()))
-    };
-    let candidates = fix::candidates(cluster.settings()).into_iter();
-    candidates.filter_map(placed).collect()
-}
-
-/// The changes of settings to try against an outage, best first, each with the resulting cluster.
-fn outage_fix_candidates(
-    query: &Query,
-    cluster: &Script,
-    incident: Incident,
-) -> Vec<(Query, Script)> {
-    let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
-    let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
-    let mut all = vec![(Query::default(), cluster.clone())];
-    // Adds to `all` each existing candidate combined with each option. `options` receives that candidate's cluster.
-    let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
-        for (change, new) in all.clone() {
-            for option in options(&new) {
-                let found = normalize_change(query, cluster, change.with(&option));
-                let is_new = |(_, new): &(Query, Script)| all.iter().all(|(_, old)| old != new);
-                if let Some(found) = found.filter(is_new) {
-                    all.push(found);
-                }
-            }
-        }
-    };
-    if is_zone && settings.acks != Acks::All {
-        combine(&|_| vec![single_change("acks", "all")]);
-    }
-    combine(&|_| {
-        ["2", "3"]
-            .map(|n| single_change("min.insync.replicas", n))
-            .into()
-    });
-    combine(&|_| {
-        let mut options = vec![layout::reassignment_change(cluster, 3, false)];
-        if is_zone {
-            let factors = [settings.replicas.len(), 3];
-            options
-                .extend(factors.map(|factor| layout::reassignment_change(cluster, factor, true)));
-        }
-        options
-    });
-    if !cluster.placement().voters().is_empty() {
-        combine(&|new| {
-            let places = [
-                layout::voters_on_brokers(new),
-                layout::dedicated_voters(new, 3),
-            ];
-            places.map(|voters| single_change(VOTERS, &voters)).into()
+            joint_costs: Vec::new(),
         });
+        match problem {
+            AdviceGoal::Loss => self.loss = advice,
+            AdviceGoal::Outage => self.outage = advice,
+        }
     }
-    // Prefer changing few settings, and drop replicas only as a last resort.
-    all.sort_by_key(|(change, new)| {
-        let has_fewer = new.settings().replicas.len() < settings.replicas.len();
-        (has_fewer, change.pairs().count())
-    });
-    all.split_off(1)
-}
 
-/// Rewrites `change` for the user to read: drops a redundant `brokers`, and adds the durability settings that change as a side
-/// effect. Also returns the resulting cluster. `None` if that cluster is invalid.
-fn normalize_change(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
-    let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
-    let after = apply(&change)?;
-    if change.has("brokers") {
-        let mut shorter = change.clone();
-        shorter.remove("brokers");
-        if apply(&shorter).is_some_and(|same| same.settings() == after.settings()) {
-            change = shorter;
+    /// Adds the costs of following both pieces. If they do not work together, only the one against the loss is kept.
+    fn record_combination(&mut self, choice: Choice) {
+        match (choice.best, &self.loss, &mut self.outage) {
+            (Some((_, mut costs)), Some(loss), Some(outage)) => {
+                costs.retain(|cost| !loss.costs.contains(cost) && !outage.costs.contains(cost));
+                outage.joint_costs = costs;
+            }
+            _ => self.outage = None,
         }
     }
-    // List changed values explicitly, because a new `kafka.version` can bring new defaults under `defaults=kafka` or a `client`.
-    for name in PRESET_DURABILITY_SETTINGS {
-        let value = after.get(name)?;
-        if name != "replication.factor" && before.get(name)? != value {
-            change.set(name, &value);
-        }
-    }
-    Some((change, after))
 }

@@ -1,11 +1,9 @@
 //! Compares the What if table before and after a change of settings.
 
-use highwater_core::kafka::ids::Millis;
-use highwater_summary::Part;
-use highwater_summary::trial::RelativeOutcome;
+use highwater_summary::trial::RelativeOutcome::{Better, Same, Worse};
 use serde::{Deserialize, Serialize};
 
-use super::{Incident, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow};
+use super::{DataHarm, Incident, Interruption, LaggingOutcome, RowHarm, WhatIfReport, WhatIfRow};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
@@ -17,14 +15,34 @@ pub enum RowChange {
     PreventsLoss,
     /// The failure can now lose a record.
     AllowsLoss,
+    /// A search or run that found no loss is now unfinished.
+    Unfinished,
+    /// The failure can now duplicate a record.
+    AllowsDuplicate,
+    /// The consumer can now miss a record, or read records out of order.
+    AllowsDisorder,
+    /// The failed zone can now hold every copy of a record.
+    AllowsOfflineRecord,
     /// Writes now resume after the failure.
     WritesResume,
+    /// Writes now seem to succeed, but keep being lost.
+    WritesKeepBeingLost,
     /// Writes no longer resume after the failure.
     WritesStayStopped,
+    /// Writes that kept being lost now stop for a while.
+    WritesStopInstead,
     /// Writes stop for less time.
     WritesFaster,
     /// Writes stop for longer.
     WritesSlower,
+    /// Writes resume, but sends can now fail.
+    SendsFail,
+    /// Reads that stayed stopped, or never returned the newest records, now resume.
+    ReadsResume,
+    /// Reads no longer resume after the failure.
+    ReadsStayStopped,
+    /// Reads go on, but now never return the newest records.
+    RecordsStayHidden,
     /// Reads are held up for less time.
     ReadsFaster,
     /// Reads are held up for longer.
@@ -32,80 +50,118 @@ pub enum RowChange {
 }
 
 impl RowChange {
-    pub fn is_worse(self) -> bool {
+    /// Whether advice must mention this as a drawback.
+    pub fn is_cost(self) -> bool {
         use RowChange::*;
-        matches!(
+        !matches!(
             self,
-            AllowsLoss | WritesStayStopped | WritesSlower | ReadsSlower
+            PreventsLoss | WritesResume | WritesFaster | ReadsResume | ReadsFaster
         )
     }
 }
 
-/// Lists how each row differs between `before` and `after`, sorted by [`RowChange`]. Skips rows that only one table has, and
-/// ignores searches that are unfinished or inconclusive.
+/// Whether a failure can lose a record.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LossRisk {
+    NoneFound,
+    Undecided,
+    Found,
+}
+
+impl LossRisk {
+    fn of(row: &WhatIfRow, ladder: &LadderReport) -> LossRisk {
+        if row.shows_loss() {
+            return LossRisk::Found;
+        }
+        let rung = row.incident.failure_deciding_loss(ladder);
+        match rung.map(|rung| &ladder.search_report(rung).outcome) {
+            Some(Some(Outcome::Violated { .. })) => LossRisk::Found,
+            _ if row.harm.data == DataHarm::Incomplete => LossRisk::Undecided,
+            None | Some(Some(Outcome::Safe | Outcome::NothingAcknowledged)) => LossRisk::NoneFound,
+            Some(_) => LossRisk::Undecided,
+        }
+    }
+}
+
+/// Lists how each row differs between `before` and `after`, sorted by [`RowChange`]. Skips rows that only one table has.
 pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
-    for old in &before.rows {
-        let Some(new) = after.rows.iter().find(|row| row.incident == old.incident) else {
+    for new in &after.rows {
+        let Some(old) = before.row(new.incident) else {
             continue;
         };
-        let of_data = match (
-            can_lose_record(old, &before.ladder),
-            can_lose_record(new, &after.ladder),
-        ) {
-            (Some(true), Some(false)) => Some(RowChange::PreventsLoss),
-            (Some(false), Some(true)) => Some(RowChange::AllowsLoss),
-            _ => None,
-        };
-        let all = of_data.into_iter().chain(write_and_read_changes(old, new));
-        effects.extend(all.map(|effect| (effect, old.incident)));
+        let changes = [
+            loss_change(
+                LossRisk::of(old, &before.ladder),
+                LossRisk::of(new, &after.ladder),
+            ),
+            delivery_change(old.harm.data, new.harm.data),
+            lagging_change(old, new),
+            write_change(old.harm.writes, new.harm.writes),
+            failed_send_change(old.harm, new.harm),
+            read_change(old.harm.reads, new.harm.reads),
+        ];
+        effects.extend(
+            changes
+                .into_iter()
+                .flatten()
+                .map(|change| (change, new.incident)),
+        );
     }
     effects.sort_by_key(|(effect, _)| *effect);
     effects
 }
 
-/// Whether a row's failure can lose a record, or `None` if no search or simulation has decided that.
-fn can_lose_record(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
-    if matches!(row.lagging, Some(LaggingOutcome::Lost(_))) {
-        return Some(true);
-    }
-    let Some(rung) = row.incident.failure_deciding_loss(ladder) else {
-        return row.incident.is_zone_failure().then_some(false);
-    };
-    match ladder.search_report(rung).outcome {
-        Some(Outcome::Violated { .. }) => Some(true),
-        Some(Outcome::Safe) => Some(false),
+fn loss_change(old: LossRisk, new: LossRisk) -> Option<RowChange> {
+    match (old, new) {
+        (LossRisk::Found, LossRisk::NoneFound) => Some(RowChange::PreventsLoss),
+        (LossRisk::NoneFound, LossRisk::Undecided) => Some(RowChange::Unfinished),
+        (LossRisk::NoneFound | LossRisk::Undecided, LossRisk::Found) => Some(RowChange::AllowsLoss),
         _ => None,
     }
 }
 
-fn write_and_read_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
-    let (Some([old_writes, old_reads]), Some([writes, reads])) =
-        (write_and_read_delays(old), write_and_read_delays(new))
-    else {
-        return Vec::new();
-    };
-    let is_endless = |delay: Millis| delay.0 == u64::MAX;
-    let of_writes = match RelativeOutcome::compare_durations(old_writes, writes) {
-        RelativeOutcome::Same => None,
-        RelativeOutcome::Better if is_endless(old_writes) => Some(RowChange::WritesResume),
-        RelativeOutcome::Better => Some(RowChange::WritesFaster),
-        RelativeOutcome::Worse if is_endless(writes) => Some(RowChange::WritesStayStopped),
-        RelativeOutcome::Worse => Some(RowChange::WritesSlower),
-    };
-    let of_reads = match RelativeOutcome::compare_durations(old_reads, reads) {
-        RelativeOutcome::Same => None,
-        RelativeOutcome::Better => Some(RowChange::ReadsFaster),
-        RelativeOutcome::Worse => Some(RowChange::ReadsSlower),
-    };
-    of_writes.into_iter().chain(of_reads).collect()
+fn delivery_change(old: DataHarm, new: DataHarm) -> Option<RowChange> {
+    match new {
+        _ if new == old => None,
+        DataHarm::Duplicated => Some(RowChange::AllowsDuplicate),
+        DataHarm::Reordered | DataHarm::Skipped => Some(RowChange::AllowsDisorder),
+        _ => None,
+    }
 }
 
-/// The row's worst [`SimulatedRun::delay`] of writes and of reads, in that order. `None` if the row's script is invalid.
-fn write_and_read_delays(row: &WhatIfRow) -> Option<[Millis; 2]> {
-    let run = SimulatedRun::of(&row.script)?;
-    Some([Part::Writes, Part::Reads].map(|part| {
-        let other = row.worst_script_for(part).and_then(SimulatedRun::of);
-        other.as_ref().unwrap_or(&run).delay(part)
-    }))
+fn lagging_change(old: &WhatIfRow, new: &WhatIfRow) -> Option<RowChange> {
+    let was_spread = matches!(old.lagging, None | Some(LaggingOutcome::Spread));
+    let is_offline = matches!(new.lagging, Some(LaggingOutcome::Offline(_)));
+    (was_spread && is_offline).then_some(RowChange::AllowsOfflineRecord)
+}
+
+fn write_change(old: Interruption, new: Interruption) -> Option<RowChange> {
+    use Interruption::*;
+    Some(match (old.compare(new), old, new) {
+        (Same, ..) | (_, Lost, For(0)) => return None,
+        (_, _, Endless) => RowChange::WritesStayStopped,
+        (_, _, Lost) => RowChange::WritesKeepBeingLost,
+        (_, Endless, _) => RowChange::WritesResume,
+        (_, Lost, _) => RowChange::WritesStopInstead,
+        (Better, ..) => RowChange::WritesFaster,
+        (Worse, ..) => RowChange::WritesSlower,
+    })
+}
+
+fn failed_send_change(old: RowHarm, new: RowHarm) -> Option<RowChange> {
+    let resumes = matches!(new.writes, Interruption::For(_));
+    (resumes && new.sends_fail && !old.sends_fail).then_some(RowChange::SendsFail)
+}
+
+fn read_change(old: Interruption, new: Interruption) -> Option<RowChange> {
+    use Interruption::*;
+    Some(match (old.compare(new), old, new) {
+        (Same, ..) => return None,
+        (_, _, Endless) => RowChange::ReadsStayStopped,
+        (Worse, _, Hidden) => RowChange::RecordsStayHidden,
+        (_, Endless | Hidden, _) => RowChange::ReadsResume,
+        (Better, ..) => RowChange::ReadsFaster,
+        (Worse, ..) => RowChange::ReadsSlower,
+    })
 }

@@ -73,7 +73,8 @@ impl Incident {
     pub fn failure_deciding_loss(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],
-            Incident::Silent => &[Failure::NetworkPartition, Failure::PowerLoss],
+            // A power loss comes first, because its counterexample is closer to a silent machine than a cut-off leader's is.
+            Incident::Silent => &[Failure::PowerLoss, Failure::NetworkPartition],
             Incident::Two => &[Failure::TwoCrashes],
             Incident::NetworkPartition | Incident::Split => &[Failure::NetworkPartition],
             Incident::PowerLoss => &[Failure::PowerLoss],

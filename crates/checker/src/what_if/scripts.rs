@@ -18,18 +18,38 @@ pub const RESTART_DOWNTIME: Millis = Millis(10_000);
 /// A final step that runs the script past the default `metadata.max.age.ms`. Until their metadata expires, clients keep
 /// using an isolated leader, which does not know that it was replaced.
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
+/// The send that follows the faults.
+const SEND_AFTER_FAULTS: &str = "after 10ms produce\n";
 
 /// One script for each way the failure can happen, such as a crash of the leader or of a follower. The table shows the worst.
 pub fn variant_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
-    let scripts = fault_scripts(incident, cluster).into_iter();
-    scripts
-        .map(with_failed_voter_as_active_controller)
-        .collect()
+    with_worst_active_controller(fault_scripts(incident, cluster))
+}
+
+/// The scripts of the failure's first stage alone, such as the crash of one broker in a zone. A row is never better than
+/// these, but they do not show the failure that it names.
+pub fn partial_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
+    with_worst_active_controller(match incident {
+        Incident::Zone => zone_member_scripts(cluster, "kill"),
+        Incident::Split => extend_past_metadata_refresh(zone_member_scripts(cluster, "isolate")),
+        Incident::PowerLoss => fault_scripts(Incident::Silent, cluster),
+        Incident::CrashesAndPowerLoss => vec![crashes_and_silence_script(cluster)],
+        _ => Vec::new(),
+    })
 }
 
 /// The scripts in which a zone is blackholed instead of crashing.
 pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
-    let scripts = zone_failure_scripts(cluster, "blackhole").into_iter();
+    with_worst_active_controller(zone_failure_scripts(cluster, "blackhole"))
+}
+
+/// Whether a script of [`Incident::Zone`] loses `zone`.
+pub fn loses_zone(script: &str, zone: &str) -> bool {
+    script.contains(&format!(" kill zone:{zone}\n"))
+}
+
+fn with_worst_active_controller(scripts: Vec<String>) -> Vec<String> {
+    let scripts = scripts.into_iter();
     scripts
         .map(with_failed_voter_as_active_controller)
         .collect()
@@ -59,9 +79,11 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     match incident {
         Incident::Restart => vec![rolling_restart_script(cluster)],
         Incident::Crash => fail_each_broker("kill"),
-        // Simulate a power loss as a blackhole, because its lost records matter only after a restart, and these scripts have
-        // none. The exhaustive searches cover restarts.
-        Incident::Silent | Incident::PowerLoss => fail_each_broker("blackhole"),
+        Incident::Silent => fail_each_broker("blackhole"),
+        Incident::PowerLoss => (fail_each_broker("blackhole").iter())
+            .zip(representative_brokers(cluster))
+            .map(|(script, broker)| with_power_loss(script, broker))
+            .collect(),
         Incident::Hang => {
             let mut followers = representative_brokers(cluster);
             followers.retain(|broker| replicas[1..].contains(broker));
@@ -78,17 +100,30 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
         Incident::Split => extend_past_metadata_refresh(zone_failure_scripts(cluster, "isolate")),
         Incident::NetworkPartition => extend_past_metadata_refresh(fail_each_broker("isolate")),
         Incident::CrashesAndPowerLoss => {
-            let crashed = replicas[1..].iter().take(2);
-            let mut faults = Vec::from_iter(crashed.map(|broker| format!("kill {broker}")));
-            faults.push(format!("blackhole {}", replicas[0]));
-            vec![script_with_sends(cluster, "", &faults)]
+            vec![with_power_loss(
+                &crashes_and_silence_script(cluster),
+                replicas[0],
+            )]
         }
     }
 }
 
+fn crashes_and_silence_script(cluster: &Script) -> String {
+    let replicas = &cluster.settings().replicas;
+    let crashed = replicas[1..].iter().take(2);
+    let mut faults: Vec<_> = crashed.map(|broker| format!("kill {broker}")).collect();
+    faults.push(format!("blackhole {}", replicas[0]));
+    script_with_sends(cluster, "", &faults)
+}
+
+/// Cuts the power of a `broker` that `script` blackholes. The step follows the next send, because `power-loss` closes the
+/// producer's connection at once, while a real machine without power leaves that send waiting for its timeout.
+fn with_power_loss(script: &str, broker: BrokerId) -> String {
+    let steps = format!("{SEND_AFTER_FAULTS}after 0ms power-loss {broker} keep=0\n");
+    script.replace(SEND_AFTER_FAULTS, &steps)
+}
+
 /// Returns scripts that fail each zone with the action `verb`, such as `kill`, with the leader inside the zone and outside it.
-///
-/// A zone's failure may begin with any one of its brokers, so the failures of single brokers are included too.
 fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     let mut scripts = Vec::new();
     for zone in cluster.placement().zones() {
@@ -105,16 +140,17 @@ fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
             }
         }
     }
+    scripts
+}
+
+/// Returns scripts that fail one broker of a zone with the action `verb`.
+fn zone_member_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     let mut in_zones = brokers_with_roles(cluster);
     in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
-    for broker in unique_by_key(in_zones, |broker| role_flags(cluster, *broker)) {
-        scripts.push(script_with_sends(
-            cluster,
-            "",
-            &[format!("{verb} {broker}")],
-        ));
-    }
-    scripts
+    unique_by_key(in_zones, |broker| role_flags(cluster, *broker))
+        .iter()
+        .map(|broker| script_with_sends(cluster, "", &[format!("{verb} {broker}")]))
+        .collect()
 }
 
 pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
@@ -152,7 +188,7 @@ pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> 
     let faults = faults.join("\nafter 0ms ");
     let pause = time::print(recovery_wait(cluster.settings()));
     format!(
-        "{cluster}{prelude}at 0ms produce\nat {at} {faults}\nafter 10ms produce\nafter {pause} produce\n"
+        "{cluster}{prelude}at 0ms produce\nat {at} {faults}\n{SEND_AFTER_FAULTS}after {pause} produce\n"
     )
 }
 

@@ -1,15 +1,12 @@
-//! Simulates the scripts for one row of the What if table, and picks the script with the worst outcome.
+//! Simulates one script of the What if table, and measures its harm.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::verdict::Unavailable;
-use highwater_core::sim::{self, Run};
-use highwater_summary::trial::RelativeOutcome;
+use highwater_core::sim::{self, Run, Verdict};
 use highwater_summary::{Answer, Part};
 
-/// The read delay assigned to a run in which some record never becomes readable. It ranks the run as worse than any outage
-/// that ends, and better than one that never ends.
-const UNREADABLE_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
+use super::harm::{DataHarm, Interruption};
 
 /// A script, its simulated run and the outcome.
 pub struct SimulatedRun {
@@ -19,6 +16,8 @@ pub struct SimulatedRun {
     pub answer: Answer,
     /// Why the partition is unavailable at the end, if it is.
     pub unavailable: Option<Unavailable>,
+    /// If both sends after the failure were lost, the time between them.
+    pub keeps_losing_for: Option<Millis>,
 }
 
 impl SimulatedRun {
@@ -36,34 +35,47 @@ impl SimulatedRun {
     pub fn of(script: &str) -> Option<SimulatedRun> {
         let run = sim::run(Script::parse(script).ok()?.scenario());
         let verdict = sim::verdict(&run);
+        let answer = Answer::with_verdict(&run, &verdict);
         Some(SimulatedRun {
             script: script.to_owned(),
-            answer: Answer::with_verdict(&run, &verdict),
+            keeps_losing_for: time_between_last_lost_sends(&verdict, &answer),
+            answer,
             unavailable: verdict.unavailable,
             run,
         })
     }
 
-    /// How long writes (for [`Part::Writes`]) or reads (otherwise) were held up. An outage that never ends, or a record that
-    /// never becomes readable, counts as a huge delay so that the run ranks among the worst.
-    pub fn delay(&self, part: Part) -> Millis {
-        let reads = self.answer.reads;
-        let stop = reads.longest_outage.map_or(Millis(0), |stop| stop.length());
+    pub fn data_harm(&self) -> DataHarm {
+        DataHarm::from(&self.answer.data)
+    }
+
+    /// What happened to writes (for [`Part::Writes`]) or reads (otherwise).
+    pub fn interruption(&self, part: Part) -> Interruption {
+        let (writes, reads) = (self.answer.writes, self.answer.reads);
         match part {
-            Part::Writes => self.answer.writes.delay(),
-            _ if self.leaves_records_unreadable() => stop.max(UNREADABLE_RECORDS_DELAY),
+            Part::Writes if writes.endless => Interruption::Endless,
+            Part::Writes if self.keeps_losing_for.is_some() => Interruption::Lost,
+            Part::Writes => Interruption::For(writes.delay().0),
+            _ if reads.endless => Interruption::Endless,
+            _ if self.leaves_records_hidden() => Interruption::Hidden,
             // Count only the read outage, because waiting for a record that was never acknowledged is not a read delay.
-            _ if self.has_ongoing_write_outage() => stop,
-            _ => reads.delay(),
+            _ if self.has_ongoing_write_outage() => {
+                Interruption::For(reads.longest_outage.map_or(0, |stop| stop.length().0))
+            }
+            _ => Interruption::For(reads.delay().0),
         }
     }
 
-    /// Whether the consumer never receives some record although writes work at the end. False if the run hit a limit.
-    pub fn leaves_records_unreadable(&self) -> bool {
+    /// Whether the consumer never receives some appended record. A record that the leader rejected for too small an ISR does
+    /// not count, and neither does a run that hit a limit.
+    fn leaves_records_hidden(&self) -> bool {
+        let is_rejecting = self.has_ongoing_write_outage() && self.is_below_min_isr();
         let late = self.answer.reads.wait_longer_than_outage();
-        !self.has_ongoing_write_outage()
-            && !self.answer.cut_off
-            && late.is_some_and(|wait| wait.end.is_none())
+        !is_rejecting && !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
+    }
+
+    pub fn is_below_min_isr(&self) -> bool {
+        matches!(self.unavailable, Some(Unavailable::BelowMinIsr { .. }))
     }
 
     pub fn has_ongoing_write_outage(&self) -> bool {
@@ -76,27 +88,9 @@ impl SimulatedRun {
     }
 }
 
-/// Returns `(worst, [worst_writes, worst_reads])`, or `None` if no script is valid. `worst` is ranked by loss, then write delay,
-/// then read delay. The other two have the longest write and read delay, and are set only if over 10 % worse than `worst`.
-pub(super) fn worst_scripts(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
-    let measure = |script: &String| {
-        let run = SimulatedRun::of(script)?;
-        let delays = [Part::Writes, Part::Reads].map(|part| run.delay(part));
-        Some((
-            !run.answer.data.lost_records().is_empty(),
-            delays,
-            run.script,
-        ))
-    };
-    // Delays are compared to a tenth of a second, and a tie goes to the first script, which is the simplest.
-    let runs = Vec::from_iter(scripts.iter().rev().filter_map(measure));
-    let tenths = |time: Millis| time.0.saturating_add(50) / 100;
-    let (_, own, script) =
-        (runs.iter()).max_by_key(|(loses, delays, _)| (*loses, delays.map(tenths)))?;
-    let worse = [0, 1].map(|part| {
-        let (_, most, script) = runs.iter().max_by_key(|run| tenths(run.1[part]))?;
-        let change = RelativeOutcome::compare_durations(own[part], most[part]);
-        (change == RelativeOutcome::Worse).then(|| script.clone())
-    });
-    Some((script.clone(), worse))
+fn time_between_last_lost_sends(verdict: &Verdict, answer: &Answer) -> Option<Millis> {
+    let [first, last] = verdict.records.last_chunk()?;
+    let lost = answer.data.lost_records();
+    (lost.contains(&first.record) && lost.contains(&last.record))
+        .then(|| Millis(last.sent.at.0 - first.sent.at.0))
 }

@@ -1,6 +1,7 @@
 //! The What if table in words, for the page and the command line.
 
 mod advice;
+mod availability;
 mod row;
 mod scope;
 
@@ -9,7 +10,7 @@ use highwater_i18n::arg::list;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, kafka_names, say};
 
-pub use advice::{AdviceText, describe_advice, describe_no_fix};
+pub use advice::{AdviceText, describe_advice, describe_critical_zones, describe_no_fix};
 pub use row::{CellText, NoteText, RowText};
 pub use scope::{caveats, describe_defaults, describe_settings, warnings};
 
@@ -93,6 +94,16 @@ fn describe_row_changes(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<S
         match rows[0].0 {
             RowChange::PreventsLoss => say!(text, WhatIfPreventsLoss, list),
             RowChange::AllowsLoss => say!(text, WhatIfAllowsLoss, list),
+            RowChange::Unfinished => say!(text, WhatIfBecomesUnfinished, list),
+            RowChange::AllowsDuplicate => say!(text, WhatIfAllowsDuplicate, list),
+            RowChange::AllowsDisorder => say!(text, WhatIfAllowsDisorder, list),
+            RowChange::AllowsOfflineRecord => say!(text, WhatIfAllowsOffline, list),
+            RowChange::WritesKeepBeingLost => say!(text, WhatIfWritesLost, list),
+            RowChange::WritesStopInstead => say!(text, WhatIfWritesStopInstead, list),
+            RowChange::SendsFail => say!(text, WhatIfAllowsFailedSends, list),
+            RowChange::ReadsResume => say!(text, WhatIfReadsResume, list),
+            RowChange::ReadsStayStopped => say!(text, WhatIfReadsStayStopped, list),
+            RowChange::RecordsStayHidden => say!(text, WhatIfRecordsStayHidden, list),
             RowChange::WritesResume => say!(text, WhatIfWritesResume, list),
             RowChange::WritesStayStopped => say!(text, WhatIfCostStops, list),
             RowChange::WritesFaster => say!(text, WhatIfWritesFaster, list),

@@ -1,5 +1,6 @@
 //! The What if table's answers.
 
+mod advice;
 mod properties;
 mod words;
 
@@ -224,7 +225,7 @@ fn advice_is_the_smallest_change_and_names_its_cost() {
     assert_eq!(outage("rf=2"), query("rf=3"));
     assert_eq!(
         outage(&format!("{TWO_AND_ONE} voters=zone:a,zone:a,zone:b")),
-        query("broker.rack=1:a,2:c,3:b voters=1,2,3")
+        query("broker.rack=1:a,2:c,3:b voters=zone:a,zone:b,zone:c")
     );
     assert_eq!(outage("rf=2 voters=1,2"), query("rf=3 voters=1,2,3"));
     let six = "brokers=0,1,2,3,4,5 replicas=2,3,4 broker.rack=0:a,1:a,2:b,3:b,4:c,5:c";

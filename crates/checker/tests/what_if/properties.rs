@@ -1,21 +1,17 @@
 //! Properties of the table over random clusters. `PROPTEST_CASES` and `PROPTEST_RNG_SEED` try more of them.
 
 use highwater_checker::what_if::text::{self, RowText};
-use highwater_checker::what_if::{
-    self, Advice, AdviceGoal, Incident, LaggingOutcome, RowChange, SimulatedRun, WhatIf,
-    WhatIfReport, WhatIfRow,
-};
+use highwater_checker::what_if::{self, Advice, Incident, WhatIf, WhatIfRow};
 use highwater_checker::{Outcome, Query};
-use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::answer::Severity;
 use highwater_i18n::{Text, every_language};
-use highwater_summary::Part;
 use highwater_summary::trial::RelativeOutcome;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed};
 
+use crate::advice::assert_advice_is_honest;
 use crate::query;
 
 /// Ends a search of four or more replicas after its first slice.
@@ -77,6 +73,8 @@ fn settings() -> impl Strategy<Value = String> {
             "version=3.7",
             "version=3.7 rule.controller=zookeeper",
             "version=2.8",
+            "version=1.0",
+            "version=0.10",
         ]),
         any(&["", "", "defaults=kafka", "defaults=lab", "client=sarama"]),
         any(&["", "", "acks=1", "acks=0"]),
@@ -87,92 +85,18 @@ fn settings() -> impl Strategy<Value = String> {
     (parts, placements()).prop_map(|(parts, placement)| format!("{} {placement}", parts.join(" ")))
 }
 
-fn reports(query: &Query) -> WhatIf {
-    WhatIf::new(query.clone(), MAX_STATES).expect("valid settings")
-}
-
-fn row(report: &WhatIfReport, incident: Incident) -> Option<&WhatIfRow> {
-    report.rows.iter().find(|row| row.incident == incident)
-}
-
-/// The time in a Writes or Reads cell.
-fn delay(row: &WhatIfRow, part: Part) -> Millis {
-    let script = row.worst_script_for(part).unwrap_or(&row.script);
-    SimulatedRun::of(script)
-        .expect("a valid script")
-        .delay(part)
-}
-
-fn has_ongoing_write_outage(row: &WhatIfRow) -> bool {
-    delay(row, Part::Writes) == Millis(u64::MAX)
-}
-
-/// Builds the table for the user's settings with the advice's `change`, and checks that it shows what the advice
-/// promised.
-fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
-    let is_decided = |report: &WhatIfReport| {
-        let rung = advice.incident.failure_deciding_loss(&report.ladder);
-        let has_rows = row(report, Incident::CrashesAndPowerLoss).is_some();
-        has_rows
-            && (advice.problem == AdviceGoal::Outage
-                || rung.is_some_and(|rung| report.ladder.search_report(rung).outcome.is_some()))
-    };
-    let applied: Query = given.pairs().chain(advice.change.pairs()).collect();
-    let after = reports(&applied).find(is_decided).expect("a table");
-    let promised = row(&after, advice.incident).expect("the row");
-    match advice.problem {
-        AdviceGoal::Loss => {
-            let rung = advice.incident.failure_deciding_loss(&after.ladder);
-            let outcome = &after.ladder.search_report(rung.expect("a search")).outcome;
-            assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
-        }
-        AdviceGoal::Outage => {
-            assert!(!has_ongoing_write_outage(promised), "{advice:?}");
-            let is_spread = promised.lagging == Some(LaggingOutcome::Spread);
-            assert_eq!(is_spread, advice.incident == Incident::Zone, "{advice:?}");
-        }
-    }
-    for old in &before.rows {
-        let Some(new) = row(&after, old.incident) else {
-            continue;
-        };
-        let is_listed = |effect| advice.costs.contains(&(effect, old.incident));
-        let is_worse = |part| {
-            RelativeOutcome::compare_durations(delay(old, part), delay(new, part))
-                == RelativeOutcome::Worse
-        };
-        let of_writes = match has_ongoing_write_outage(new) {
-            true => RowChange::WritesStayStopped,
-            false => RowChange::WritesSlower,
-        };
-        assert_eq!(is_listed(of_writes), is_worse(Part::Writes), "{advice:?}");
-        assert_eq!(
-            is_listed(RowChange::ReadsSlower),
-            is_worse(Part::Reads),
-            "{advice:?}"
-        );
-    }
-    let cluster = what_if::cluster(&applied).expect("valid settings");
-    assert!(
-        !text::warnings(&Text::english(), &cluster)
-            .concat()
-            .contains("broker.rack")
-    );
-}
-
 /// The words that must appear for one pair of a change, in every language.
 fn mentions(name: &str, value: &str, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     match name {
         "eligible.leader.replicas" => vec![
-            "upgrade --feature eligible.leader.replicas.version=1".to_owned(),
-            format!("min.insync.replicas={}", new.min_insync_replicas),
+            "eligible.leader.replicas.version=1".to_owned(),
+            "min.insync.replicas".to_owned(),
+            "“Eligible Leader Replicas”".to_owned(),
         ],
-        "kafka.version" => vec![format!("Kafka {value}")],
+        "kafka.version" => vec![format!("Kafka {value}"), "“Upgrading”".to_owned()],
         "rule.controller" => vec!["KRaft".to_owned()],
-        "replicas" | "replication.factor" => (new.replicas.iter().map(ToString::to_string))
-            .chain(["kafka-reassign-partitions.sh".to_owned()])
-            .collect(),
+        "replicas" | "replication.factor" => new.replicas.iter().map(ToString::to_string).collect(),
         "brokers" => (new.brokers.iter().filter(|id| !old.brokers.contains(id)))
             .map(ToString::to_string)
             .collect(),
@@ -188,7 +112,7 @@ fn mentions(name: &str, value: &str, before: &Script, after: &Script) -> Vec<Str
                 broker => broker.to_string(),
             })
             .chain([match after.get("rule.controller").as_deref() {
-                Some("kraft") => "controller.quorum.voters".to_owned(),
+                Some("kraft") => "kraft.version=1".to_owned(),
                 _ => "ZooKeeper".to_owned(),
             }])
             .collect(),
@@ -200,19 +124,20 @@ fn assert_named(given: &Query, advice: &Advice) {
     let [before, after] = [given.clone(), given.with(&advice.change)]
         .map(|query| what_if::cluster(&query).expect("valid settings"));
     for language in every_language() {
-        let steps = text::describe_advice(&language, given, advice)
-            .expect("words")
-            .steps
-            .join(" ");
+        let words = text::describe_advice(&language, given, advice).expect("words");
+        let states = words.states.join(" ") + &words.guidance;
         for (name, value) in advice.change.pairs() {
             for words in mentions(name, value, &before, &after) {
                 assert!(
-                    steps.contains(&words),
-                    "{name}={value}: no `{words}` in {steps}"
+                    states.contains(&words),
+                    "{name}={value}: no `{words}` in {states}"
                 );
             }
         }
-        for ours in [
+        // Neither the script language nor a procedure belongs in advice.
+        for unwanted in [
+            ".sh",
+            "controller.quorum.voters",
             "replicas=on",
             "replication.factor",
             "kafka.version",
@@ -220,7 +145,7 @@ fn assert_named(given: &Query, advice: &Advice) {
             "rule.",
             "zone:",
         ] {
-            assert!(!steps.contains(ours), "{steps}");
+            assert!(!states.contains(unwanted), "{states}");
         }
     }
 }
@@ -231,19 +156,25 @@ const ZONE_AND_BROKER: [(Incident, Incident); 2] = [
 ];
 
 proptest! {
-    #![proptest_config(seeded(4))]
+    #![proptest_config(seeded(6))]
 
     #[test]
     fn advice_works_as_printed_and_a_zone_loses_what_its_brokers_do(settings in settings()) {
         let (given, english) = (query(&settings), Text::english());
-        let report = reports(&given).last().expect("a table");
+        let report = WhatIf::new(given.clone(), MAX_STATES).expect("valid settings").last().expect("a table");
+        assert_advice_is_honest(&given, &report);
         for advice in &report.advice {
-            assert_kept(&given, &report, advice);
             assert_named(&given, advice);
+        }
+        // The headline comes from the searches, so no simulated run may refute one.
+        for row in report.rows.iter().filter(|row| row.shows_loss()) {
+            let search = row.incident.failure_deciding_loss(&report.ladder);
+            let outcome = search.and_then(|rung| report.ladder.search_report(rung).outcome.as_ref());
+            prop_assert_ne!(outcome, Some(&Outcome::Safe), "{}", row.script);
         }
         let cluster = what_if::cluster(&given).expect("valid settings");
         let data = |incident| {
-            let words = RowText::new(&english, &cluster, row(&report, incident)?)?;
+            let words = RowText::new(&english, &cluster, report.row(incident)?)?;
             words.data(&english, &report.ladder).severity
         };
         for (zone, broker) in ZONE_AND_BROKER {
@@ -262,10 +193,24 @@ proptest! {
         let possible = Incident::possible_in(&cluster);
         for (zone, broker) in ZONE_AND_BROKER.into_iter().filter(|(zone, _)| possible.contains(zone)) {
             let [of_zone, of_broker] = [zone, broker].map(|of| WhatIfRow::new(of, &cluster).expect("a row"));
-            for part in [Part::Writes, Part::Reads] {
-                let change = RelativeOutcome::compare_durations(delay(&of_broker, part), delay(&of_zone, part));
-                prop_assert_ne!(change, RelativeOutcome::Better, "{:?} {:?}", zone, part);
-            }
+            let (of_zone, of_broker) = (of_zone.harm, of_broker.harm);
+            prop_assert_ne!(of_broker.writes.compare(of_zone.writes), RelativeOutcome::Better, "{:?}", zone);
+            prop_assert_ne!(of_broker.reads.compare(of_zone.reads), RelativeOutcome::Better, "{:?}", zone);
+        }
+    }
+
+    #[test]
+    fn a_rows_script_plays_the_failure_that_it_names(settings in settings()) {
+        let cluster = what_if::cluster(&query(&settings)).expect("valid settings");
+        for incident in Incident::possible_in(&cluster) {
+            let step = match incident {
+                Incident::Zone => " kill zone:",
+                Incident::Split => " isolate zone:",
+                Incident::PowerLoss | Incident::CrashesAndPowerLoss => " power-loss ",
+                _ => continue,
+            };
+            let script = WhatIfRow::new(incident, &cluster).expect("a row").script;
+            prop_assert!(script.contains(step), "{}", script);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use highwater_checker::text::headline;
 use highwater_checker::what_if::{self, Incident, text};
+use highwater_checker::{Ladder, LadderReport};
 use highwater_i18n::Text;
 use highwater_i18n::answer::Severity;
 
@@ -119,4 +120,60 @@ fn warnings_name_the_broker_and_the_controller() {
     assert!(warnings("broker.rack=1:a,2:b").starts_with("Broker 3 has no broker.rack."));
     assert!(warnings("version=3.7 unclean=true").contains("3.7 with KRaft"));
     assert_eq!(warnings("version=3.0 broker.rack=1:a,2:b,3:c"), "");
+}
+
+#[test]
+fn writes_that_keep_being_lost_are_not_called_a_short_stop() {
+    let (english, ladder) = (Text::english(), LadderReport::default());
+    for (incident, acks, value, note) in [
+        (Incident::Silent, "0", "vanish unnoticed", "no error"),
+        (Incident::PowerLoss, "0", "vanish unnoticed", "no error"),
+        (
+            Incident::NetworkPartition,
+            "1",
+            "acknowledged, then lost",
+            "keeps acknowledging",
+        ),
+    ] {
+        let row = worded(incident, &format!("version=3.9 min.isr=1 acks={acks}"));
+        assert_eq!(row.writes.value, value);
+        assert_eq!(
+            row.writes.note,
+            "until the producer learns of the new leader"
+        );
+        assert_eq!(row.data(&english, &ladder).severity, Some(Severity::Loss));
+        let notes = row.notes(&english, &ladder).remove(0).text;
+        assert!(notes.contains(note) && notes.contains("50 s"), "{notes}");
+    }
+    let other_client = worded(Incident::Silent, "client=kafka-go").notes(&english, &ladder);
+    assert!(!other_client[0].text.contains("50 s"));
+}
+
+#[test]
+fn reads_show_the_worse_run() {
+    let row = worded(Incident::Hang, "version=4.0 rf=2 min.isr=1 voters=1,2");
+    assert_eq!(row.reads.value, "new records stay hidden");
+}
+
+#[test]
+fn the_zone_that_stops_writes_is_named() {
+    let words = |of| text::describe_critical_zones(&Text::english(), &table(of));
+    let expected = "Losing zone b stops writes until it is repaired. The change under the table prevents that, with \
+                    replicas in at least three zones.";
+    assert_eq!(words("broker.rack=1:a,2:b,3:b").as_deref(), Some(expected));
+    assert_eq!(words("acks=1 broker.rack=1:a,2:b,3:c"), None);
+}
+
+#[test]
+fn my_clusters_upgrade_warns_about_min_isr() {
+    let settings = query("version=3.1 rf=2")
+        .settings()
+        .expect("valid settings");
+    let report = Ladder::new(settings, 1).last().expect("a report");
+    let words = highwater_checker::text::advice(&Text::english(), &report).expect("advice");
+    assert!(
+        words.contains("before ELR is enabled or an upgrade is finalized"),
+        "{words}"
+    );
+    assert!(words.contains("“Upgrading”"), "{words}");
 }

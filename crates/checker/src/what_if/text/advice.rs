@@ -1,13 +1,16 @@
-//! Formats advice as the steps that an operator takes on a real cluster.
+//! Formats advice as the state that a real cluster must reach, in Kafka's terms.
+
+use std::collections::BTreeMap;
 
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
-use highwater_i18n::arg::list;
-use highwater_i18n::{Key, Text, kafka_names, say};
+use highwater_i18n::arg::{either, list};
+use highwater_i18n::{Key, Text, say};
 
-use super::{describe_row_changes, incident_name};
-use crate::layout::broker_zones;
+use super::{describe_row_changes, format_setting, incident_name};
+use crate::guidance::Guidance;
+use crate::layout::{RACKS, broker_zones};
 use crate::query::Query;
 use crate::what_if::{Advice, AdviceGoal, Incident, WhatIfReport, cluster};
 
@@ -15,20 +18,29 @@ const ELR: &str = "eligible.leader.replicas";
 const MIN_ISR: &str = "min.insync.replicas";
 const UNCLEAN: &str = "unclean.leader.election.enable";
 
-/// The translated goal, steps and drawbacks of an [`Advice`].
+/// The translated goal, target state and drawbacks of an [`Advice`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceText {
-    /// The sentence that states what the advice achieves. It introduces the steps.
+    /// The sentence that states what the advice achieves. It introduces the states.
     pub goal: String,
-    /// The operator's steps, in the order in which to take them.
-    pub steps: Vec<String>,
+    /// The parts of the state to reach. Their order is no procedure.
+    pub states: Vec<String>,
     /// The drawbacks of following the advice, such as an extra replica or slower writes.
     pub costs: String,
+    /// Any warnings, and the sections of Kafka's documentation that say how to reach the state.
+    pub guidance: String,
 }
 
 impl AdviceText {
     pub fn paragraph(self, text: &Text) -> String {
-        text.sentences([vec![self.goal], self.steps, vec![self.costs]].concat())
+        text.sentences(
+            [
+                vec![self.goal],
+                self.states,
+                vec![self.costs, self.guidance],
+            ]
+            .concat(),
+        )
     }
 }
 
@@ -42,99 +54,157 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
     if advice.costs.is_empty() {
         costs.push(say!(text, WhatIfCostNothing));
     }
+    if !advice.joint_costs.is_empty() {
+        let joint = text.sentences(describe_row_changes(text, &advice.joint_costs));
+        costs.push(say!(text, WhatIfCostJoint, costs = joint));
+    }
     Some(AdviceText {
         goal: match (advice.problem, advice.incident) {
             (AdviceGoal::Loss, _) => say!(text, WhatIfFixLoss, failure),
             (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
             (AdviceGoal::Outage, _) => say!(text, WhatIfFixOutage, failure),
         },
-        steps: describe_operator_actions(text, &advice.change, &before, &after),
+        states: describe_states(text, &advice.change, &before, &after),
         costs: text.sentences(costs),
+        guidance: text.sentences(guidance(text, &advice.change, &before, &after).sentences(text)),
     })
 }
 
 /// Returns "None of the usual changes makes ... safe" for the mildest failure that loses a record. Returns `None` unless the
 /// searches have finished and ruled out every candidate fix.
 pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
-    let ladder = &report.ladder;
-    let failure = ladder
-        .first_loss()
-        .filter(|_| ladder.done && ladder.fix.is_none() && !ladder.fix_unfinished)?;
+    let has_fix = (report.advice.iter()).any(|advice| advice.problem == AdviceGoal::Loss);
+    let is_ruled_out = report.done && !has_fix && !report.ladder.fix_unfinished;
+    let failure = report.ladder.first_loss().filter(|_| is_ruled_out)?;
     let failure = incident_name(text, failure.into());
     Some(say!(text, LadderNoFix, failure))
 }
 
-fn describe_operator_actions(
-    text: &Text,
-    change: &Query,
-    before: &Script,
-    after: &Script,
-) -> Vec<String> {
-    let (old, new) = (before.settings(), after.settings());
-    let setting =
-        |name: &str| kafka_names::setting(text, name, &after.get(name).unwrap_or_default());
-    let mut steps = Vec::new();
-    if change.has("rule.controller") {
-        steps.push(say!(text, WhatIfStepMigrate));
+/// Names the zones whose loss stops writes, and points to the advice against that. `None` if there are no such zones.
+pub fn describe_critical_zones(text: &Text, report: &WhatIfReport) -> Option<String> {
+    let zones = &report.row(Incident::Zone)?.critical_zones;
+    if zones.is_empty() {
+        return None;
     }
+    let harm = say!(text, WhatIfZoneStops, zones = either(text, zones.clone()));
+    let advice = (report.advice.iter()).find(|advice| advice.incident == Incident::Zone);
+    let remedy = advice.map(|Advice { change, .. }| {
+        if [RACKS, "replicas", "replication.factor"]
+            .iter()
+            .any(|name| change.has(name))
+        {
+            say!(text, WhatIfZoneRemedySpread)
+        } else {
+            say!(text, WhatIfZoneRemedy)
+        }
+    });
+    Some(text.sentences([harm].into_iter().chain(remedy)))
+}
+
+fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+    let (old, new) = (before.settings(), after.settings());
+    let setting = |name: &str| format_setting(text, name, &after.get(name).unwrap_or_default());
+    let mut states = Vec::new();
     if change.has("kafka.version") {
-        steps.push(say!(text, WhatIfStepUpgrade, version = new.release_name()));
+        states.push(say!(text, WhatIfStateRelease, version = new.release_name()));
+    }
+    if change.has("rule.controller") {
+        states.push(if after.placement().voters().is_empty() {
+            say!(text, WhatIfStateKRaft)
+        } else {
+            say!(text, WhatIfStateKRaftInPlace)
+        });
+    }
+    if change.has(ELR) {
+        states.push(say!(text, WhatIfStateCluster, setting = setting(ELR)));
     }
     for &broker in &new.brokers {
         let zone = after.placement().zone_of(broker);
-        steps.extend(match (old.brokers.contains(&broker), zone) {
-            (false, None) => Some(say!(text, WhatIfStepAdd, broker)),
-            (false, Some(zone)) => Some(say!(text, WhatIfStepAddIn, broker, zone)),
+        states.extend(match (old.brokers.contains(&broker), zone) {
+            (false, None) => Some(say!(text, WhatIfStateNewBroker, broker)),
+            (false, Some(zone)) => Some(say!(text, WhatIfStateNewBrokerIn, broker, zone)),
             (true, Some(zone)) if before.placement().zone_of(broker) != Some(zone) => {
-                Some(say!(text, WhatIfStepMove, broker, zone))
+                Some(say!(text, WhatIfStateMovedBroker, broker, zone))
             }
             (true, _) => None,
         });
     }
     if new.replicas != old.replicas {
         let n = new.replicas.len();
-        steps.push(say!(text, WhatIfStepReassign, list = new.replicas, n));
+        states.push(say!(text, WhatIfStateReplicas, list = new.replicas, n));
     }
     if change.has(VOTERS) {
-        steps.push(describe_voter_change(text, after));
+        states.push(describe_voters(text, after));
     }
     for name in [MIN_ISR, UNCLEAN] {
         if change.has(name) {
-            steps.push(say!(text, WhatIfStepTopic, setting = setting(name)));
+            states.push(say!(text, WhatIfStateTopic, setting = setting(name)));
         }
     }
     if change.has("acks") {
-        steps.push(say!(text, WhatIfStepProducer, setting = setting("acks")));
+        states.push(say!(text, WhatIfStateProducer, setting = setting("acks")));
     }
-    if change.has(ELR) {
-        // Set the cluster-wide min ISR first. If it is unset when ELR is enabled, Kafka's `ConfigurationControlManager` takes the
-        // active controller's value, which may be 1.
-        steps.push(say!(
-            text,
-            WhatIfStepClusterMinIsr,
-            setting = setting(MIN_ISR)
-        ));
-        steps.push(say!(text, WhatIfStepElr, feature = setting(ELR)));
-    }
-    steps
+    states
 }
 
-fn describe_voter_change(text: &Text, cluster: &Script) -> String {
-    let (mut brokers, mut zones) = (Vec::new(), Vec::new());
-    for voter in cluster.placement().voters() {
+fn describe_voters(text: &Text, cluster: &Script) -> String {
+    let voters = cluster.placement().voters();
+    let (mut brokers, mut zones) = (Vec::new(), BTreeMap::<String, usize>::new());
+    for voter in voters {
         match voter {
             Voter::Broker(broker) => brokers.push(*broker),
-            _ => zones.extend(cluster.placement().zone_of_voter(voter).map(str::to_owned)),
+            Voter::Zone(zone) => *zones.entry(zone.clone()).or_default() += 1,
+            _ => {}
         }
     }
-    let places = match zones.is_empty() {
-        true => say!(text, WhatIfOnBrokers, list = brokers),
-        false => say!(text, WhatIfInZones, list = list(text, zones)),
+    let places = match zones.values().copied().max() {
+        None => say!(text, WhatIfOnBrokers, list = brokers),
+        Some(n) => say!(
+            text,
+            WhatIfInZones,
+            list = list(text, zones.into_keys().collect()),
+            n
+        ),
     };
+    let n = voters.len();
     match cluster.settings().rules.controller {
-        ControllerKind::KRaft => say!(text, WhatIfStepVoters, places),
-        ControllerKind::ZooKeeper => say!(text, WhatIfStepEnsemble, places),
+        ControllerKind::KRaft => say!(text, WhatIfStateVoters, n, places),
+        ControllerKind::ZooKeeper => say!(text, WhatIfStateEnsemble, n, places),
     }
+}
+
+fn guidance(text: &Text, change: &Query, before: &Script, after: &Script) -> Guidance {
+    let (old, new) = (before.settings(), after.settings());
+    let mut guidance = Guidance::for_upgrade(text, change);
+    // A voter that moves to another zone with its broker is a new machine for the quorum.
+    let has_moved =
+        |voter| before.placement().zone_of_voter(voter) != after.placement().zone_of_voter(voter);
+    let changes_voters = change.has(VOTERS) || after.placement().voters().iter().any(has_moved);
+    let is_kraft = new.rules.controller == ControllerKind::KRaft;
+    if changes_voters && is_kraft {
+        guidance.warn(say!(text, GuidanceDynamicQuorum));
+    }
+    let adds_replicas = new.replicas.len() > old.replicas.len();
+    let reassigns = new.replicas != old.replicas && !adds_replicas;
+    let sections = [
+        (
+            new.brokers.len() > old.brokers.len() || reassigns,
+            "Expanding your cluster",
+        ),
+        (adds_replicas, "Increasing replication factor"),
+        (change.has(RACKS), "Balancing Replicas Across Racks"),
+        (changes_voters && is_kraft, "Controller membership changes"),
+        (changes_voters && !is_kraft, "Operationalizing ZooKeeper"),
+        (
+            change.has(MIN_ISR) || change.has(UNCLEAN),
+            "Modifying topics",
+        ),
+        (change.has("acks"), "Producer Configs"),
+    ];
+    for (_, section) in sections.into_iter().filter(|(applies, _)| *applies) {
+        guidance.cite(text, section);
+    }
+    guidance
 }
 
 /// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or zone.
@@ -150,7 +220,10 @@ fn describe_unlisted_drawbacks(
     let adds_zone = broker_zones(after).len() > broker_zones(before).len();
     let costs = [
         (change.has("acks"), Key::WhatIfCostAcks),
-        (change.has(UNCLEAN), Key::WhatIfCostUnclean),
+        (
+            change.has(UNCLEAN) && old.rules.reads_unclean_config(),
+            Key::WhatIfCostUnclean,
+        ),
         (change.has(ELR), Key::WhatIfCostElr),
         (factor > old_factor, Key::WhatIfCostReplica),
         (factor < old_factor, Key::WhatIfCostFewerReplicas),

@@ -1,28 +1,19 @@
 //! Formats the cells and notes of one row of the What if table.
 
 use highwater_core::clients::Client;
-use highwater_core::scenario::{Action, Script};
-use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
-use highwater_core::sim::verdict::Unavailable;
-use highwater_i18n::answer;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Script;
+use highwater_i18n::arg::either;
 use highwater_i18n::impact::duration;
-use highwater_i18n::{Text, headline, other_clients, say};
-use highwater_summary::answer::{Availability, Data};
+use highwater_i18n::{Text, other_clients, say};
 use highwater_summary::trial::RelativeOutcome;
-use highwater_summary::{LONG_WAIT, Limit, Part, Severity};
+use highwater_summary::{LONG_WAIT, Part, Severity};
 
+use super::availability::availability_cell;
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 use crate::text as ladder_text;
-use crate::what_if::{Incident, LaggingOutcome, SimulatedRun, WhatIfRow};
-
-/// Other client libraries handle these waits differently, so a simulated delay that one of them causes holds only for Java.
-const JAVA_CLIENT_TIMEOUTS: [&str; 4] = [
-    "request.timeout.ms",
-    "consumer.request.timeout.ms",
-    "metadata.max.age.ms",
-    "socket.connection.setup.timeout.ms",
-];
+use crate::what_if::{DataHarm, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfRow};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellText {
@@ -39,7 +30,7 @@ pub struct CellText {
 }
 
 impl CellText {
-    fn new(value: String, note: String, severity: Severity) -> CellText {
+    pub(super) fn new(value: String, note: String, severity: Severity) -> CellText {
         CellText {
             value,
             note,
@@ -71,6 +62,7 @@ pub struct RowText {
     pub(super) client: Vec<String>,
     /// The Data cell according to the simulated runs alone, without the searches.
     data: CellText,
+    data_harm: DataHarm,
     notes: Vec<NoteText>,
     has_copies_in_two_zones: bool,
 }
@@ -79,19 +71,30 @@ impl RowText {
     /// Runs a row's scripts and formats the results. Returns `None` if the row's script is invalid.
     pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
         let (run, client) = (SimulatedRun::of(&row.script)?, cluster.client());
-        let [(writes, write_timeout), (reads, read_timeout)] =
-            [Part::Writes, Part::Reads].map(|part| {
-                let other = row.worst_script_for(part).and_then(SimulatedRun::of);
+        let worse = [Part::Writes, Part::Reads]
+            .map(|part| (part, row.worst_script_for(part).and_then(SimulatedRun::of)));
+        let [(mut writes, write_timeout), (reads, read_timeout)] =
+            worse.each_ref().map(|(part, other)| {
                 let (mut cell, timeout) =
-                    availability_cell(text, client, other.as_ref().unwrap_or(&run), part);
-                cell.script = other.map(|run| run.script);
-                let awaits_broker =
-                    row.incident == Incident::Restart && run.delay(part) >= LONG_WAIT;
+                    availability_cell(text, client, other.as_ref().unwrap_or(&run), *part);
+                cell.script = other.as_ref().map(|run| run.script.clone());
+                let awaits_broker = row.incident == Incident::Restart
+                    && matches!(run.interruption(*part), Interruption::For(time) if time >= LONG_WAIT.0);
                 (
                     cell,
                     timeout.or(awaits_broker.then(|| say!(text, WhatIfBrokerReturn))),
                 )
             });
+        // The model moves a leader within milliseconds, but recorded clusters take longer.
+        if row.incident == Incident::Restart
+            && row.harm.writes == Interruption::For(0)
+            && !row.harm.sends_fail
+        {
+            writes.value = say!(text, WhatIfBriefPauses);
+            writes.note = say!(text, WhatIfBriefPausesNote);
+        }
+        let others = worse.iter().filter_map(|(_, other)| other.as_ref());
+        let shown: Vec<_> = [&run].into_iter().chain(others).collect();
         let line = |name, value| say!(text, WhatIfTimeout, name, value);
         let timeouts = match (write_timeout, read_timeout) {
             (Some(a), Some(b)) if a == b => line(say!(text, WhatIfWritesAndReads), a),
@@ -108,16 +111,17 @@ impl RowText {
             timeouts,
             client: client.map(differences).unwrap_or_default(),
             data: simulated_data_cell(text, row, &run),
-            notes: simulated_notes(text, cluster, row, &run),
+            data_harm: row.harm.data,
+            notes: simulated_notes(text, cluster, row, &shown),
             has_copies_in_two_zones: row.lagging == Some(LaggingOutcome::Spread),
         })
     }
 
     /// Returns the Data cell, which says whether this row's failure can lose a record. The model checker's search decides if one
-    /// applies (see [`Incident::failure_deciding_loss`]), but a simulated loss in a zone failure takes precedence.
+    /// applies (see [`Incident::failure_deciding_loss`]), unless a simulated run shows a loss or is worse than its result.
     pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
-        let shows_zone_loss = self.incident.is_zone_failure() && self.data.script.is_some();
-        let Some(rung) = (self.incident.failure_deciding_loss(ladder)).filter(|_| !shows_zone_loss)
+        let shows_loss = self.data.severity == Some(Severity::Loss);
+        let Some(rung) = (self.incident.failure_deciding_loss(ladder)).filter(|_| !shows_loss)
         else {
             return self.data.clone();
         };
@@ -127,6 +131,7 @@ impl RowText {
                 value: say!(text, WhatIfSearching),
                 ..CellText::default()
             },
+            Some(Outcome::Safe) if self.data_harm != DataHarm::None => self.data.clone(),
             Some(Outcome::Safe) => plain(say!(text, AnswerNothingLost), Severity::Good),
             Some(Outcome::Violated { script, .. }) => CellText {
                 note: ladder_text::loss_condition(text, ladder, rung).unwrap_or_default(),
@@ -143,11 +148,15 @@ impl RowText {
         // until the search rules that out. For a zone failure, `failure_deciding_loss` then returns `None`.
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && self.incident.failure_deciding_loss(ladder).is_none();
-        let spread = has_copies_in_two_zones.then(|| NoteText {
-            text: say!(text, WhatIfSpread),
-            script: None,
-        });
-        self.notes.iter().cloned().chain(spread).collect()
+        let spread = has_copies_in_two_zones.then(|| say!(text, WhatIfSpread));
+        let data = self.data(text, ladder);
+        let omits_duplicate = self.data_harm == DataHarm::Duplicated
+            && data.severity.is_some()
+            && data.value != say!(text, WhatIfCanDuplicate);
+        let duplicate = omits_duplicate.then(|| say!(text, WhatIfAlsoDuplicates));
+        let added = spread.into_iter().chain(duplicate);
+        let added = added.map(|text| NoteText { text, script: None });
+        self.notes.iter().cloned().chain(added).collect()
     }
 }
 
@@ -157,16 +166,19 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> Cell
         script: Some(script.clone()),
         ..CellText::new(say!(text, WhatIfCanLose), note, Severity::Loss)
     };
-    let (value, severity) = match (&run.answer.data, &row.lagging) {
-        (Data::Lost { .. }, _) => return loss(String::new(), &run.script),
+    let (value, severity) = match (row.harm.data, &row.lagging) {
+        (DataHarm::Lost, _) => {
+            let note = run.keeps_losing_for.map(|_| say!(text, WhatIfEverySend));
+            return loss(note.unwrap_or_default(), &run.script);
+        }
         (_, Some(LaggingOutcome::Lost(script))) => {
             return loss(say!(text, LossIfOtherZonesLag), script);
         }
-        (Data::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
-        (Data::Duplicated(..), _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
-        (Data::Reordered(_), _) => (say!(text, WhatIfCanReorder), Severity::Warning),
-        (Data::Skipped(_), _) => (say!(text, WhatIfCanSkip), Severity::Warning),
-        _ => (say!(text, AnswerNothingLost), Severity::Good),
+        (DataHarm::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
+        (DataHarm::Duplicated, _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
+        (DataHarm::Reordered, _) => (say!(text, WhatIfCanReorder), Severity::Warning),
+        (DataHarm::Skipped, _) => (say!(text, WhatIfCanSkip), Severity::Warning),
+        (DataHarm::None, _) => (say!(text, AnswerNothingLost), Severity::Good),
     };
     match row.lagging {
         Some(LaggingOutcome::Offline(_)) => {
@@ -176,81 +188,25 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> Cell
     }
 }
 
-/// Returns the Writes or Reads cell and, if a known timeout explains the cell's duration, a description of that timeout.
-fn availability_cell(
-    text: &Text,
-    client: Option<Client>,
-    run: &SimulatedRun,
-    part: Part,
-) -> (CellText, Option<String>) {
-    let is_writes = part == Part::Writes;
-    let of: Availability = if is_writes {
-        run.answer.writes
-    } else {
-        run.answer.reads
+/// Says that the sends after the failure keep being lost, if they do in `run`.
+fn describe_continuing_loss(text: &Text, cluster: &Script, run: &SimulatedRun) -> Option<String> {
+    let time = duration(run.keeps_losing_for?);
+    let harm = match cluster.settings().acks {
+        Acks::None => say!(text, WhatIfSendsVanish),
+        _ => say!(text, WhatIfKeepsAcknowledging),
     };
-    let is_below_min_isr = matches!(run.unavailable, Some(Unavailable::BelowMinIsr { .. }));
-    let lasting = if of.endless {
-        Some(match is_writes && is_below_min_isr {
-            true => say!(text, WhatIfRejected),
-            false => say!(text, WhatIfStopped),
-        })
-    } else {
-        (!is_writes && run.leaves_records_unreadable()).then(|| say!(text, WhatIfHidden))
-    };
-    if let Some(value) = lasting {
-        let note = match is_below_min_isr {
-            true => say!(text, WhatIfBelowMinIsr),
-            false => say!(text, WhatIfUntilRepair),
-        };
-        return (CellText::new(value, note, Severity::Loss), None);
-    }
-    let limit = of.limit;
-    let is_client_timeout =
-        limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
-    let mut answer = run.answer.clone();
-    if run.has_ongoing_write_outage() {
-        // Do not report the consumer's wait as a read delay, because it waits for a record that was never acknowledged.
-        answer.reads.longest_wait = None;
-    }
-    let words = answer::format_part(text, &answer, part);
-    let mut cell = CellText::new(words.value, words.note, words.severity);
-    if is_writes && run.answer.failed > 0 {
-        // Omit the number of failed sends, because it reflects the table's script and not an application's traffic.
-        cell.note = say!(text, WhatIfSendsFail);
-    }
-    if let Some(client) = client.filter(|client| *client != Client::Java)
-        && (is_client_timeout || is_writes && other_clients::would_use_up_retries(client, &run.run))
-    {
-        cell.value = say!(text, WhatIfDependsOnClient, name = client.name());
-        (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
-    }
-    let limit = limit.filter(|_| !(is_client_timeout && cell.depends_on_client));
-    (cell, limit.map(|limit| describe_timeout(text, run, limit)))
+    // Another client library may look for the new leader sooner.
+    let is_java = cluster.client().is_none_or(|client| client == Client::Java);
+    let extent = is_java.then(|| say!(text, WhatIfStillLost, time));
+    Some(text.sentences([harm].into_iter().chain(extent)))
 }
 
-/// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
-/// controller failover the text names the election as well as the session timeout.
-fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Limit) -> String {
-    let words = headline::describe_limit(text, &limit);
-    let mut steps = run.run.scenario.steps.iter();
-    let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
-    match has_election && limit.setting == "broker.session.timeout.ms" {
-        true => say!(
-            text,
-            WhatIfAfterElection,
-            time = duration(QUORUM_FETCH_TIMEOUT),
-            limit = words
-        ),
-        false => words,
-    }
-}
-
+/// The notes for the runs behind the row's cells. `shown` starts with the row's main run.
 fn simulated_notes(
     text: &Text,
     cluster: &Script,
     row: &WhatIfRow,
-    run: &SimulatedRun,
+    shown: &[&SimulatedRun],
 ) -> Vec<NoteText> {
     let mut notes = Vec::new();
     let mut add = |text, script: Option<&str>| {
@@ -259,10 +215,18 @@ fn simulated_notes(
             script: script.map(str::to_owned),
         });
     };
-    if run.lacks_voter_majority() {
+    if let Some(loss) = (shown.iter()).find_map(|run| describe_continuing_loss(text, cluster, run))
+    {
+        add(loss, None);
+    }
+    if !row.critical_zones.is_empty() {
+        let zones = either(text, row.critical_zones.clone());
+        add(say!(text, WhatIfZoneStops, zones), None);
+    }
+    if shown.iter().any(|run| run.lacks_voter_majority()) {
         add(say!(text, WhatIfNoMajority), None);
     }
-    if matches!(run.unavailable, Some(Unavailable::BelowMinIsr { .. }))
+    if shown.iter().any(|run| run.is_below_min_isr())
         && cluster.settings().rules.hw_gated_by_min_isr
     {
         add(say!(text, WhatIfLatestHidden), None);
@@ -270,7 +234,9 @@ fn simulated_notes(
     if let Some(silent) = row.silent.as_deref().and_then(SimulatedRun::of) {
         let parts = [Part::Writes, Part::Reads];
         let is_worse = |part| {
-            RelativeOutcome::compare_durations(run.delay(part), silent.delay(part))
+            shown[0]
+                .interruption(part)
+                .compare(silent.interruption(part))
                 == RelativeOutcome::Worse
         };
         if parts.into_iter().any(is_worse) {

@@ -1,0 +1,177 @@
+//! Computes the table for one changed cluster, to learn whether the change reaches its goals and what it costs.
+
+use std::collections::VecDeque;
+
+use highwater_core::scenario::Script;
+
+use super::AdviceGoal;
+use crate::failure::Failure;
+use crate::ladder::search_for_loss;
+use crate::search::{Outcome, Search, SearchReport};
+use crate::shared::SharedSearches;
+use crate::what_if::lagging::zones_that_can_ack_alone;
+use crate::what_if::{
+    Incident, RowChange, SimulatedRun, WhatIfReport, WhatIfRow, effects, scripts,
+};
+
+/// A problem to prevent, and the failure that causes it.
+pub(super) type Goal = (AdviceGoal, Incident);
+/// The rows that a change makes worse, and how.
+pub(super) type Costs = Vec<(RowChange, Incident)>;
+
+/// The table for the user's settings, and the results of all searches so far.
+pub(super) struct Baseline {
+    table: WhatIfReport,
+    searches: SharedSearches,
+    max_states: u64,
+}
+
+impl Baseline {
+    pub fn new(table: WhatIfReport, cluster: &Script, max_states: u64) -> Baseline {
+        let searches = SharedSearches::default();
+        for failure in Failure::ALL {
+            let slot = searches.slot(failure, None, cluster.settings());
+            slot.get_or_init(|| table.ladder.search_report(failure).clone());
+        }
+        Baseline {
+            table,
+            searches,
+            max_states,
+        }
+    }
+}
+
+pub(super) enum Progress {
+    /// The trial goes on. It has found these costs so far.
+    Running(Costs),
+    /// The change reaches every goal, at these costs.
+    Reached(Costs),
+    /// The change misses a goal.
+    Missed,
+    /// The search for a goal hit the state limit.
+    Unproved,
+}
+
+#[derive(Clone, Copy)]
+enum Check {
+    Withstands(Incident),
+    Search(Failure),
+    Row(Incident),
+}
+
+pub(super) struct Trial {
+    cluster: Script,
+    /// The failures that must not lose a record.
+    lossless: Vec<Incident>,
+    /// The remaining work: the goals, then the rows, then the other searches, which are the slowest.
+    checks: VecDeque<Check>,
+    search: Option<Search>,
+    /// The new table. It has the baseline's result for each search that has not been repeated.
+    table: WhatIfReport,
+}
+
+impl Trial {
+    pub fn new(cluster: Script, goals: &[Goal], baseline: &Baseline) -> Trial {
+        let (mut checks, mut lossless) = (VecDeque::new(), Vec::new());
+        let ladder = baseline.table.ladder.clone();
+        for &(problem, incident) in goals {
+            if problem == AdviceGoal::Outage {
+                checks.push_back(Check::Withstands(incident));
+            } else {
+                checks.extend(incident.failure_deciding_loss(&ladder).map(Check::Search));
+                lossless.push(incident);
+            }
+        }
+        checks.extend(
+            baseline
+                .table
+                .rows
+                .iter()
+                .map(|row| Check::Row(row.incident)),
+        );
+        // A failure that already loses a record cannot get worse.
+        let others = Failure::ALL
+            .into_iter()
+            .filter(|failure| !ladder.search_report(*failure).is_violated());
+        checks.extend(others.map(Check::Search));
+        Trial {
+            cluster,
+            lossless,
+            checks,
+            search: None,
+            table: WhatIfReport {
+                ladder,
+                ..WhatIfReport::default()
+            },
+        }
+    }
+
+    /// Computes one row, or one slice of a search.
+    pub fn advance(&mut self, baseline: &Baseline) -> Progress {
+        match self.checks.pop_front() {
+            None => return Progress::Reached(self.costs(baseline)),
+            Some(Check::Withstands(incident)) => {
+                if !withstands_failure(&self.cluster, incident) {
+                    return Progress::Missed;
+                }
+            }
+            Some(Check::Row(incident)) => {
+                let row = WhatIfRow::new(incident, &self.cluster);
+                if self.lossless.contains(&incident)
+                    && row.as_ref().is_none_or(WhatIfRow::shows_loss)
+                {
+                    return Progress::Missed;
+                }
+                self.table.rows.extend(row);
+            }
+            Some(check @ Check::Search(failure)) => {
+                let report = self.advance_search(failure, baseline);
+                match (&report.outcome, self.lossless.contains(&failure.into())) {
+                    (None, _) => self.checks.push_front(check),
+                    (Some(Outcome::Safe), _) | (_, false) => {
+                        self.table.ladder.rungs[failure as usize] = report;
+                    }
+                    (Some(Outcome::Unknown(_)), true) => return Progress::Unproved,
+                    (Some(_), true) => return Progress::Missed,
+                }
+            }
+        }
+        Progress::Running(self.costs(baseline))
+    }
+
+    fn advance_search(&mut self, failure: Failure, baseline: &Baseline) -> SearchReport {
+        let settings = self.cluster.settings();
+        let slot = baseline.searches.slot(failure, None, settings);
+        if let Some(known) = slot.get() {
+            return known.clone();
+        }
+        let mut search = self.search.take().unwrap_or_else(|| {
+            search_for_loss(failure, settings.clone(), baseline.max_states).without_script()
+        });
+        let report = search.next().unwrap_or_default();
+        if report.outcome.is_some() {
+            slot.get_or_init(|| report.clone());
+        } else {
+            self.search = Some(search);
+        }
+        report
+    }
+
+    fn costs(&self, baseline: &Baseline) -> Costs {
+        let mut costs = effects(&baseline.table, &self.table);
+        costs.retain(|(effect, _)| effect.is_cost());
+        costs
+    }
+}
+
+/// Whether writes resume in every variant of the failure. To withstand the loss of a zone, the cluster must also keep every
+/// acknowledged record in at least two zones.
+pub(super) fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
+    if incident == Incident::Zone && !zones_that_can_ack_alone(cluster).is_empty() {
+        return false;
+    }
+    let mut all = scripts::variant_scripts(incident, cluster);
+    all.extend(scripts::partial_scripts(incident, cluster));
+    all.iter()
+        .all(|script| SimulatedRun::of(script).is_some_and(|run| !run.has_ongoing_write_outage()))
+}

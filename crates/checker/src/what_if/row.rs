@@ -1,0 +1,120 @@
+//! Simulates the variants of one failure, and keeps the worst for each cell.
+
+use highwater_core::scenario::Script;
+use highwater_summary::Part;
+use highwater_summary::trial::RelativeOutcome;
+use serde::{Deserialize, Serialize};
+
+use super::{DataHarm, Incident, Interruption, LaggingOutcome, RowHarm, SimulatedRun, scripts};
+
+/// The table's row for one failure. It holds scripts instead of their runs, to keep the worker's message to the page small.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WhatIfRow {
+    pub incident: Incident,
+    /// The untitled script of the failure's worst run, ranked by the harm to data, then to writes, then to reads.
+    pub script: String,
+    /// The script that is worst for writes. `None` if it is at most 10 % worse for writes than `script`.
+    pub worst_writes: Option<String>,
+    /// The script that is worst for reads. `None` if it is at most 10 % worse for reads than `script`.
+    pub worst_reads: Option<String>,
+    /// The worst outcomes of those scripts.
+    pub harm: RowHarm,
+    /// For [`Incident::Zone`], the zones whose loss stops writes until it is repaired.
+    pub critical_zones: Vec<String>,
+    /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
+    pub silent: Option<String>,
+    /// For [`Incident::Zone`] and [`Incident::Split`], what happens if the other zones' followers have already left the ISR.
+    pub lagging: Option<LaggingOutcome>,
+}
+
+impl WhatIfRow {
+    /// Runs the variants of a failure and keeps the worst. Returns `None` if the failure has no valid script for this
+    /// cluster.
+    pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
+        let variants = simulate(scripts::variant_scripts(incident, cluster));
+        let partial = simulate(scripts::partial_scripts(incident, cluster));
+        let silent = match incident {
+            Incident::Zone => simulate(scripts::silent_zone_scripts(cluster)),
+            _ => Vec::new(),
+        };
+        let main = worst(variants.iter(), Variant::rank)?;
+        let worse_than_main = |part: fn(&RowHarm) -> Interruption| {
+            worst(variants.iter().chain(&partial), |run| {
+                part(&run.harm).rounded()
+            })
+            .filter(|run| part(&main.harm).compare(part(&run.harm)) == RelativeOutcome::Worse)
+        };
+        let writes = worse_than_main(|harm| harm.writes);
+        let reads = worse_than_main(|harm| harm.reads);
+        let mut zones = cluster.placement().zones();
+        zones.retain(|zone| variants.iter().any(|run| run.stops_writes_by_losing(zone)));
+        Some(WhatIfRow {
+            incident,
+            script: main.script.clone(),
+            worst_writes: writes.map(|run| run.script.clone()),
+            worst_reads: reads.map(|run| run.script.clone()),
+            harm: RowHarm {
+                data: main.harm.data,
+                reads: reads.unwrap_or(main).harm.reads,
+                ..writes.unwrap_or(main).harm
+            },
+            critical_zones: zones.into_iter().map(str::to_owned).collect(),
+            silent: worst(silent.iter(), Variant::rank).map(|run| run.script.clone()),
+            lagging: LaggingOutcome::new(incident, cluster),
+        })
+    }
+
+    /// The script that is worse for `part` than the row's main `script`, if there is one.
+    pub fn worst_script_for(&self, part: Part) -> Option<&str> {
+        match part {
+            Part::Writes => self.worst_writes.as_deref(),
+            Part::Reads => self.worst_reads.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// Whether one of the row's simulated runs loses a record, whatever the searches find.
+    pub fn shows_loss(&self) -> bool {
+        self.harm.data == DataHarm::Lost || matches!(self.lagging, Some(LaggingOutcome::Lost(_)))
+    }
+}
+
+/// One simulated script of a row, and its harm.
+struct Variant {
+    script: String,
+    harm: RowHarm,
+}
+
+impl Variant {
+    fn rank(&self) -> (DataHarm, Interruption, Interruption) {
+        let harm = self.harm;
+        (harm.data, harm.writes.rounded(), harm.reads.rounded())
+    }
+
+    fn stops_writes_by_losing(&self, zone: &str) -> bool {
+        self.harm.writes == Interruption::Endless && scripts::loses_zone(&self.script, zone)
+    }
+}
+
+/// Runs the scripts, and skips the invalid ones.
+fn simulate(scripts: Vec<String>) -> Vec<Variant> {
+    let runs = scripts.iter().filter_map(|script| SimulatedRun::of(script));
+    runs.map(|run| Variant {
+        harm: RowHarm {
+            data: run.data_harm(),
+            writes: run.interruption(Part::Writes),
+            sends_fail: run.answer.failed > 0,
+            reads: run.interruption(Part::Reads),
+        },
+        script: run.script,
+    })
+    .collect()
+}
+
+/// The variant with the greatest key. A tie goes to the first, which is the simplest.
+fn worst<'a, K: Ord>(
+    variants: impl DoubleEndedIterator<Item = &'a Variant>,
+    key: impl Fn(&Variant) -> K,
+) -> Option<&'a Variant> {
+    variants.rev().max_by_key(|variant| key(variant))
+}

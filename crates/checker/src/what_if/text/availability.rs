@@ -1,0 +1,103 @@
+//! Formats the Writes and Reads cells of the What if table.
+
+use highwater_core::clients::Client;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Action;
+use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
+use highwater_i18n::impact::duration;
+use highwater_i18n::{Text, answer, headline, other_clients, say};
+use highwater_summary::answer::Availability;
+use highwater_summary::{Limit, Part, Severity};
+
+use super::CellText;
+use crate::what_if::{Interruption, SimulatedRun};
+
+/// Other client libraries handle these waits differently, so a simulated delay that one of them causes holds only for Java.
+const JAVA_CLIENT_TIMEOUTS: [&str; 4] = [
+    "request.timeout.ms",
+    "consumer.request.timeout.ms",
+    "metadata.max.age.ms",
+    "socket.connection.setup.timeout.ms",
+];
+
+/// Returns the Writes or Reads cell and, if a known timeout explains the cell's duration, a description of that timeout.
+pub(super) fn availability_cell(
+    text: &Text,
+    client: Option<Client>,
+    run: &SimulatedRun,
+    part: Part,
+) -> (CellText, Option<String>) {
+    let is_writes = part == Part::Writes;
+    let of: Availability = if is_writes {
+        run.answer.writes
+    } else {
+        run.answer.reads
+    };
+    if let Some(cell) = lasting_harm_cell(text, run, part) {
+        return (cell, None);
+    }
+    let limit = of.limit;
+    let is_client_timeout =
+        limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
+    let mut answer = run.answer.clone();
+    if run.has_ongoing_write_outage() {
+        // Do not report the consumer's wait as a read delay, because it waits for a record that was never acknowledged.
+        answer.reads.longest_wait = None;
+    }
+    let words = answer::format_part(text, &answer, part);
+    let mut cell = CellText::new(words.value, words.note, words.severity);
+    if is_writes && run.answer.failed > 0 {
+        // Omit the number of failed sends, because it reflects the table's script and not an application's traffic.
+        cell.note = say!(text, WhatIfSendsFail);
+    }
+    if let Some(client) = client.filter(|client| *client != Client::Java)
+        && (is_client_timeout || is_writes && other_clients::would_use_up_retries(client, &run.run))
+    {
+        cell.value = say!(text, WhatIfDependsOnClient, name = client.name());
+        (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
+    }
+    let limit = limit.filter(|_| !(is_client_timeout && cell.depends_on_client));
+    (cell, limit.map(|limit| describe_timeout(text, run, limit)))
+}
+
+/// Returns the Writes or Reads cell for harm that has no duration in the run.
+fn lasting_harm_cell(text: &Text, run: &SimulatedRun, part: Part) -> Option<CellText> {
+    let interruption = run.interruption(part);
+    let value = match interruption {
+        Interruption::For(_) => return None,
+        Interruption::Hidden => say!(text, WhatIfHidden),
+        Interruption::Lost if run.run.scenario.settings.acks == Acks::None => {
+            say!(text, WhatIfVanish)
+        }
+        Interruption::Lost => say!(text, WhatIfAckedThenLost),
+        Interruption::Endless if part == Part::Writes && run.is_below_min_isr() => {
+            say!(text, WhatIfRejected)
+        }
+        Interruption::Endless => say!(text, WhatIfStopped),
+    };
+    let note = if interruption == Interruption::Lost && run.answer.new_leader.is_some() {
+        say!(text, WhatIfUntilNewLeader)
+    } else if run.is_below_min_isr() {
+        say!(text, WhatIfBelowMinIsr)
+    } else {
+        say!(text, WhatIfUntilRepair)
+    };
+    Some(CellText::new(value, note, Severity::Loss))
+}
+
+/// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
+/// controller failover the text names the election as well as the session timeout.
+fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Limit) -> String {
+    let words = headline::describe_limit(text, &limit);
+    let mut steps = run.run.scenario.steps.iter();
+    let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
+    match has_election && limit.setting == "broker.session.timeout.ms" {
+        true => say!(
+            text,
+            WhatIfAfterElection,
+            time = duration(QUORUM_FETCH_TIMEOUT),
+            limit = words
+        ),
+        false => words,
+    }
+}
