@@ -6,6 +6,7 @@
 //! |---|---|
 //! | Which records were acknowledged, lost or duplicated? | [`verdict()`] |
 //! | When did writes stop, and how long did each record wait? | [`impact()`] |
+//! | Will a stop that outlasts the run end by itself? | [`Run::outlook`] |
 //! | What was the state at some instant? | [`Run::at`] |
 //! | Why did an event happen? | Its [`Cause`](crate::kafka::cause::Cause) |
 //! | Where do two runs differ? | [`compare`] |
@@ -55,6 +56,7 @@ pub mod json;
 mod judge;
 pub mod matrix;
 mod network;
+mod outlook;
 mod progress;
 #[cfg(feature = "json")]
 pub mod replay;
@@ -76,6 +78,7 @@ pub use failover::QUORUM_FETCH_TIMEOUT;
 pub use impact::{Impact, impact};
 pub use judge::verdict;
 pub use network::{Gate, Network};
+pub use outlook::{Outlook, Recovery};
 pub use progress::{ActiveStep, Progress};
 pub use run::{EVENT_LIMIT, Instant, Run, State, run, run_watched};
 pub use settle::TAIL_LIMIT;

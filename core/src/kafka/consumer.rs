@@ -58,7 +58,7 @@ pub struct Consumer {
     /// The leader epoch in the cached metadata.
     pub(crate) leader_epoch: Option<LeaderEpoch>,
     /// The broker that the consumer sent its last request to.
-    connected_to: Option<BrokerId>,
+    pub(crate) connected_to: Option<BrokerId>,
     request_expires: Millis,
     /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle polling cheap.
     timeout_scheduled: bool,

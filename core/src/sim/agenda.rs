@@ -115,6 +115,15 @@ impl Agenda {
             .map(|entry| entry.key.0.0)
     }
 
+    /// The time of the latest pending input. The producer's timers do not count, because they outlive their sends.
+    pub(super) fn last_outside_producer(&self) -> Millis {
+        let timers = self.timers.iter().filter(|entry| {
+            !matches!(entry.due, Due::Timer { timer, .. } if timer_owner(timer) == Node::Producer)
+        });
+        let times = self.entries.iter().chain(timers).map(|entry| entry.key.0.0);
+        times.max().unwrap_or_default()
+    }
+
     /// Cancels the arrival of a message and returns the message.
     pub fn withdraw(&mut self, message: MessageId) -> Option<Arc<Message>> {
         let is_it = |due: &Due| matches!(due, Due::Arrival { id, .. } if *id == message);

@@ -8,7 +8,7 @@ use crate::kafka::cluster::Cluster;
 use crate::kafka::context::Context;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use crate::kafka::leader::Leader;
-use crate::kafka::settings::Isolation;
+use crate::kafka::settings::{Acks, Isolation};
 
 /// A value over time. Only its changes are stored, and only the last one in each millisecond.
 #[derive(Clone, Debug)]
@@ -140,6 +140,22 @@ impl Conditions {
     }
 }
 
+/// The reason that a send with `acks` could get no ack now, if the partition or the producer's link has one.
+pub(super) fn write_blocker(simulation: &Simulation, acks: Acks) -> Option<Blocker> {
+    let mut now = Conditions::default();
+    now.observe(simulation);
+    match now.service.0.pop()?.1 {
+        Service::NoLeader(blocker) => Some(blocker),
+        Service::Led {
+            leader,
+            reachable: false,
+            ..
+        } => Some(Blocker::Unreachable(leader)),
+        _ if acks != Acks::All => None,
+        Service::Led { below_min_isr, .. } => below_min_isr.or(now.hw.0.pop()?.1),
+    }
+}
+
 /// The leader in the metadata that clients receive. This can differ from the stored leader id, because ZooKeeper can
 /// keep the id of a broker whose session has ended (KAFKA-3143).
 pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
@@ -155,7 +171,7 @@ pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
 
 /// Returns the leader that the controller chose, or the reason that it cannot serve clients. The broker need not know
 /// the latest leader epoch, because an epoch bump alone does not interrupt service.
-fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker> {
+pub(super) fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker> {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
     let Some(broker) = advertised_leader(cluster) else {

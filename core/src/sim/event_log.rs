@@ -104,6 +104,14 @@ impl Recorder {
         }
     }
 
+    /// Creates a recorder that continues this one's ids, and stores the same events as [`Recorder::of_facts`].
+    pub(super) fn continuing_with_facts(&self) -> Recorder {
+        Recorder {
+            mode: Mode::Facts,
+            ..self.counting()
+        }
+    }
+
     /// Whether all events, messages and steps are stored.
     pub fn keeps_all(&self) -> bool {
         self.mode == Mode::All

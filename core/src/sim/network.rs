@@ -42,7 +42,7 @@ pub enum Fate {
 /// The state of all links between nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Network {
-    latency: Map<(Node, Node), Millis>,
+    pub(super) latency: Map<(Node, Node), Millis>,
     cut: Set<(Node, Node)>,
     held: Map<(Node, Node), VecDeque<Waiting>>,
     lose_next: Map<(Node, Node), u32>,

@@ -2,13 +2,16 @@
 
 use super::conditions::Conditions;
 use super::event_log::{MessageRecord, Recorder, StepRecord};
+use super::outlook::{Outlook, look_ahead};
 use super::settle::{self, RunStatus};
 use super::simulation::Simulation;
 use super::verdict::CutOff;
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::Event;
 use crate::kafka::ids::{EventId, Millis};
+use crate::kafka::settings::Acks;
 use crate::scenario::value::{Scenario, StepOutcome};
+use std::sync::OnceLock;
 
 /// The minimum number of events between saved copies of the simulation state. [`Run::at`] replays from the nearest one.
 const CHECKPOINT_EVENTS: u32 = 256;
@@ -58,6 +61,9 @@ pub struct Run {
     pub(super) conditions: Conditions,
     checkpoints: Vec<Checkpoint>,
     last: State,
+    /// Continues the run's event and message ids after `last`.
+    next_recorder: Recorder,
+    outlook: OnceLock<Outlook>,
 }
 
 /// The simulation's state at one point in a run.
@@ -181,6 +187,8 @@ fn record(
     );
     Run {
         scenario: scenario.clone(),
+        next_recorder: recorder.continuing_with_facts(),
+        outlook: OnceLock::new(),
         events: recorder.events,
         messages: recorder.messages,
         steps,
@@ -287,5 +295,35 @@ impl Run {
     /// The state at the end.
     pub fn last(&self) -> &State {
         &self.last
+    }
+
+    /// Tells which of the waits that are open at the end would end by themselves. Nothing is known if the run was cut off.
+    ///
+    /// The first call simulates several more minutes on a copy of the last state. The run itself does not change.
+    ///
+    /// ```
+    /// use highwater_core::{scenario, sim};
+    ///
+    /// let run = sim::run(&scenario::parse("at 1s cut producer 1").unwrap());
+    /// assert_eq!(run.outlook().writes, sim::Recovery::NeedsRepair);
+    /// ```
+    pub fn outlook(&self) -> &Outlook {
+        self.outlook.get_or_init(|| {
+            if self.cut_off {
+                return Outlook::default();
+            }
+            let (simulation, recorder) = (self.last.simulation.clone(), self.next_recorder.clone());
+            look_ahead(simulation, recorder, self.decisive_acks())
+        })
+    }
+
+    /// The `acks` by which stops of writes are judged: `all` if any send has it, and otherwise the setting.
+    pub(super) fn decisive_acks(&self) -> Acks {
+        let calls = &self.last.cluster().producer.calls;
+        if calls.iter().any(|call| call.acks == Acks::All) {
+            Acks::All
+        } else {
+            self.scenario.settings.acks
+        }
     }
 }

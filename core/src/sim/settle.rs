@@ -8,6 +8,7 @@ use crate::kafka::follower::Phase;
 use crate::kafka::ids::Millis;
 use crate::kafka::leader::Leader;
 use crate::kafka::message::Node;
+use crate::kafka::settings::Settings;
 
 /// The longest time that a run goes on after its last step and its last completed send.
 pub const TAIL_LIMIT: Millis = Millis(120_000);
@@ -47,21 +48,12 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     }
     let last = recorder.last_significant.max(progress.done_at);
     let settings = &simulation.cluster.settings;
-    let polls = settings
-        .replica_fetch_wait_max
-        .max(settings.consumer_fetch_wait_max)
-        .0
-        .saturating_mul(QUIET_ROUNDS);
-    // Pending work takes at most one ISR shrink (1.5 times `replica.lag.time.max.ms`) plus one session expiry (9/8 of
-    // the session timeout).
-    let longest = settings.replica_lag_time_max.0.saturating_mul(3) / 2
-        + settings.session_timeout.0.saturating_mul(9) / 8;
     let quiet = if is_due(simulation) {
-        longest.saturating_add(polls)
+        longest_pending_work(settings)
     } else {
-        polls.saturating_add(10)
+        quiet_polling(settings).plus(Millis(10))
     };
-    let until = last.plus(Millis(quiet)).min(limit);
+    let until = last.plus(quiet).min(limit);
     if simulation.now < until {
         return RunStatus::Until(until);
     }
@@ -70,6 +62,19 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     } else {
         RunStatus::Over(last)
     }
+}
+
+fn quiet_polling(settings: &Settings) -> Millis {
+    let wait = (settings.replica_fetch_wait_max).max(settings.consumer_fetch_wait_max);
+    Millis(wait.0.saturating_mul(QUIET_ROUNDS))
+}
+
+/// The longest time that pending work can take: one ISR shrink (1.5 times `replica.lag.time.max.ms`), one session expiry
+/// (9/8 of the session timeout), and the fetches that follow.
+pub(super) fn longest_pending_work(settings: &Settings) -> Millis {
+    let shrink = Millis(settings.replica_lag_time_max.0.saturating_mul(3) / 2);
+    let expiry = Millis(settings.session_timeout.0.saturating_mul(9) / 8);
+    shrink.plus(expiry).plus(quiet_polling(settings))
 }
 
 /// Whether work is pending, such as a session expiry, an ISR change, a follower catching up, a

@@ -7,6 +7,7 @@ mod configs;
 mod elections;
 mod error_codes;
 mod incidents;
+mod outlook;
 mod releases;
 mod replay;
 mod reports;

@@ -269,9 +269,10 @@ fn describe_availability(
     of: Availability,
     delay: Option<String>,
 ) -> ValueAndNotes {
+    let wait_ends = (of.ends_by_itself).then(|| say!(text, AnswerWaitEndsByItself));
     let Some(outage) = of.longest_outage else {
         let value = match delay {
-            Some(delay) => delay,
+            Some(delay) => return (delay, Vec::from_iter(wait_ends)),
             None if answer.cut_off => say!(text, AnswerNotStoppedYet),
             None => say!(text, AnswerNeverStopped),
         };
@@ -283,7 +284,8 @@ fn describe_availability(
             0 => say!(text, AnswerSinceStart),
             _ => say!(text, AnswerSince, at = duration(outage.start)),
         };
-        let until = of.endless.then(|| say!(text, AnswerUntilRepaired));
+        let until = (of.endless.then(|| say!(text, AnswerUntilRepaired)))
+            .or_else(|| of.ends_by_itself.then(|| say!(text, AnswerEndsByItself)));
         let notes = [Some(since), until, other_outages(of.count - 1)];
         return (
             say!(text, AnswerStillStopped),
@@ -309,6 +311,7 @@ fn describe_availability(
         .is_some_and(|wait| wait.end.is_none())
     {
         words.rotate_right(1);
+        words.splice(1..1, wait_ends);
     }
     (words.remove(0), words)
 }

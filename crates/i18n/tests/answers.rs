@@ -11,6 +11,7 @@ use highwater_core::sim::{self, Run};
 use highwater_i18n::answer::{Answer, format_lines};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
+use highwater_summary::prevention::Harm;
 use highwater_summary::{Part, Severity};
 
 /// Runs a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / " between its lines.
@@ -136,10 +137,59 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         // The consumer's next metadata refresh would end this one.
         (
             "at 1s isolate 1 / at 20s check",
-            "Reads: still stopped (since 10.1 s) … metadata.max.age.ms, by default 300 s",
+            "Reads: still stopped (since 10.1 s, ends by itself) … metadata.max.age.ms, by default 300 s",
         ),
     ] {
         assert_answer(script, "", phrases);
+    }
+}
+
+#[test]
+fn a_stop_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it() {
+    const UNCLEAN: &str = "set version=4.4 elr=off / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2 \
+        / then config unclean.leader.election.enable=true";
+    let rack = include_str!("reports/rack-consumer-frees-itself.hw");
+    for (script, settings, needs_repair, phrases) in [
+        (
+            "endless-stop-not-told",
+            "",
+            true,
+            "Writes: still stopped (since 804 ms, until repaired) … Reads: still stopped (since 804 ms, until repaired)",
+        ),
+        (
+            rack,
+            "",
+            false,
+            "Reads: records still hidden (the wait ends by itself) … follower 3 … metadata.max.age.ms, by default 300 s",
+        ),
+        (
+            &rack.replace("after 50s", "after 6m"),
+            "",
+            false,
+            "Reads: up to 297.1 s late … follower 3 … metadata.max.age.ms, by default 300 s",
+        ),
+        (
+            "then stop 1 / then start 1 / then await-isr 1,2,3 / then cut producer 2",
+            "auto.leader.rebalance.enable=true",
+            false,
+            "Writes: still stopped … ends by itself) … could not reach leader 2 … leader.imbalance.check.interval.seconds",
+        ),
+        (
+            UNCLEAN,
+            "min.insync.replicas=1",
+            false,
+            "Writes: still stopped … ends by itself) … unclean.leader.election.interval.ms = 300 s",
+        ),
+        (
+            UNCLEAN,
+            "min.insync.replicas=2",
+            true,
+            "until repaired) … Reads: still stopped … ends by itself) … Even after that wait, writes stay stopped: below min ISR",
+        ),
+    ] {
+        assert_answer(script, settings, phrases);
+        let harm = Harm::of(&Answer::of(&run(script, settings)));
+        assert_eq!(harm.is_some(), needs_repair, "{script} {settings}");
     }
 }
 

@@ -17,7 +17,7 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
-use highwater_core::sim::{self, Impact, Run, Verdict};
+use highwater_core::sim::{self, Impact, Recovery, Run, Verdict};
 
 pub use crate::interval::Period;
 pub use copies::Copies;
@@ -62,8 +62,8 @@ pub struct Answer {
     pub only_acks_all: bool,
     /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
     pub cut_off: bool,
-    /// Whether a transaction is open at the end and will time out later. Its abort will unblock `read_committed` consumers.
-    pub(crate) awaits_transaction_timeout: bool,
+    /// Whether a record in the log is unreadable when the run ends, and no timer will change that.
+    pub records_stay_hidden: bool,
     /// A short explanation of the worst problem, and of any outage that never ends. An uneventful run has at most one note.
     pub reasons: Vec<Finding>,
     /// The detailed findings: each problem with its causes, then notes.
@@ -162,8 +162,9 @@ impl Answer {
                 .sum(),
             only_acks_all: acks.any(|ack| is_during_outage(ack.at)),
             cut_off: facts.run.cut_off,
-            awaits_transaction_timeout: (facts.impact.open_transaction)
-                .is_some_and(|open| open.expires.is_some()),
+            records_stay_hidden: (services[1].availability.longest_wait)
+                .is_some_and(|wait| wait.end.is_none())
+                && facts.run.outlook().records == Recovery::NeedsRepair,
             reasons: reason::choose_reasons(facts, record_problems.first(), &services, weakest),
             full: FullVerdict::new(facts, &data, &record_problems, &services),
             data,

@@ -95,6 +95,8 @@ pub enum Cause {
     },
     /// The consumer's read replica had not learned the HW yet.
     FollowerHw(BrokerId),
+    /// The consumer kept polling this follower, which had stopped learning the HW, until its choice of replica expired.
+    ConsumerAtStalledFollower(BrokerId),
     /// The producer waited for a former leader.
     WrongLeader {
         broker: BrokerId,
@@ -162,7 +164,7 @@ impl Cause {
 
 impl WaitCause {
     /// How long the client waits before giving up on a former leader or an unresponsive broker. `None` for any other cause.
-    fn client_timeout(&self) -> Option<Millis> {
+    pub(crate) fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
             Cause::WrongLeader { .. }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::verdict::CutOff;
 
 use crate::answer::{Data, Part};
@@ -118,6 +119,10 @@ pub enum Finding {
     Because(WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
+    /// An outage that outlasts the run ends when the controller's periodic check elects the preferred leader.
+    EndsAtRebalance(Limit),
+    /// A timer will remove the present cause of an outage of writes, but this condition then keeps them stopped.
+    WritesStayBlocked(Blocker),
     /// The time within an outage or record wait that the `Because` findings before this one leave unexplained.
     OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.

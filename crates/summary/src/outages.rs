@@ -8,11 +8,10 @@ mod tests;
 mod writes;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::kafka::message::Node;
+use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
-use highwater_core::sim::verdict::Unavailable;
 
-use crate::cause::{Cause, WaitCause, causes_of};
+use crate::cause::{WaitCause, causes_of};
 use crate::facts::Facts;
 use crate::finding::LONG_WAIT;
 use crate::interval::{Gap, Interval, Period};
@@ -79,18 +78,35 @@ impl ServiceOutages {
     }
 }
 
+impl Service {
+    /// What becomes of an outage of this service that outlasts the run. It looks ahead, so call it only if there is one.
+    pub(crate) fn recovery(self, facts: Facts<'_>) -> Recovery {
+        match self {
+            Service::Writes => facts.run.outlook().writes,
+            Service::Reads => facts.run.outlook().reads,
+        }
+    }
+}
+
 impl ServiceOutage {
     fn new(
         facts: Facts<'_>,
+        service: Service,
         gap: &Gap,
         explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
     ) -> ServiceOutage {
         let (period, intervals) = (gap.period(), gap.intervals());
-        let causes = causes_of(facts, intervals, period, explain);
+        let endless = period.end.is_none() && service.recovery(facts) == Recovery::NeedsRepair;
+        let mut causes = causes_of(facts, intervals, period, explain);
+        for cause in &mut causes {
+            // The client times out again and again, so its timeout decides nothing.
+            if endless && cause.client_timeout().is_some() {
+                cause.limit = None;
+            }
+        }
         let longest = intervals.iter().max_by_key(|part| part.length());
         ServiceOutage {
-            endless: period.end.is_none()
-                && causes.iter().any(|cause| needs_operator(facts, cause)),
+            endless,
             hypothetical: None,
             blocker: longest.map(|part| part.by.clone()),
             period,
@@ -107,39 +123,4 @@ impl ServiceOutage {
 /// The longest outage. The earliest one wins a tie.
 pub(crate) fn longest(outages: &[ServiceOutage]) -> Option<&ServiceOutage> {
     outages.iter().rev().max_by_key(|outage| outage.length())
-}
-
-/// Whether an outage with this `cause`, still ongoing when the run ends, is certain to last until an operator acts.
-fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
-    let (status, settings) = (facts.index.last(), facts.settings());
-    let partition = &status.partition;
-    // The periodic preferred leader election may still replace the leader, and so end the outage.
-    let may_rebalance = settings.auto_leader_rebalance
-        && !status.controller_down
-        && (partition.replicas.first())
-            .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
-    // A deposed leader that still responds may keep serving clients until their metadata names a new leader.
-    let has_deposed_leader = matches!(
-        facts.verdict.unavailable,
-        Some(
-            Unavailable::NoLeader { .. }
-                | Unavailable::LeaderDown(_)
-                | Unavailable::LeaderUnresponsive(_)
-        )
-    ) && status
-        .deposed_leaders()
-        .any(|id| !status.is_unresponsive(id));
-    // If heartbeats are too rare for the session timeout, healthy brokers are fenced and return, so leaders keep changing.
-    let sessions_keep_expiring = settings.heartbeat_interval >= settings.session_timeout;
-    match cause.cause {
-        _ if facts.run.cut_off || cause.limit.is_some() => false,
-        Cause::MarkerLost { .. } | Cause::ConsumerStopped { .. } => true,
-        // The metadata is only in transit: the controller is up and can reach the leader, so no operator is needed.
-        Cause::LateMetadata(leader)
-            if !status.controller_down && !status.is_link_blocked(Node::Controller, leader) =>
-        {
-            false
-        }
-        _ => !may_rebalance && !has_deposed_leader && !sessions_keep_expiring,
-    }
 }

@@ -39,9 +39,7 @@ pub struct Outage {
 }
 
 pub(super) fn outages(run: &Run) -> Vec<Outage> {
-    let calls = &run.last().cluster().producer.calls;
-    let uses_acks_all =
-        run.scenario.settings.acks == Acks::All || calls.iter().any(|call| call.acks == Acks::All);
+    let uses_acks_all = run.decisive_acks() == Acks::All;
     let mut outages: Vec<Outage> = Vec::new();
     let mut reached = Millis(0);
     for (service, until) in run.conditions.service.between(Millis(0), FOREVER) {

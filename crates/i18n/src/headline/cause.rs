@@ -123,6 +123,9 @@ fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
             say!(text, CauseHangingTransaction, n = number, lso = offset)
         }
         Cause::FollowerHw(broker) => say!(text, CauseFollowerHw, broker),
+        Cause::ConsumerAtStalledFollower(broker) => {
+            say!(text, CauseConsumerAtStalledFollower, broker)
+        }
         &Cause::WrongLeader {
             broker,
             timed_out: true,

@@ -8,7 +8,7 @@ use highwater_summary::{Finding, HypotheticalSend, Part};
 use super::cause::{self, cause_clause};
 use crate::answer::describe_hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
-use crate::impact::duration;
+use crate::impact::{blocker, duration};
 use crate::{Text, say};
 
 pub fn sentence(text: &Text, finding: &Finding) -> String {
@@ -163,6 +163,14 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::OngoingOutageCause(_, found) => {
             say!(text, CauseOfReads, cause = cause_clause(text, found))
         }
+        Finding::EndsAtRebalance(limit) => {
+            say!(
+                text,
+                EndsAtRebalance,
+                limit = cause::describe_limit(text, limit)
+            )
+        }
+        Finding::WritesStayBlocked(by) => say!(text, WritesStayBlocked, why = blocker(text, by)),
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),

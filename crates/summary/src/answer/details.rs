@@ -3,7 +3,7 @@
 use super::failures::failed_send_findings;
 use super::leader_changes::{is_handover, leader_lost_contact_findings};
 use super::loss::lossless_election_finding;
-use super::reason::cause_findings;
+use super::reason::{cause_findings, outlook_finding};
 use super::record_problem::RecordProblem;
 use super::service::ServiceDelays;
 use super::{Data, Part, notes};
@@ -31,8 +31,9 @@ impl FullVerdict {
         facts: Facts<'_>,
         data: &Data,
         record_problems: &[RecordProblem],
-        [writes, reads]: &[ServiceDelays<'_>; 2],
+        services: &[ServiceDelays<'_>; 2],
     ) -> FullVerdict {
+        let [writes, reads] = services;
         let of_problem = |problem: &RecordProblem| {
             let (first, others) = problem.statements.split_at(1);
             [first, &problem.causes, others].concat()
@@ -41,6 +42,7 @@ impl FullVerdict {
         problems.extend(notes::falling_latest_offset_findings(facts));
         problems.extend(service_outage_findings(writes, &[]));
         problems.extend(service_outage_findings(reads, writes.outages));
+        problems.extend(outlook_finding(facts, services).map(|finding| vec![finding]));
         problems.extend(failed_send_findings(facts, writes.outages));
         problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));

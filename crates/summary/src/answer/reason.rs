@@ -9,18 +9,52 @@ use super::leader_changes::handover_finding;
 use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
-use super::service::ServiceDelays;
+use super::service::{Availability, ServiceDelays};
 use crate::cause::{Cause, WaitCause};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, LONG_WAIT};
 use crate::interval::Period;
+use crate::limit::Limit;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Explains the most serious thing in the run: `problem` (the worst loss, duplication etc.), or else the worst delay. An outage
-/// that outlasts the run can add its own cause.
+/// Explains the most serious thing in the run, and then what will happen after its end.
 pub(super) fn choose_reasons(
+    facts: Facts<'_>,
+    problem: Option<&RecordProblem>,
+    services: &[ServiceDelays<'_>; 2],
+    weakest: Option<WeakestAck>,
+) -> Vec<Finding> {
+    let mut reasons = explain_worst(facts, problem, services, weakest);
+    reasons.extend(outlook_finding(facts, services));
+    reasons
+}
+
+/// Tells what happens after the run, where the cause of an ongoing outage does not say it.
+pub(super) fn outlook_finding(
+    facts: Facts<'_>,
+    services: &[ServiceDelays<'_>; 2],
+) -> Option<Finding> {
+    let [writes, reads] = [0, 1].map(|index| services[index].availability);
+    if writes.endless && writes.limit.is_some() {
+        let blocker = facts.run.outlook().writes_blocked_by.clone();
+        return blocker.map(Finding::WritesStayBlocked);
+    }
+    let lacks_timer =
+        |of: Availability| of.has_ongoing_outage() && of.ends_by_itself && of.limit.is_none();
+    ((lacks_timer(writes) || lacks_timer(reads)) && facts.run.outlook().is_rebalanced).then(|| {
+        let interval = facts.settings().leader_imbalance_check_interval;
+        Finding::EndsAtRebalance(Limit::new(
+            "leader.imbalance.check.interval.seconds",
+            interval,
+        ))
+    })
+}
+
+/// Explains `problem` (the worst loss, duplication etc.), or else the worst delay. An outage that outlasts the run can add its
+/// own cause.
+fn explain_worst(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     services: &[ServiceDelays<'_>; 2],

@@ -1,6 +1,7 @@
 //! Measures the outages and delays of writes and reads, for `Answer::writes` and `Answer::reads`.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Recovery;
 
 use super::Part;
 use crate::cause::WaitCause;
@@ -9,7 +10,7 @@ use crate::facts::{Facts, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::interval::Period;
 use crate::limit::Limit;
-use crate::outages::{self, HypotheticalSend, ServiceOutage};
+use crate::outages::{self, HypotheticalSend, Service, ServiceOutage};
 use crate::trial::RelativeOutcome;
 
 /// The interruptions and delays of either writes or reads.
@@ -19,6 +20,9 @@ pub struct Availability {
     pub longest_outage: Option<Period>,
     /// Whether the longest outage outlasts the run, and no timer will end it.
     pub endless: bool,
+    /// Whether the longest outage, or else a record's wait for the consumer, outlasts the run but then ends without repair.
+    /// If neither this nor `endless` is set, nothing is known.
+    pub ends_by_itself: bool,
     /// What would have happened to a send during the longest outage. `None` for reads, or if a real send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of outages of a second or more.
@@ -67,17 +71,18 @@ pub(super) struct ServiceDelays<'a> {
 impl<'a> ServiceDelays<'a> {
     pub fn writes(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
         let waits = delay::ack_waits(facts);
-        ServiceDelays::new(Part::Writes, outages, waits, |wait| wait.ack_causes(facts))
+        ServiceDelays::new(facts, Part::Writes, outages, waits, |wait| wait.ack_causes(facts))
     }
 
     pub fn reads(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
         let waits = delay::read_waits(facts);
-        ServiceDelays::new(Part::Reads, outages, waits, |wait| {
+        ServiceDelays::new(facts, Part::Reads, outages, waits, |wait| {
             wait.read_causes(facts, outages)
         })
     }
 
     fn new(
+        facts: Facts<'_>,
         part: Part,
         outages: &'a [ServiceOutage],
         waits: Vec<RecordWait<'a>>,
@@ -87,9 +92,18 @@ impl<'a> ServiceDelays<'a> {
             outages::longest(outages),
             delay::longest(waits.iter().copied()),
         );
+        let recovery = match outage.filter(|outage| outage.period.end.is_none()) {
+            Some(outage) if outage.endless => None,
+            Some(_) if part == Part::Writes => Some(Service::Writes.recovery(facts)),
+            Some(_) => Some(Service::Reads.recovery(facts)),
+            None => wait
+                .filter(|wait| part == Part::Reads && wait.period.end.is_none())
+                .map(|_| facts.run.outlook().records),
+        };
         let mut availability = Availability {
             longest_outage: outage.map(|outage| outage.period),
             endless: outage.is_some_and(|outage| outage.endless),
+            ends_by_itself: recovery == Some(Recovery::ByItself),
             hypothetical: outage.and_then(|outage| outage.hypothetical),
             count: outages.iter().filter(|s| s.length() >= LONG_WAIT).count(),
             longest_wait: wait.map(|wait| wait.period),

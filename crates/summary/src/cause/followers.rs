@@ -59,7 +59,24 @@ pub fn explain_stale_follower_hw(
     interval: &Interval,
     broker: BrokerId,
 ) -> WaitCause {
-    Cause::FollowerHw(broker).limited_by(timeout_that_delayed_fetch(facts, interval, broker))
+    let timeout = timeout_that_delayed_fetch(facts, interval, broker);
+    if timeout.is_none() && ends_when_read_replica_expires(facts, interval) {
+        return Cause::ConsumerAtStalledFollower(broker).limited_by(Limit::METADATA_MAX_AGE);
+    }
+    Cause::FollowerHw(broker).limited_by(timeout)
+}
+
+/// Whether the interval lasts until the consumer's preferred read replica expires, which sends it back to the leader.
+fn ends_when_read_replica_expires(facts: Facts<'_>, interval: &Interval) -> bool {
+    let mut redirects = facts.run.events.iter().rev();
+    let expiry = redirects.find_map(|event| match event.kind {
+        EventKind::ConsumerSentTo { until, .. } if event.at <= interval.start => Some(until),
+        _ => None,
+    });
+    expiry.is_some_and(|expiry| {
+        let end = (interval.end).or_else(|| facts.run.outlook().records_read_at);
+        end.is_some_and(|end| (interval.start..=end).contains(&expiry))
+    })
 }
 
 /// Returns the leader if its session timed out during the interval: then the leader was cut off, and the followers are not to

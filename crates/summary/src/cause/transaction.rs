@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
-use highwater_core::sim::Run;
+use highwater_core::sim::{Recovery, Run};
 
 use super::{Cause, WaitCause};
 use crate::facts::Facts;
@@ -45,7 +45,10 @@ impl HangingTransaction {
         // hangs if the leader could commit a marker now, or if an election dropped the marker.
         let accepts_markers = leader.hw() == leader.leo() && verdict.unavailable.is_none();
         let lost_marker = find_lost_marker(run, open.number, open.offset, FOREVER);
-        (accepts_markers || lost_marker.is_some()).then_some(HangingTransaction {
+        // The marker of the producer's next transaction closes this one too, and a timeout may still write it.
+        let hangs = (accepts_markers || lost_marker.is_some())
+            && run.outlook().transaction != Recovery::ByItself;
+        hangs.then_some(HangingTransaction {
             number: open.number,
             offset: open.offset,
             lost_marker,
@@ -70,15 +73,20 @@ pub fn explain_held_lso(
     number: u32,
     offset: Offset,
 ) -> WaitCause {
-    if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
-        return lost.cause();
-    }
     let open = facts
         .impact
         .open_transaction
         .filter(|_| interval.end.is_none());
-    if open.is_some_and(|open| open.expires.is_none()) {
-        return Cause::HangingTransaction { number, offset }.into();
+    let has_ended = open.is_some_and(|open| open.expires.is_none());
+    let hanging = Cause::HangingTransaction { number, offset };
+    if has_ended && facts.run.outlook().transaction == Recovery::ByItself {
+        let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
+        return hanging
+            .limited_by(is_next_open.then(|| Limit::transaction_timeout(facts.settings())));
+    } else if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
+        return lost.cause();
+    } else if has_ended {
+        return hanging.into();
     }
     let timed_out = facts.events_during(interval).iter().any(|event| {
         event.cause.rule == Rule::TransactionTimeout

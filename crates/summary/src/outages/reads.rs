@@ -6,7 +6,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
-use super::ServiceOutage;
+use super::{Service, ServiceOutage};
 use crate::cause::{Cause, HangingTransaction, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
@@ -30,7 +30,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let gaps = Gap::from_intervals(&remove_overlaps([leaderless, waits].concat()), reads);
     let mut outages: Vec<ServiceOutage> = (gaps.iter())
         .filter(|gap| gap.period().length() >= NOTICEABLE)
-        .map(|gap| ServiceOutage::new(facts, gap, explain_read_outage))
+        .map(|gap| ServiceOutage::new(facts, Service::Reads, gap, explain_read_outage))
         .collect();
     if let Some(mut hanging) = hanging_transaction_outage(facts, reads.last().copied()) {
         while let Some(outage) =

@@ -4,7 +4,7 @@ use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 use super::*;
-use crate::{NOTICEABLE, Summary};
+use crate::{Cause, NOTICEABLE, Summary};
 
 fn summarize(run: &Run) -> (Summary, Verdict) {
     let verdict = sim::verdict(run);

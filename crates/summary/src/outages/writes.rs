@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{HypotheticalSend, ServiceOutage};
+use super::{HypotheticalSend, Service, ServiceOutage};
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
@@ -41,7 +41,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         });
         ServiceOutage {
             hypothetical: (!has_send).then(|| hypothetical_send(facts, gap)),
-            ..ServiceOutage::new(facts, gap, explain)
+            ..ServiceOutage::new(facts, Service::Writes, gap, explain)
         }
     };
     outage_gaps(facts, &writes).iter().map(outage).collect()

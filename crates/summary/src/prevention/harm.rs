@@ -36,7 +36,7 @@ impl Harm {
             _ if answer.cut_off => None,
             _ => {
                 let (writes, reads) = (answer.writes.endless, answer.reads.endless);
-                let hidden = has_unreadable_records(answer) && !answer.awaits_transaction_timeout;
+                let hidden = answer.records_stay_hidden;
                 (writes || reads || hidden).then_some(Harm::Stall {
                     writes,
                     reads,
