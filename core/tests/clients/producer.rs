@@ -124,3 +124,27 @@ fn an_old_client_restarts_its_sequence_after_retention() {
     );
     assert_eq!(outcomes(&run, 1), [Refused(UnknownProducerId), ok(5)]);
 }
+
+#[test]
+fn a_batch_that_fails_at_its_deadline_does_not_fail_the_next_one() {
+    let script = super::script("no-epoch-bump-at-deadline");
+    for (version, is_bumped) in [("2.4", false), ("2.5", true), ("3.5", true), ("4.4", true)] {
+        // One of these deadlines is the very millisecond in which an error arrives.
+        let mut errors_at_deadline = 0;
+        for deadline in (4_995..5_005).chain(4_510..4_520) {
+            let settings =
+                format!("version={version} defaults=kafka acks=all enable.idempotence=true");
+            let script = (script.replace("version=3.5 defaults=kafka", &settings))
+                .replace("timeout.ms=5000", &format!("timeout.ms={deadline}"));
+            let run = super::of(&script);
+            assert_eq!(log(&run), "m1 m3 m4", "{version} {deadline}");
+            assert_eq!(outcomes(&run, 2), [ok(1)], "{version} {deadline}");
+            if outcomes(&run, 1).last() != Some(&Outcome::NoAnswer) {
+                errors_at_deadline += 1;
+                let epoch = run.last().cluster().producer.identities[0].epoch;
+                assert_eq!(epoch, u32::from(is_bumped), "{version}");
+            }
+        }
+        assert_eq!(errors_at_deadline, 1, "{version}");
+    }
+}

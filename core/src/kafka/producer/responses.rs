@@ -86,7 +86,7 @@ impl Producer {
             context,
             sink,
         );
-        self.reset_after_failure(index, error, context);
+        self.repair_sequences(index, Outcome::Refused(error), context);
     }
 
     /// Fails every request on the connection that carried `request` (`NetworkClient.cancelInFlightRequests`).
@@ -166,6 +166,7 @@ impl Producer {
                 self.retry(index, outcome, rule, context, sink);
             } else {
                 self.finish(index, outcome, rule, context, sink);
+                self.repair_sequences(index, outcome, context);
             }
         }
     }

@@ -175,23 +175,50 @@ impl Producer {
         })
     }
 
-    /// Resets the producer after a batch fails permanently with a sequence error
-    /// (`handleFailedBatch`).
-    pub(super) fn reset_after_failure(
+    /// Closes the gap that a failed batch leaves in the sequence numbers (`handleFailedBatch`). Kafka does so after a
+    /// sequence error, and whenever the batch had retries left, as when its error arrives at the delivery deadline.
+    pub(super) fn repair_sequences(
         &mut self,
         index: usize,
-        error: KafkaError,
+        outcome: Outcome,
         context: &Context<'_>,
     ) {
+        let call = &self.calls[index];
+        let Some((identity, _)) = self
+            .managed(index)
+            .filter(|(_, stamp)| !stamp.transactional && self.has_current_id(call))
+        else {
+            return;
+        };
         // In Kafka, `UnknownProducerIdException` extends `OutOfOrderSequenceException`, so both are handled alike.
-        if matches!(
-            error,
-            KafkaError::OutOfOrderSequenceNumber | KafkaError::UnknownProducerId
-        ) && let Some((identity, stamp)) = self.managed(index)
-            && !stamp.transactional
-            && self.has_current_id(&self.calls[index])
-        {
+        let is_sequence_error = matches!(
+            outcome,
+            Outcome::Refused(KafkaError::OutOfOrderSequenceNumber | KafkaError::UnknownProducerId)
+        );
+        let had_retries = call.retries_left > 0;
+        if is_sequence_error || (had_retries && context.rules().producer_epoch_bump) {
             self.reset_identity(identity, context);
+        } else if had_retries {
+            self.reuse_sequences(index, identity);
+        }
+    }
+
+    /// Gives a failed batch's sequence numbers to the batches behind it, as clients did before KIP-360
+    /// (`adjustSequencesDueToFailedBatch`).
+    fn reuse_sequences(&mut self, failed: usize, identity: usize) {
+        let count = u32::try_from(self.calls[failed].batch.count).unwrap_or(u32::MAX);
+        let next = &mut self.identities[identity].next_sequence;
+        *next = next.saturating_sub(count);
+        for call in &mut self.calls[failed + 1..] {
+            if call.identity == Some(identity)
+                && call.is_open()
+                && call.sequenced
+                && !call.standalone
+                && let Some(stamp) = &mut call.batch.producer
+            {
+                stamp.first_sequence = stamp.first_sequence.saturating_sub(count);
+                call.renumbered = true;
+            }
         }
     }
 
