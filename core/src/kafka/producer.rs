@@ -57,6 +57,8 @@ pub struct Producer {
     pub(crate) completed_at: Millis,
     /// The log start offset of the broker that sent the latest produce error.
     pub(crate) log_start: Offset,
+    /// Whether the producer has asked for metadata that no broker could give yet. It keeps asking even while idle.
+    pub(crate) awaits_metadata: bool,
     known_epoch: LeaderEpoch,
     /// The sequence numbers of each idempotent producer, indexed like `identities`.
     sequences: Vec<SequenceState>,

@@ -78,8 +78,10 @@ impl Simulation {
         }
     }
 
-    /// Lets pending transactions proceed, and lets brokers read any queued produce requests that are no longer blocked.
+    /// Lets a pending metadata request and pending transactions proceed, and lets brokers read any queued produce requests
+    /// that are no longer blocked.
     pub(super) fn resume_clients(&mut self, recorder: &mut Recorder) {
+        self.cluster.answer_pending_metadata();
         loop {
             self.advance_transactions(recorder);
             let Some((id, message)) = self.connections.readable.pop_front() else {

@@ -67,3 +67,27 @@ fn the_consumer_waits_for_its_connection_too() {
     let read = events.find(|event| matches!(event.kind, EventKind::Consumed { .. }));
     assert_eq!(read.unwrap().at.0 / 1_000, 15);
 }
+
+#[test]
+fn a_metadata_request_that_no_broker_answered_stays_pending() {
+    const ALL_DOWN: &str =
+        "then stop 3\nthen stop 2\nthen kill 1\nthen await-fenced 1\nthen start 2\nthen start 3";
+    const CUT_OFF: &str =
+        "then cut producer 2\nthen cut producer 3\nthen stop 1\nthen heal-link producer 2";
+    for (settings, steps) in [
+        ("version=4.4", ALL_DOWN),
+        ("version=4.4 metadata.latency=300ms", ALL_DOWN),
+        ("version=3.9 unclean.leader.election.enable=true", ALL_DOWN),
+        ("version=2.8 unclean.leader.election.enable=true", ALL_DOWN),
+        ("version=4.4", CUT_OFF),
+    ] {
+        let run = super::of(&format!(
+            "set {settings} retries=0\nthen produce\n{steps}\nafter 1s start 1\nthen await-isr 1,2,3\nthen produce"
+        ));
+        assert_eq!(
+            super::outcomes(&run, 1),
+            [super::ok(1)],
+            "{settings}: {steps}"
+        );
+    }
+}

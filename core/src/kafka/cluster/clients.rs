@@ -65,7 +65,25 @@ impl Cluster {
     }
 
     pub(crate) fn refresh_producer_metadata(&mut self) {
+        self.producer.awaits_metadata = !self.has_metadata_for_producer();
         self.producer.refresh_metadata(self.producer_lookup());
+    }
+
+    /// Answers the producer's pending metadata request once a broker can (`DefaultMetadataUpdater.maybeUpdate`).
+    pub(crate) fn answer_pending_metadata(&mut self) {
+        if self.producer.awaits_metadata && self.has_metadata_for_producer() {
+            self.refresh_producer_metadata();
+        }
+    }
+
+    /// Whether the producer can reach a broker that has loaded its metadata.
+    fn has_metadata_for_producer(&self) -> bool {
+        let reachability = &self.producer.reachability;
+        self.brokers.iter().any(|broker| {
+            accepts(broker, reachability)
+                && reachability.responds(broker.id)
+                && broker.metadata.broker(broker.id).is_some()
+        })
     }
 
     pub(super) fn deliver_to_producer<S: Sink>(
@@ -77,10 +95,6 @@ impl Cluster {
     ) {
         let (Some(request), Node::Broker(from)) = (message.reply_to, message.from) else {
             return;
-        };
-        let context = Context {
-            settings: &self.settings,
-            now,
         };
         match &message.body {
             Body::ProduceResponse(response) => {
@@ -95,13 +109,21 @@ impl Cluster {
                             .awaiting(response.send, response.attempt)
                             .is_some()
                     {
-                        self.producer.refresh_metadata(self.producer_lookup());
+                        self.refresh_producer_metadata();
                     }
                 }
+                let context = Context {
+                    settings: &self.settings,
+                    now,
+                };
                 self.producer.answered(&context, request, response, sink);
             }
             Body::Disconnected => {
-                self.producer.refresh_metadata(self.producer_lookup());
+                self.refresh_producer_metadata();
+                let context = Context {
+                    settings: &self.settings,
+                    now,
+                };
                 self.producer
                     .disconnected(&context, request, response_lost, sink);
             }
@@ -116,8 +138,9 @@ impl Cluster {
             settings: &self.settings,
             now,
         };
-        self.producer
-            .dispatch(&context, self.producer_lookup(), sink);
+        let lookup = self.producer_lookup();
+        self.producer.awaits_metadata |= !lookup.cached_up && !self.has_metadata_for_producer();
+        self.producer.dispatch(&context, lookup, sink);
     }
 
     pub(super) fn deliver_to_consumer<S: Sink>(
@@ -180,7 +203,11 @@ impl Cluster {
             Timer::ProducerRequestTimeout { send, attempt }
                 if self.producer.awaiting(send, attempt).is_some() =>
             {
-                self.producer.refresh_metadata(self.producer_lookup());
+                self.refresh_producer_metadata();
+                let context = Context {
+                    settings: &self.settings,
+                    now,
+                };
                 self.producer
                     .request_timed_out(&context, send, attempt, sink);
             }
