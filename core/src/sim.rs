@@ -83,6 +83,7 @@ pub use progress::{ActiveStep, Progress};
 pub use run::{EVENT_LIMIT, Instant, Run, State, run, run_watched};
 pub use settle::TAIL_LIMIT;
 pub use simulation::Simulation;
+pub use transaction_state::RejectedMarker;
 pub use verdict::{RecordVerdict, Verdict};
 
 #[cfg(test)]

@@ -56,6 +56,8 @@ pub enum Blocker {
     /// The producer is trying to connect to this former leader, which is blackholed. An attempt lasts up to
     /// [`CONNECTION_SETUP_TIMEOUT`](crate::kafka::producer::CONNECTION_SETUP_TIMEOUT).
     Connecting(BrokerId),
+    /// The producer holds the batch back until its previous transaction, which has this number, is complete.
+    PreviousTransaction(u32),
 }
 
 impl Blocker {
@@ -79,6 +81,7 @@ impl Blocker {
             Blocker::Aborted => "aborted",
             Blocker::FetchWait(_) => "fetch_wait",
             Blocker::Connecting(_) => "connecting",
+            Blocker::PreviousTransaction(_) => "previous_transaction",
         }
     }
 

@@ -51,6 +51,8 @@ pub(super) enum Service {
         /// The blackholed broker that the producer is trying to connect to.
         connecting_to: Option<BrokerId>,
         below_min_isr: Option<Blocker>,
+        /// See [`Transactions::waiting`].
+        waiting_transactions: Vec<(usize, u32)>,
     },
 }
 
@@ -135,6 +137,7 @@ impl Conditions {
                 reachable,
                 connecting_to: cluster.producer.connecting_to(),
                 below_min_isr,
+                waiting_transactions: simulation.transactions.waiting(),
             },
         );
     }

@@ -5,6 +5,7 @@ use super::event_log::{MessageRecord, Recorder, StepRecord};
 use super::outlook::{Outlook, look_ahead};
 use super::settle::{self, RunStatus};
 use super::simulation::Simulation;
+use super::transaction_state::{Phase, RejectedMarker};
 use super::verdict::CutOff;
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::Event;
@@ -295,6 +296,17 @@ impl Run {
     /// The state at the end.
     pub fn last(&self) -> &State {
         &self.last
+    }
+
+    /// The transaction markers that a leader rejected. They have no events, because the coordinator is not a node.
+    pub fn rejected_markers(&self) -> impl Iterator<Item = RejectedMarker> {
+        let transactions = self.last.simulation.transactions.all.iter();
+        transactions.filter_map(|transaction| {
+            Some(RejectedMarker {
+                is_pending: transaction.phase != Phase::Complete,
+                ..transaction.rejection?
+            })
+        })
     }
 
     /// Tells which of the waits that are open at the end would end by themselves. Nothing is known if the run was cut off.

@@ -50,6 +50,26 @@ pub(super) struct Transaction {
     pub decided_by: Option<EventId>,
     /// The index of the same producer's previous transaction, while this transaction waits for it to end.
     pub follows: Option<usize>,
+    /// The first time that a leader rejected the transaction's marker.
+    pub rejection: Option<RejectedMarker>,
+}
+
+/// A commit or abort marker that a leader rejected with `NOT_ENOUGH_REPLICAS`. The coordinator keeps resending it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RejectedMarker {
+    /// The transaction's number. Transactions are numbered from 1 in the order in which they begin.
+    pub transaction: u32,
+    /// Whether the marker commits the transaction, rather than aborts it.
+    pub commit: bool,
+    /// When the marker was first rejected.
+    pub at: Millis,
+    /// The leader that rejected it then.
+    pub broker: BrokerId,
+    /// The effective `min.insync.replicas`, which the ISR was below.
+    pub min_isr: u32,
+    /// Whether the coordinator still waits for a leader to accept the marker when the run ends.
+    pub is_pending: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -62,6 +82,14 @@ pub(super) struct Transactions {
 }
 
 impl Transactions {
+    /// The transactions whose sends must wait for the producer's previous transaction to complete: the index of each in
+    /// `Producer::identities`, and the number of the previous one.
+    pub fn waiting(&self) -> Vec<(usize, u32)> {
+        let active = self.all[self.active_from..].iter();
+        let waiting = active.filter_map(|own| Some((own.identity, self.all[own.follows?].number)));
+        waiting.collect()
+    }
+
     /// Whether any transaction's commit or abort marker still has to be written or acknowledged.
     pub fn has_pending_marker(&self) -> bool {
         self.all[self.active_from..].iter().any(|transaction| {

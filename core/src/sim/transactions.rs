@@ -4,7 +4,7 @@
 use super::agenda::{Coordinated, Due};
 use super::event_log::Recorder;
 use super::simulation::Simulation;
-use super::transaction_state::{EndCall, Phase, Transaction};
+use super::transaction_state::{EndCall, Phase, RejectedMarker, Transaction};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
@@ -34,6 +34,7 @@ impl Simulation {
             timed_out: false,
             decided_by: None,
             follows,
+            rejection: None,
         });
     }
 
@@ -380,6 +381,7 @@ impl Simulation {
 
     fn write_marker(&mut self, index: usize, recorder: &mut Recorder) {
         let Transaction {
+            number,
             identity,
             committed,
             timed_out,
@@ -398,6 +400,7 @@ impl Simulation {
         let mut phase = Phase::MarkerDue {
             at: now.plus(MARKER_BACKOFF),
         };
+        let mut rejection = None;
         let leader = self.cluster.acting_leader().map(|leader| leader.id);
         if let Some(broker) = leader.filter(|id| !self.is_unresponsive(*id)) {
             self.with_outputs(recorder, decided_by, |simulation, outputs| {
@@ -411,10 +414,21 @@ impl Simulation {
                                 end: leader.leo(),
                                 expires: now.plus(MARKER_TIMEOUT),
                             };
+                        } else {
+                            rejection = Some(RejectedMarker {
+                                transaction: number,
+                                commit: committed,
+                                at: now,
+                                broker,
+                                min_isr: leader.effective_min_isr(context),
+                                is_pending: true,
+                            });
                         }
                     });
             });
         }
+        let first = &mut self.transactions.all[index].rejection;
+        *first = first.or(rejection);
         self.enter(index, phase);
     }
 }

@@ -7,7 +7,7 @@ use highwater_summary::Answer;
 
 pub use cause::{cause_clause, describe_limit};
 pub use finding::cut_off;
-pub(crate) use finding::sentence;
+pub(crate) use finding::{rejected_marker, sentence};
 
 use crate::Text;
 

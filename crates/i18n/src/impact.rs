@@ -37,6 +37,7 @@ pub fn blocker(text: &Text, blocker: &Blocker) -> String {
         Blocker::Unreachable(_) => say!(text, BlockerUnreachable, broker = brokers),
         Blocker::Network => say!(text, BlockerNetwork),
         Blocker::ProducerQueue => say!(text, BlockerProducerQueue),
+        Blocker::PreviousTransaction(n) => say!(text, BlockerPreviousTransaction, n),
         Blocker::NotInLog => say!(text, BlockerNotInLog),
         Blocker::Aborted => say!(text, BlockerAborted),
         other => other.name().to_owned(),

@@ -7,8 +7,11 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::parse;
+use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, Run};
 use highwater_i18n::answer::{Answer, format_lines};
+use highwater_i18n::because::because;
+use highwater_i18n::headline::headline;
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
 use highwater_summary::prevention::Harm;
@@ -190,6 +193,65 @@ fn a_stop_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it() {
         assert_answer(script, settings, phrases);
         let harm = Harm::of(&Answer::of(&run(script, settings)));
         assert_eq!(harm.is_some(), needs_repair, "{script} {settings}");
+    }
+}
+
+#[test]
+fn a_rejected_marker_is_shown_and_explains_the_wait_of_the_next_transaction() {
+    const OPEN: &str = "set client=java / then begin-transaction / then produce transactional";
+    const NEXT: &str = "then begin-transaction / then produce transactional";
+    let text = Text::english();
+    for (script, rejection, is_pending) in [
+        (
+            "abort-below-min-isr".to_owned(),
+            "At 5.8 s, broker 1 rejected the ABORT marker of transaction 1 with NOT_ENOUGH_REPLICAS",
+            true,
+        ),
+        // The marker is appended, but the ISR shrinks before it is committed.
+        (
+            format!("{OPEN} / then kill 2,3 / then commit-transaction / {NEXT}"),
+            "broker 1 rejected the COMMIT marker of transaction 1",
+            true,
+        ),
+        (
+            format!("{OPEN} / then stop 2,3 / after 80s check"),
+            "broker 1 rejected the ABORT marker of transaction 1",
+            true,
+        ),
+        (
+            format!("{OPEN} / then stop 2,3 / then commit-transaction / {NEXT} / after 5s start 2"),
+            "broker 1 rejected the COMMIT marker of transaction 1",
+            false,
+        ),
+    ] {
+        let run = run(&script, "");
+        let answer = Answer::of(&run);
+        let verdict = headline(&text, &answer).details.join(" ");
+        assert!(verdict.contains(rejection), "{script}: {verdict}");
+        assert_eq!(
+            verdict.contains("has not completed"),
+            is_pending,
+            "{script}"
+        );
+        assert_eq!(
+            words(&script, "").contains(rejection),
+            is_pending,
+            "{script}"
+        );
+        let mut captions = run
+            .events
+            .iter()
+            .map(|event| because(&text, &run, event).text);
+        assert!(
+            captions.any(|caption| caption.contains(rejection)),
+            "{script}"
+        );
+        if let Some(second) = sim::impact(&run).record(2) {
+            let reason = second.ack.as_ref().unwrap().held_by();
+            assert_eq!(reason, Some(&Blocker::PreviousTransaction(1)), "{script}");
+            let is_explained = verdict.contains("until the marker of transaction 1 was committed");
+            assert_eq!(is_explained, is_pending, "{script}: {verdict}");
+        }
     }
 }
 

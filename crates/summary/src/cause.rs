@@ -93,6 +93,8 @@ pub enum Cause {
         number: u32,
         offset: Offset,
     },
+    /// The producer could not send until the marker of this transaction, its previous one, was committed.
+    PreviousTransaction(u32),
     /// The consumer's read replica had not learned the HW yet.
     FollowerHw(BrokerId),
     /// The consumer kept polling this follower, which had stopped learning the HW, until its choice of replica expired.
@@ -230,6 +232,7 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
         &Blocker::Connecting(broker) => {
             Cause::Connecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT)
         }
+        Blocker::PreviousTransaction(number) => Cause::PreviousTransaction(*number).into(),
         Blocker::Network => Cause::Network.into(),
         Blocker::ProducerQueue => clients::explain_producer_queue(facts, interval),
         _ => return None,

@@ -5,6 +5,7 @@ use std::ops::Range;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::verdict::CutOff;
 
@@ -140,6 +141,8 @@ pub enum Finding {
     ReassignmentStuck(BrokerSet),
     /// No controller is running at the end.
     ControllerDown,
+    /// A leader below min ISR rejected a transaction's marker.
+    MarkerRejected(RejectedMarker),
     /// An open transaction keeps the LSO at `offset` until the producer ends it, or until it times out at `expires`.
     TransactionOpen {
         number: u32,

@@ -77,6 +77,8 @@ enum Stage {
 
 struct SendProgress {
     acks: Acks,
+    /// The index of the send's producer in `Producer::identities`.
+    identity: Option<usize>,
     stage: Stage,
     attempts: u32,
     delivery: Delivery,
@@ -88,19 +90,24 @@ impl SendProgress {
     fn advance(&mut self, conditions: &Conditions, now: Millis) {
         let wait = &mut self.wait;
         for (service, until) in conditions.service.between(wait.reached(), now) {
-            let (leader, reachable, connecting_to, below_min_isr) = match service {
+            let (leader, reachable, connecting_to, below_min_isr, waiting) = match service {
                 Service::Led {
                     leader,
                     reachable,
                     connecting_to,
                     below_min_isr,
-                } => (*leader, *reachable, *connecting_to, below_min_isr),
+                    waiting_transactions: waiting,
+                } => (*leader, *reachable, *connecting_to, below_min_isr, waiting),
                 Service::NoLeader(blocker) => {
                     wait.extend(until, blocker);
                     continue;
                 }
             };
+            let previous = waiting.iter().find(|(own, _)| Some(*own) == self.identity);
             match (self.stage, below_min_isr) {
+                (Stage::InProducer, _) if let Some(&(_, number)) = previous => {
+                    wait.extend(until, &Blocker::PreviousTransaction(number));
+                }
                 (Stage::InTransit(to) | Stage::AtBroker(to), _) if to != leader => {
                     wait.extend(until, &Blocker::WrongLeader(to));
                 }
@@ -157,12 +164,14 @@ fn extend_from(wait: &mut Wait, series: &Series<Option<Blocker>>, end: Millis, f
 
 /// Follows every produce call to its result. The list is indexed by [`SendId`].
 fn sends(run: &Run) -> Vec<SendProgress> {
+    let calls = &run.last().cluster().producer.calls;
     let mut sends = Vec::new();
     let pending = |send: &&mut SendProgress| send.delivery == Delivery::Pending;
     for event in &run.events {
         match event.kind {
-            EventKind::ProduceCalled { acks, .. } => sends.push(SendProgress {
+            EventKind::ProduceCalled { send, acks, .. } => sends.push(SendProgress {
                 acks,
+                identity: calls.get(send.0 as usize).and_then(|call| call.identity),
                 stage: Stage::InProducer,
                 attempts: 0,
                 delivery: Delivery::Pending,

@@ -11,6 +11,7 @@ use highwater_core::kafka::settings::ProducerMetadata;
 use super::Narrator;
 use super::clients::is_failed_by_producer;
 use super::numbers::recorded_value;
+use crate::headline::rejected_marker;
 use crate::say;
 
 impl Narrator<'_> {
@@ -55,7 +56,15 @@ impl Narrator<'_> {
             } if self.settings().rules.hw_gated_by_min_isr => {
                 return Some(say!(self.text, WhyMinIsrChanged));
             }
-
+            EventKind::TransactionChanged { transaction, state }
+                if state != TransactionState::Began
+                    && let Some(marker) = (self.run.rejected_markers())
+                        .find(|marker| marker.transaction == transaction) =>
+            {
+                let rule = self.explain_client_rule(event.cause.rule);
+                let rejection = rejected_marker(self.text, &marker);
+                return Some(self.text.sentences(rule.into_iter().chain([rejection])));
+            }
             _ => {}
         }
         if caption_gives_reason(event) || event.removes_nothing() {

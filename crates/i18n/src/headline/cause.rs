@@ -122,6 +122,7 @@ fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
         &Cause::HangingTransaction { number, offset } => {
             say!(text, CauseHangingTransaction, n = number, lso = offset)
         }
+        Cause::PreviousTransaction(n) => say!(text, CausePreviousTransaction, n),
         Cause::FollowerHw(broker) => say!(text, CauseFollowerHw, broker),
         Cause::ConsumerAtStalledFollower(broker) => {
             say!(text, CauseConsumerAtStalledFollower, broker)

@@ -1,6 +1,7 @@
 //! Describes each [`Finding`] about a run, such as a loss or an outage, in a sentence or two.
 
 use highwater_core::kafka::event::Outcome;
+use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{Finding, HypotheticalSend, Part};
@@ -178,6 +179,13 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             say!(text, StandingMoveWaits, brokers = broker_list(brokers))
         }
         Finding::ControllerDown => say!(text, StandingController),
+        Finding::MarkerRejected(marker) if marker.is_pending => say!(
+            text,
+            Sentences,
+            a = rejected_marker(text, marker),
+            b = say!(text, MarkerPending, n = marker.transaction)
+        ),
+        Finding::MarkerRejected(marker) => rejected_marker(text, marker),
         &Finding::TransactionOpen {
             number,
             offset,
@@ -313,4 +321,16 @@ pub fn cut_off(text: &Text, end: CutOff) -> String {
         0 => say!(text, CutOffUnsettled, at = end.at),
         n => say!(text, CutOff, at = end.at, n),
     }
+}
+
+pub(crate) fn rejected_marker(text: &Text, rejected: &RejectedMarker) -> String {
+    say!(
+        text,
+        MarkerRejected,
+        at = duration(rejected.at),
+        broker = rejected.broker,
+        marker = if rejected.commit { "COMMIT" } else { "ABORT" },
+        n = rejected.transaction,
+        min = rejected.min_isr
+    )
 }

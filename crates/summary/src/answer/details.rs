@@ -43,6 +43,8 @@ impl FullVerdict {
         problems.extend(service_outage_findings(writes, &[]));
         problems.extend(service_outage_findings(reads, writes.outages));
         problems.extend(outlook_finding(facts, services).map(|finding| vec![finding]));
+        let markers = facts.run.rejected_markers().map(Finding::MarkerRejected);
+        problems.extend(markers.map(|finding| vec![finding]));
         problems.extend(failed_send_findings(facts, writes.outages));
         problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));

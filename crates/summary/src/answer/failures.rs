@@ -4,7 +4,7 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::{Blocker, Delivery, Write};
+use highwater_core::sim::impact::{Blocker, Delivery, Hold, Write};
 
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
@@ -109,7 +109,7 @@ fn explain_failure(
         _ => return None,
     }
     // Add the cause of the send's wait. Skip it for a broken connection, which the wait does not explain, and during an outage
-    // of writes, whose causes are reported separately.
+    // of writes, whose causes are reported separately. Those do not say that a transaction held the send back.
     let is_connection_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
@@ -119,7 +119,9 @@ fn explain_failure(
     let hold = wait.main_hold().filter(|hold| {
         hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. })
     });
-    if let Some(hold) = hold.filter(|_| !is_connection_broken && !overlaps_outage) {
+    let is_new =
+        |hold: &&Hold| !overlaps_outage || matches!(hold.by, Blocker::PreviousTransaction(_));
+    if let Some(hold) = hold.filter(|hold| !is_connection_broken && is_new(hold)) {
         findings.extend(explain(facts, &hold.into()).map(Finding::Because));
     }
     Some(findings)

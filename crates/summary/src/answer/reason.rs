@@ -19,7 +19,7 @@ use crate::limit::Limit;
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Explains the most serious thing in the run, and then what will happen after its end.
+/// Explains the most serious thing in the run, then what is unfinished at its end and what will happen afterwards.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
@@ -27,6 +27,8 @@ pub(super) fn choose_reasons(
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
     let mut reasons = explain_worst(facts, problem, services, weakest);
+    let unwritten = (facts.run.rejected_markers()).find(|marker| marker.is_pending);
+    reasons.extend(unwritten.map(Finding::MarkerRejected));
     reasons.extend(outlook_finding(facts, services));
     reasons
 }

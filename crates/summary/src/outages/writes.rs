@@ -57,10 +57,14 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
     acks.sort();
 
-    // "Queued" and "on the network" do not say why a send waits, so they go last in `layers`, where earlier entries win.
+    // Waits in the producer or on the network do not name the fault, so they go last in `layers`, where earlier entries win.
     let waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
-    let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
-        .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
+    let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter()).partition(|wait| {
+        matches!(
+            wait.by,
+            Blocker::Network | Blocker::ProducerQueue | Blocker::PreviousTransaction(_)
+        )
+    });
     let faults = stalled_follower_intervals(facts);
     let layers = [
         specific,
