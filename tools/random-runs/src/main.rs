@@ -1,7 +1,8 @@
 //! Runs random scenarios from the command line.
 //!
 //! - `random-runs runs RUNS SEED [THREADS]` runs the seeds SEED, SEED + 1, … and prints the results.
-//! - `random-runs only SEED` prints one seed's random scenario, and runs every check that `runs` does for that seed.
+//! - `random-runs only SEED` runs every check that `runs` does for that seed. It prints the shrunk scenario of each failure,
+//!   or else the seed's random scenario.
 //! - `random-runs find PROPERTY SEED` searches from that seed for a violation of the property, allowed or not, and
 //!   prints a shrunk scenario.
 
@@ -27,8 +28,11 @@ fn main() -> ExitCode {
     match (arguments.first().map(String::as_str), property, number(1)) {
         (Some("find"), Some(property), _) => find(property, number(2).unwrap_or(1)),
         (Some("only"), _, Some(seed)) => {
-            print!("{}", print(&random::scenario(seed)));
-            run_and_report_seeds(1, seed, 1)
+            let status = run_and_report_seeds(1, seed, 1);
+            if status == ExitCode::SUCCESS {
+                print!("{}", print(&random::scenario(seed)));
+            }
+            status
         }
         (Some("runs"), _, Some(runs)) => {
             run_and_report_seeds(runs, number(2).unwrap_or(1), number(3).unwrap_or(cores))
