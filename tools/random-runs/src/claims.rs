@@ -1,6 +1,6 @@
 //! Checks the write and read outages that a run's summary reports, by measuring them or by running a changed scenario.
 //!
-//! Each experiment returns how many claims it could check. Runs that hit the event limit, and scripts with manual
+//! Each experiment returns how many claims it compared with a measurement. Runs that hit the event limit, and scripts with manual
 //! fetches or manual ISR changes, are skipped.
 
 use highwater_core::kafka::ids::Millis;
@@ -8,7 +8,7 @@ use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, RecordVerdict};
-use highwater_summary::answer::Period;
+use highwater_summary::answer::{Availability, Period};
 use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 
 use crate::incidents::SEND_INTERVAL;
@@ -71,8 +71,8 @@ impl SummarizedRun {
     }
 }
 
-/// Checks the claim that a write or read outage ended, or lasts "until repaired", by adding sends long after the end of
-/// the run.
+/// Checks the claim that a write or read outage ended, "ends by itself" or lasts "until repaired", by adding sends long
+/// after the end of the run.
 ///
 /// # Errors
 ///
@@ -109,33 +109,50 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
         _ => record.acknowledged.is_some(),
     };
     let is_written = probes.iter().any(is_written);
-    if answer.writes.endless && is_written {
+    let Availability {
+        endless,
+        ends_by_itself,
+        longest_outage,
+        ..
+    } = answer.writes;
+    let has_ended = !answer.writes.has_ongoing_outage() && before.ends_with_ordinary_send();
+    if endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
-    } else if !answer.writes.has_ongoing_outage() && !is_written && before.ends_with_ordinary_send()
-    {
+    } else if ends_by_itself && !is_written {
+        return Err("writes are said to resume, but no later send succeeds".to_owned());
+    } else if has_ended && !is_written {
         return Err("writes are said to work, but no later send succeeds".to_owned());
     }
+    let of_writes = endless || ends_by_itself || (has_ended && longest_outage.is_some());
+    Ok(u64::from(of_writes) + check_read_recovery(&before, &after)?)
+}
 
+/// The half of [`check_recovery_claims`] that concerns the consumer. `after` is the run `before` with the later sends.
+fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<u64, String> {
+    let reads = before.summary.answer.reads;
+    let probes = &after.verdict.records[before.verdict.records.len()..];
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
     // Ignore probes that are unreadable because the consumer's follower has a stale HW. The summary cannot predict this,
     // as it reports such a follower only if it delayed a record of the original run.
-    let is_readable = |probe: &RecordVerdict| {
+    let is_readable = probes.iter().any(|probe| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
             && !matches!(
                 wait.and_then(|wait| wait.held_by()),
                 Some(Blocker::FollowerHw(_))
             )
-    };
-    let is_reported = answer.reads.delay() == Millis(u64::MAX);
-    if answer.reads.endless && is_read {
+    });
+    let stays_blocked = reads.delay() == Millis(u64::MAX)
+        && (!reads.ends_by_itself || before.summary.answer.records_stay_hidden);
+    if reads.endless && is_read {
         return Err("reads are said to stay stopped, but a later record is read".to_owned());
-    } else if !is_reported && !is_read && probes.iter().any(is_readable) {
+    } else if !stays_blocked && !is_read && is_readable {
         return Err("reads are said to work, but no later record is read".to_owned());
     }
-    let stops = [answer.writes.longest_outage, answer.reads.longest_outage];
-    Ok(stops.iter().flatten().count() as u64)
+    // Without a record to read, the later sends say nothing about the consumer.
+    let has_claim = reads.endless || (!stays_blocked && reads.delay() >= LONG_WAIT);
+    Ok(u64::from(has_claim && (is_read || is_readable)))
 }
 
 /// Checks that the reported write outage, such as "stopped for 31 s", is as long as the longest gap between acks. The
@@ -188,7 +205,8 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// # Errors
 ///
-/// Fails if that send is acknowledged too long after the outage ends. A send that is never acknowledged is not checked.
+/// Fails if that send is acknowledged too long after the outage ends, or never. A send that runs out of retries or of
+/// `delivery.timeout.ms` before it is due proves nothing, and neither does one that meets a later fault.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario)
         .filter(|found| found.acks_setting_for_write_outage() != Acks::None)
@@ -219,17 +237,27 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(after) = SummarizedRun::simulate(&changed) else {
         return Ok(0);
     };
-    let probe = after
-        .verdict
-        .records
-        .iter()
-        .find(|record| record.sent.at == sent);
-    match probe.and_then(|record| record.acknowledged) {
-        Some(ack) if ack.at > end.plus(MAX_ACK_DELAY_AFTER_OUTAGE) => Err(format!(
+    let calls = &after.run.last().cluster().producer.calls;
+    let probe = (after.verdict.records.iter())
+        .find(|record| record.sent.at == sent)
+        .ok_or("the added send was never made")?;
+    let due = end.plus(MAX_ACK_DELAY_AFTER_OUTAGE);
+    let settings = &scenario.settings;
+    let gives_up_early = sent.plus(settings.delivery_timeout) <= due
+        || calls[probe.send.0 as usize].retries_left == 0;
+    let meets_later_fault = (before.summary.outages.writes.iter())
+        .any(|outage| (end..=due).contains(&outage.period.start));
+    match probe.acknowledged {
+        Some(ack) if ack.at <= due => Ok(1),
+        _ if meets_later_fault => Ok(0),
+        Some(ack) => Err(format!(
             "a send is said to wait until {end} ms, but one waits until {} ms",
             ack.at
         )),
-        ack => Ok(u64::from(ack.is_some())),
+        None if gives_up_early => Ok(0),
+        None => Err(format!(
+            "a send is said to wait until {end} ms, but one is never acknowledged"
+        )),
     }
 }
 
@@ -255,41 +283,32 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
     {
         return Ok(0);
     }
-    let limits: Vec<Limit> = answer
-        .reasons
-        .iter()
-        .filter_map(|reason| reason.limit())
-        .collect();
-    for Limit {
-        setting,
-        value,
-        is_fixed,
-        ..
-    } in &limits
-    {
+    let mut compared = 0;
+    for limit in answer.reasons.iter().filter_map(|reason| reason.limit()) {
+        let Limit { setting, value, .. } = limit;
         let with = |value: u64| {
             let mut changed = scenario.clone();
             names::set(&mut changed.settings, setting, &value.to_string()).ok()?;
             Some(changed)
         };
-        let moves = |value| {
-            with(value)
-                .and_then(|changed| SummarizedRun::simulate(&changed))
-                .is_none_or(|after| times(&after) != times(&before))
-        };
         match with(value.0) {
-            None if *is_fixed => {}
-            Some(same) if same == *scenario && !is_fixed => {
-                if !moves(value.0 / 8 + 1) && !moves(value.0 * 8 + LONG_WAIT.0) {
-                    return Err(format!("the cause names {setting}, which moves no time"));
-                }
-            }
+            None if limit.is_fixed => continue,
+            Some(same) if same == *scenario && !limit.is_fixed => {}
             _ => {
                 return Err(format!(
                     "the cause gives {setting} as {value} ms, which the script does not"
                 ));
             }
         }
+        // `None` for a rerun that is invalid or cut off, which proves nothing.
+        let moves = [value.0 / 8 + 1, value.0 * 8 + LONG_WAIT.0].map(|value| {
+            let after = SummarizedRun::simulate(&with(value)?)?;
+            Some(times(&after) != times(&before))
+        });
+        if moves == [Some(false); 2] {
+            return Err(format!("the cause names {setting}, which moves no time"));
+        }
+        compared += u64::from(moves.contains(&Some(true)));
     }
-    Ok(limits.len() as u64)
+    Ok(compared)
 }
