@@ -1,7 +1,11 @@
 //! Regression tests: runs the experiments on fault sequences that the random generators seldom produce.
 
 use highwater_core::scenario::{Scenario, parse};
-use random_runs::claims::{check_hypothetical_waits, check_recovery_claims};
+use highwater_core::sim;
+use highwater_summary::Answer;
+use random_runs::claims::{
+    check_hypothetical_waits, check_recovery_claims, check_settings_named_as_cause,
+};
 
 /// Parses a script with " / " between its lines.
 fn script(text: &str) -> Scenario {
@@ -37,4 +41,52 @@ fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
         let scenario = script(&format!("set client=java / at 1s {fault}"));
         assert_eq!(check_hypothetical_waits(&scenario), Ok(claims), "{fault}");
     }
+}
+
+fn settings_named_as_cause(scenario: &Scenario) -> Vec<&'static str> {
+    let reasons = Answer::of(&sim::run(scenario)).reasons;
+    let limits = reasons.iter().filter_map(|reason| reason.limit());
+    limits.map(|limit| limit.setting).collect()
+}
+
+#[test]
+fn a_cause_names_only_a_setting_that_decided_the_wait() {
+    for (text, irrelevant) in [
+        // The step has its own timeout.
+        (
+            "set retries=9 broker.session.timeout.ms=500 broker.heartbeat.interval.ms=125 / at 0 freeze 1 / at 300 produce timeout=7.7s",
+            "request.timeout.ms",
+        ),
+        // The first back-off is not capped, although it equals the maximum.
+        (
+            "set retries=3 retry.backoff.max.ms=100 link.latency=40ms / at 7s produce lose=request",
+            "retry.backoff.max.ms",
+        ),
+        // The old leader returns before the periodic unclean election.
+        (
+            "set replicas=2,1 unclean.leader.election.enable=true / then wipe 1 / then await-fenced 1 / then stop 2 \
+             / then start 1 / after 5s start 2",
+            "unclean.leader.election.interval.ms",
+        ),
+    ] {
+        let scenario = script(text);
+        assert!(
+            !settings_named_as_cause(&scenario).contains(&irrelevant),
+            "{text}"
+        );
+        let checked = check_settings_named_as_cause(&scenario);
+        assert!(
+            checked.as_ref().is_ok_and(|n| *n > 0),
+            "{text}: {checked:?}"
+        );
+    }
+}
+
+#[test]
+fn a_timeout_that_no_script_can_vary_is_not_counted() {
+    let scenario = script("set acks=1 / at 1s isolate 1 / at 6m check");
+    let named = settings_named_as_cause(&scenario);
+    assert!(named.contains(&"metadata.max.age.ms"), "{named:?}");
+    let checked = check_settings_named_as_cause(&scenario);
+    assert_eq!(checked, Ok(named.len() as u64 - 1));
 }

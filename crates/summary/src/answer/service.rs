@@ -71,7 +71,9 @@ pub(super) struct ServiceDelays<'a> {
 impl<'a> ServiceDelays<'a> {
     pub fn writes(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
         let waits = delay::ack_waits(facts);
-        ServiceDelays::new(facts, Part::Writes, outages, waits, |wait| wait.ack_causes(facts))
+        ServiceDelays::new(facts, Part::Writes, outages, waits, |wait| {
+            wait.ack_causes(facts)
+        })
     }
 
     pub fn reads(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {

@@ -20,10 +20,12 @@ pub fn explain_send_to_former_leader(
     let timeout = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
     // Blame `request.timeout.ms` only if the request used that value, because a script's produce step can override it.
     let setting = facts.settings().request_timeout;
+    let uses_setting = |event: &&Event| {
+        matches!(event.kind, EventKind::ProduceAnswered { send, .. }
+            if facts.calls()[send.0 as usize].timeout == setting)
+    };
     let limit = timeout
-        .filter(|event| {
-            recorded_duration(event, Quantity::RequestTimeout).is_none_or(|t| t == setting)
-        })
+        .filter(uses_setting)
         .map(|_| Limit::new("request.timeout.ms", setting));
     let timed_out = timeout.is_some();
     Cause::WrongLeader { broker, timed_out }.limited_by(limit)
@@ -41,7 +43,7 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
     });
     let limit = match backoff {
         None => return Cause::ProducerQueue.into(),
-        Some(time) if settings.rules.exponential_backoff && time == settings.retry_backoff_max => {
+        Some(time) if time == settings.retry_backoff_max && time != settings.retry_backoff => {
             Limit::new("retry.backoff.max.ms", time)
         }
         Some(_) => Limit::new("retry.backoff.ms", settings.retry_backoff),

@@ -78,17 +78,17 @@ pub fn explain_no_candidate(
     awaited: &BrokerSet,
 ) -> WaitCause {
     let settings = facts.settings();
-    let unclean_timer = Cause::UncleanTimer.limited_by(Limit::new(
+    let timer = Limit::new(
         "unclean.leader.election.interval.ms",
         settings.unclean_election_interval,
-    ));
-    let mut new_disk = None;
+    );
+    let (mut new_disk, mut fired_timer) = (None, None);
     for event in facts.events_during(interval) {
         match event.kind {
             EventKind::PartitionChanged {
                 reason: ChangeReason::UncleanElectionTimer,
                 ..
-            } if new_disk.is_none() => return unclean_timer,
+            } => fired_timer = Some(timer),
             EventKind::BrokerUnfenced { broker }
                 if event.skips_new_disk().is_some()
                     && interval.end_or_forever().since(event.at) >= NOTICEABLE =>
@@ -110,10 +110,14 @@ pub fn explain_no_candidate(
     let is_unclean = controller.config.unclean_leader_election;
     let timer_elects =
         is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
+    // The timer did not decide the length of a wait that something else ended first.
+    let pending_timer = Some(timer).filter(|_| timer_elects && interval.end.is_none());
     if let Some(broker) = new_disk {
-        return Cause::NewDisk(broker).limited_by(unclean_timer.limit.filter(|_| timer_elects));
-    } else if timer_elects && (interval.end.is_none() || !active.minus(awaited).is_empty()) {
-        return unclean_timer;
+        return Cause::NewDisk(broker).limited_by(fired_timer.or(pending_timer));
+    } else if fired_timer.is_some()
+        || (timer_elects && (interval.end.is_none() || !active.minus(awaited).is_empty()))
+    {
+        return Cause::UncleanTimer.limited_by(fired_timer.or(pending_timer));
     } else if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
         return Cause::NoReplicaUp.into();
     }
