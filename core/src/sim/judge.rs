@@ -509,9 +509,10 @@ fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
     if !cluster.is_up(Node::Broker(leader)) {
         return Some(Unavailable::LeaderDown(leader));
     }
+    // A leader that has only missed an epoch bump still serves its clients.
     let Some(broker) = cluster
-        .acting_leader()
-        .filter(|_| !simulation.is_unresponsive(leader))
+        .broker(leader)
+        .filter(|broker| broker.leader().is_some() && !simulation.is_unresponsive(leader))
     else {
         return Some(Unavailable::LeaderUnresponsive(leader));
     };

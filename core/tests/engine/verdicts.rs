@@ -57,3 +57,13 @@ fn a_cut_off_run_is_never_safe() {
         "{minutes}"
     );
 }
+
+#[test]
+fn a_leader_that_missed_only_an_epoch_bump_is_available() {
+    let script = "set version=2.3\nthen hold-metadata 1\nthen kill 2\nthen await-fenced 2\nthen produce acks=1";
+    let run = highwater_core::sim::run(&highwater_core::scenario::parse(script).unwrap());
+    let verdict = highwater_core::sim::verdict(&run);
+    assert!(run.last().cluster().acting_leader().is_none());
+    assert!(verdict.records[0].acknowledged.is_some());
+    assert_eq!(verdict.unavailable, None);
+}
