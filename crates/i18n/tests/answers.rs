@@ -263,6 +263,10 @@ fn the_cause_names_what_did_the_harm() {
             "Data: commit marker lost … Reads: still stopped … until repaired … without the marker … no timeout",
         ),
         (
+            "at 3s restart-consumer 0 epoch=2",
+            "Reads: still stopped … until repaired … a newer leader epoch than the partition",
+        ),
+        (
             "full-disks-on-0-10",
             "m1–m3 lost … truncated its log to a stale HW … Unclean election",
         ),

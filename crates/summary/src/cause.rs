@@ -121,6 +121,8 @@ pub enum Cause {
     },
     /// The consumer could not reach this leader.
     ConsumerCutOff(BrokerId),
+    /// The consumer ignored all metadata, because its committed offset has a leader epoch that the partition has not reached.
+    ConsumerEpochAhead,
     /// The consumer threw an exception and did not resume.
     ConsumerStopped {
         position: Offset,

@@ -18,6 +18,7 @@ fn outages_without_an_end_are_reported() {
         "set client=java voters=1,2,3 / then produce / then kill 2,3 / then produce",
         "set client=java / then cut producer 1 / then produce",
         "then cut consumer 1 / then produce",
+        "at 3s restart-consumer 0 epoch=2",
         "set client=java rf=2 min.insync.replicas=1 unclean.leader.election.enable=true isolation.level=read_committed \
          / then begin-transaction / then produce transactional / then stop 2 / then cut consumer 1 \
          / then commit-transaction / then stop 1 / then start 2",

@@ -144,6 +144,7 @@ fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
             position,
             exception,
         } => say!(text, CauseConsumerStopped, position, exception),
+        Cause::ConsumerEpochAhead => say!(text, CauseConsumerEpochAhead),
         Cause::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
         Cause::RetryBackoff => say!(text, CauseRetryBackoff),
         Cause::Network => say!(text, CauseNetwork),

@@ -85,7 +85,10 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
         return Some(cause.into());
     }
     let state = facts.state_at(interval.middle().min(facts.run.end));
-    if let Some(broker) = state.cluster().consumer.connecting_to() {
+    let (consumer, partition) = (&state.cluster().consumer, &status.partition);
+    if consumer.in_flight.is_none() && consumer.position_epoch > Some(partition.leader_epoch) {
+        return Some(Cause::ConsumerEpochAhead.into());
+    } else if let Some(broker) = consumer.connecting_to() {
         return Some(Cause::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT));
     }
     let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);

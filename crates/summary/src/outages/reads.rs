@@ -4,6 +4,7 @@ use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Isolation;
+use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
 use super::{Service, ServiceOutage};
@@ -139,7 +140,8 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
     remove_overlaps(waits)
 }
 
-/// Whether, at the end of the run, the consumer has stopped with an exception or its link to `broker` is cut or held.
+/// Whether, at the end of the run, the consumer has stopped with an exception, its link to `broker` is cut or held, or it is
+/// between requests and will never be served again.
 fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     let mut events = facts.run.events.iter().rev();
     let has_stopped = events.find_map(|event| match event.kind {
@@ -147,7 +149,10 @@ fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
         EventKind::ConsumerMoved { .. } | EventKind::Consumed { .. } => Some(false),
         _ => None,
     });
-    has_stopped == Some(true) || facts.index.last().is_link_blocked(Node::Consumer, broker)
+    has_stopped == Some(true)
+        || facts.index.last().is_link_blocked(Node::Consumer, broker)
+        || (facts.final_cluster().consumer.in_flight.is_none()
+            && Service::Reads.recovery(facts) == Recovery::NeedsRepair)
 }
 
 /// The replica that the script tells the consumer to read from, if it is frozen or blackholed when the run ends.
