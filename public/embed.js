@@ -57,6 +57,7 @@
     return shade(lab.shadowRoot.firstChild);
   }
 
+  // No member may have the name of an attribute, because React would set the member instead.
   class Lab extends HTMLElement {
     connectedCallback() {
       if (!this.shadowRoot) {
@@ -100,7 +101,7 @@
     }
 
     /** The inner link that names the run: one to this copy's lab, else one that looks like a Highwater link. */
-    get view() {
+    get runLink() {
       const links = [...this.querySelectorAll("a[href*='?']")];
       return links.find((link) => link.href.startsWith(`${base}?`)) ?? links.find((link) => /[?&;](v=1\b|scenario=)/.test(link.search));
     }
@@ -108,9 +109,9 @@
     /** The frame's URL, from the inner link and the attributes. `touched` says that the reader has asked for it. */
     address(touched) {
       const lang = this.lang || this.closest("[lang]")?.lang;
-      if (this.hasAttribute("lesson")) return this.lesson(lang);
+      if (this.hasAttribute("lesson")) return this.lessonAddress(lang);
       // Some blogs write `&` as `&#038;`, which turns the rest of the query into a fragment.
-      const { search = "", hash = "" } = this.view ?? {};
+      const { search = "", hash = "" } = this.runLink ?? {};
       const query = new URLSearchParams((search + hash).replace(/&?#0*38;/g, "&").split("#")[0]);
       const set = (name, value) => value && query.set(name, value);
       for (const { name, value } of this.attributes) {
@@ -130,7 +131,7 @@
     }
 
     /** The URL of a lesson, or of one of its steps or questions. */
-    lesson(lang) {
+    lessonAddress(lang) {
       const query = new URLSearchParams({ embed: "", theme: this.fixed ?? theme(this) });
       for (const part of ["step", "question"]) if (this.hasAttribute(part)) query.set("only", `${part}-${this.getAttribute(part)}`);
       const language = /^(en|ko|zh)\b/i.exec(lang)?.[1].toLowerCase() ?? "en";
@@ -156,7 +157,7 @@
       if (box !== null) frame.sandbox = box;
       // The `alt` of an exported picture starts with the scenario's name, which ends at a colon or a question mark.
       const pictured = this.querySelector("img")?.alt.match(/^[^:?？]+[?？]?/)?.[0];
-      frame.title = this.title || (this.view ?? this.querySelector("a"))?.textContent.trim() || pictured || "Highwater";
+      frame.title = this.title || (this.runLink ?? this.querySelector("a"))?.textContent.trim() || pictured || "Highwater";
       frame.loading = "eager";
       frame.inert = true;
       frame.src = this.address(touched);
