@@ -144,7 +144,8 @@
       if (this.getAttribute("load") !== "touch" || !this.querySelector("img")) return this.wake();
       for (const type of ["pointerover", "focusin"]) this.addEventListener(type, () => this.wake(true));
       // The tap that loads the widget must not follow the link around the picture.
-      this.addEventListener("click", (event) => event.pointerType === "touch" && event.preventDefault(), { once: true });
+      const stay = () => this.addEventListener("click", (event) => event.preventDefault(), { once: true });
+      this.addEventListener("pointerdown", (event) => event.pointerType === "touch" && stay(), { once: true });
     }
 
     wake(touched) {
