@@ -25,7 +25,7 @@ fn describe_run(text: &Text, label: &str, run: &Session) -> String {
     let [data, others @ ..] =
         Part::ALL.map(|part| answer::format_table_cell(text, run.result().answer(), part));
     let warnings = others.iter().filter(|p| p.severity >= Severity::Warning);
-    let lines = warnings.map(|part| say!(text, AnswerLine, name = part.name, value = part.value));
+    let lines = warnings.map(|part| part.line(text));
     let parts: Vec<String> = [data.value].into_iter().chain(lines).collect();
     let sentence = say!(text, AnswerLine, name = label, value = parts.join("; "));
     say!(text, FullStop, sentence)

@@ -14,7 +14,8 @@ use crate::link::widget::WidgetOptions;
 use crate::link::{self, Content, LinkError, Setting};
 use crate::toggle::Toggle;
 
-const MAX_RUNS: usize = 12;
+/// The maximum number of runs in a table of outcomes: its rows times its columns.
+pub const MAX_RUNS: usize = 12;
 /// The maximum number of columns in a table of outcomes. More would not fit a phone.
 const MAX_COLUMNS: usize = 3;
 
@@ -223,6 +224,10 @@ fn open_validated_link(query: &str) -> Result<Session, LinkError> {
     if let Some(mistake) = opened.iter().flat_map(|opened| &opened.mistakes).next() {
         return Err(mistake.clone());
     }
+    reject_invalid_script(session)
+}
+
+fn reject_invalid_script(session: Session) -> Result<Session, LinkError> {
     match session.errors.first() {
         Some(error) => Err(LinkError::new(
             "script",
@@ -244,6 +249,10 @@ fn with_settings(base: &Session, settings: &[Setting]) -> Result<Session, LinkEr
                 ..LinkError::new(name, 0, value, error.expected)
             });
         }
+    }
+    // A setting can remove a broker that a step names. A run without that step would not match its heading.
+    if base.errors.is_empty() {
+        return reject_invalid_script(session);
     }
     Ok(session)
 }

@@ -325,3 +325,10 @@ fn a_heading_shows_the_smaller_isr_between_the_first_and_the_last() {
     let table = table("All: scenario=acknowledged-by-one acks=all", "");
     assert_eq!(table.rows[0].0.isr, "ISR {1, 2, 3} → {2, 3} → {1, 2, 3}");
 }
+
+#[test]
+fn a_row_that_removes_a_broker_from_under_a_step_is_reported() {
+    let (outcomes, mistakes) = run("rf=5 | rf=2", "script=stop_2~stop_3~produce");
+    assert_eq!(mistakes, [("rows[2] columns[1] script".into(), "3".into())]);
+    assert_eq!(outcomes.unwrap().runs.len(), 1);
+}
