@@ -32,7 +32,7 @@ pub struct Export {
     pub about: String,
     /// A short description of the picture, for the `alt` attribute of an `<img>`.
     pub alt: String,
-    /// The link that reopens the view.
+    /// The link that reopens the view. Its fragment has the figure's attributes.
     pub link: String,
     /// The width and height in pixels.
     pub size: (u32, u32),
@@ -85,9 +85,10 @@ impl Export {
             about = format!("{about} {}", options.figure.caption);
         }
         let link = format!(
-            "{}{}",
+            "{}{}{}",
             options.page,
-            session.link(Some(text.locale().tag()))
+            session.link(Some(text.locale().tag())),
+            metadata::figure_fragment(&session, &options.figure),
         );
         let width = drawing.width;
         // Use non-breaking spaces within each setting, so that the line wraps only between settings.
@@ -100,8 +101,9 @@ impl Export {
         let caption = widget::caption_lines(&options.figure.caption).into_iter();
         let caption = caption.map(|line| draw_caption_line(&line, width));
         blocks.push(Figure::column(2, caption));
-        let invitation = lab_link_text(text, options.page);
-        blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
+        if let Some(invitation) = lab_link_text(text, options.page) {
+            blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
+        }
         let file = SvgFile {
             figure: Figure::column(8, blocks),
             title: &title,
@@ -147,14 +149,12 @@ fn draw_caption_line(line: &str, width: u32) -> Figure {
     figure
 }
 
-/// Returns the picture's last line, such as "Try it live in Highwater → example.org/lab". It spells out the address if
-/// `page` is an absolute URL, because some sites remove the link around a picture.
-fn lab_link_text(text: &Text, page: &str) -> String {
+/// Returns the picture's last line, such as "Try it live in Highwater → example.org/lab". A picture is not a link, so there is
+/// no such line unless `page` is an absolute URL that the reader can type.
+fn lab_link_text(text: &Text, page: &str) -> Option<String> {
+    let (_, address) = page.split_once("://")?;
     let words = say!(text, PictureInvitation);
-    match page.split_once("://") {
-        Some((_, address)) => format!("{words} → {}", address.trim_end_matches('/')),
-        None => words,
-    }
+    Some(format!("{words} → {}", address.trim_end_matches('/')))
 }
 
 /// Appends a colon, unless `name` already ends in punctuation.

@@ -128,3 +128,9 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
 pub fn encode(out: &mut String, text: &str) {
     out.extend(utf8_percent_encode(text, ESCAPED));
 }
+
+/// Appends `&name=value` to a query, with the value percent-encoded.
+pub fn append(out: &mut String, name: &str, value: &str) {
+    out.extend(["&", name, "="]);
+    encode(out, value);
+}

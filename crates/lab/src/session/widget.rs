@@ -137,6 +137,11 @@ impl Session {
         self.seek(self.playhead);
     }
 
+    /// The time range that the diagrams and playback are limited to.
+    pub fn window(&self) -> Window {
+        self.window
+    }
+
     /// Limits the diagrams and playback to a time range.
     pub fn set_window(&mut self, window: Window) {
         self.window = window;
