@@ -106,6 +106,13 @@
       return links.find((link) => link.href.startsWith(`${base}?`)) ?? links.find((link) => /[?&;](v=1\b|scenario=)/.test(link.search));
     }
 
+    /** The folder that serves the frame. The widget files have no lessons or recordings, so those come from the lab. */
+    get home() {
+      const lab = this.dataset.lab ?? this.getAttribute("lab");
+      const needsLab = this.matches("[lesson],[recording]") || /[?&;]recording=/.test(this.runLink?.search);
+      return needsLab && /^https?:/i.test(lab) && URL.canParse(lab) ? new URL(lab) : base;
+    }
+
     /** The frame's URL, from the inner link and the attributes. `touched` says that the reader has asked for it. */
     address(touched) {
       const lang = this.lang || this.closest("[lang]")?.lang;
@@ -114,7 +121,8 @@
       const { search = "", hash = "" } = this.runLink ?? {};
       const query = new URLSearchParams((search + hash).replace(/&?#0*38;/g, "&").split("#")[0]);
       const set = (name, value) => value && query.set(name, value);
-      for (const { name, value } of this.attributes) {
+      for (const { name: written, value } of this.attributes) {
+        const name = written.replace(/^data-(controls|lab)$/, "$1");
         if (OWN.test(name)) continue;
         // A widget has one run, so an attribute replaces the link's.
         if (CONTENT.includes(name)) for (const one of CONTENT) query.delete(one);
@@ -127,7 +135,7 @@
       set("theme", this.fixed ?? theme(this));
       if (touched || this.plays) set("load", "near");
       query.delete("v");
-      return new URL(`embed.html?${query}&v=1`, base);
+      return new URL(`embed.html?${query}&v=1`, this.home);
     }
 
     /** The URL of a lesson, or of one of its steps or questions. */
@@ -135,7 +143,7 @@
       const query = new URLSearchParams({ embed: "", theme: this.fixed ?? theme(this) });
       for (const part of ["step", "question"]) if (this.hasAttribute(part)) query.set("only", `${part}-${this.getAttribute(part)}`);
       const language = /^(en|ko|zh)\b/i.exec(lang)?.[1].toLowerCase() ?? "en";
-      return new URL(`lessons/${language}/${encodeURIComponent(this.getAttribute("lesson"))}/?${query}`, base);
+      return new URL(`lessons/${language}/${encodeURIComponent(this.getAttribute("lesson"))}/?${query}`, this.home);
     }
 
     /** Loads the widget now, or with load="touch" once the reader reaches its picture. */
@@ -162,7 +170,7 @@
       frame.loading = "eager";
       frame.inert = true;
       frame.src = this.address(touched);
-      this.origin = box !== null && !/allow-same-origin/.test(box) ? "null" : base.origin;
+      this.origin = box !== null && !/allow-same-origin/.test(box) ? "null" : this.home.origin;
       this.shown = this.fixed ?? theme(this);
       this.shadowRoot.append(frame);
       awake.add(this);

@@ -31,11 +31,15 @@
     reported = height;
   }
 
-  /** Points the placeholder's links at the same view in the lab. */
+  /** Points the placeholder's links at the same view in the lab. Only the app follows a `lab` parameter, once it has checked it. */
   function completeLinks() {
-    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load|heading|answer|rows|columns|hide|layout)(=|$)/;
+    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load|heading|answer|rows|columns|hide|layout|lab)(=|$)/;
     const view = location.search.split(/[?&]/).filter((part) => part && !widgetOnly.test(part));
-    for (const link of document.links) link.search = view.join("&");
+    const hasOtherLab = new URLSearchParams(location.search).has("lab");
+    for (const link of [...document.links]) {
+      if (hasOtherLab) link.remove();
+      else link.search = view.join("&");
+    }
   }
 
   /** Shows the figure's heading, answer and caption in the placeholder. An iframe snippet passes the first two in the fragment. */

@@ -15,3 +15,11 @@ pub fn lab_link(query: &str) -> Option<String> {
     let lab = path("lab");
     (!lab.is_empty()).then(|| lab + query)
 }
+
+/// Makes [`lab_link`] lead to the lab at `url`, or nowhere if it is empty.
+pub fn set_lab_url(url: &str) {
+    if let Some(script) = document().get_element_by_id("boot") {
+        // Only an invalid attribute name can fail.
+        let _ = script.set_attribute("data-lab", url);
+    }
+}

@@ -24,6 +24,11 @@ fn parent() -> Option<Window> {
         .filter(|parent| !Object::is(parent, &window()))
 }
 
+/// Whether this page is in a frame.
+pub fn is_framed() -> bool {
+    parent().is_some()
+}
+
 /// The height in px of the frame that holds this page, if there is one.
 pub fn frame_height() -> Option<u32> {
     parent()?;

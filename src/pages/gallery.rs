@@ -32,7 +32,7 @@ pub fn DestinationForm() -> impl IntoView {
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
         let addresses = destination.hosting.read().addresses(&site_url());
-        addresses.hugo_shortcode_file(destination.platform.get())
+        addresses.setup_file(destination.platform.get())
     });
     view! {
         <div class="share-fields">
@@ -90,7 +90,9 @@ pub fn FigureButtons(
         let (session, mut form) = is_open.get().then(open)?;
         // Drop the gallery's preset height, so that the dialog measures the height of the customized figure.
         form.height.clear();
-        Some(view! { <ShareDialog session form gallery_id=id.get_value() on_close /> })
+        Some(
+            view! { <ShareDialog session form gallery_id=id.get_value() on_close /> },
+        )
     };
     // If the platform needs a picture, the copy button opens the Share dialog, which says to upload the picture first.
     let needs_picture = move || destination.platform.get().needs_picture();

@@ -7,6 +7,7 @@ mod form;
 pub mod hosting;
 pub mod kind;
 mod platform;
+mod setup;
 #[cfg(test)]
 mod tests;
 
@@ -18,6 +19,7 @@ pub use fallback::gallery_picture_path;
 pub use form::{EmbedForm, LessonStep};
 pub use kind::FigureKind;
 pub use platform::Platform;
+pub use setup::SetupFile;
 
 use self::hosting::{Addresses, Hosting};
 use crate::export::{Export, ExportOptions, file_name_hash};
@@ -46,7 +48,10 @@ pub struct Embed {
     form: EmbedForm,
     /// The URL of the Highwater site that the author is using. Unlike the snippet's URLs, it ignores the hosting options.
     local_site: String,
+    /// The URLs that this figure uses.
     addresses: Addresses,
+    /// The URLs that the author chose for all figures. They may name widget files that this figure cannot use.
+    chosen_addresses: Addresses,
     query: String,
     title: String,
     invitation: String,
@@ -73,6 +78,7 @@ impl Embed {
         Embed {
             local_site: site.to_owned(),
             addresses: Hosting::default().addresses(site),
+            chosen_addresses: Hosting::default().addresses(site),
             query: link::write(&view),
             title: match form.figure.heading.trim() {
                 "" => naming::name(text, session),
@@ -92,9 +98,14 @@ impl Embed {
     /// Points the URLs in the snippet and in the picture at the hosts that the author chose. A self-hosted widget folder is
     /// used only if [`Embed::can_self_host`] is true.
     pub fn with_hosting(self, hosting: &Hosting) -> Embed {
-        let mut addresses = hosting.addresses(&self.local_site);
+        let chosen_addresses = hosting.addresses(&self.local_site);
+        let mut addresses = chosen_addresses.clone();
         addresses.folder.take_if(|_| !self.can_self_host());
-        Embed { addresses, ..self }
+        Embed {
+            addresses,
+            chosen_addresses,
+            ..self
+        }
     }
 
     /// Whether the author can serve this figure from their own copy of the widget files. False on a platform that needs a
@@ -135,18 +146,25 @@ impl Embed {
 
     /// The URL of the figure's own page, for use as an iframe's `src`.
     pub fn frame_url(&self) -> String {
-        self.build_frame_url(self.form.snippet_theme(), self.height_attribute())
+        let height = self.height_attribute().map(|height| ("height", height));
+        let extra = height.into_iter().chain(self.lab_attribute()).collect();
+        self.build_frame_url(self.form.snippet_theme(), extra)
     }
 
     /// Like [`Embed::frame_url`], but for the Share dialog's preview: it loads from the current site, and `page_theme` replaces
-    /// the `auto` theme. A widget's height defaults to that of its content.
+    /// the `auto` theme. A widget's height defaults to that of its content. Its link to the lab is the one that readers get.
     pub fn preview_url(&self, page_theme: Option<&str>) -> String {
         let theme = match self.form.snippet_theme() {
             "auto" => page_theme.unwrap_or("auto"),
             theme => theme,
         };
         let local = self.clone().with_hosting(&Hosting::default());
-        local.build_frame_url(theme, self.custom_height().or(Some("content".to_owned())))
+        let height = self.custom_height().unwrap_or("content".to_owned());
+        let mut extra = vec![("height", height)];
+        if self.addresses != local.addresses {
+            extra.push(("lab", self.public_lab_url().unwrap_or("none").to_owned()));
+        }
+        local.build_frame_url(theme, extra)
     }
 
     /// Whether the snippet shows the live figure, and not only a picture of it.
@@ -166,12 +184,8 @@ impl Embed {
     /// Returns `highwater-NAME-HASH.png` or `.svg`. The hash distinguishes pictures of one scenario with different options.
     pub fn picture_file_name(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
-        let url = self.widget_url(self.form.attributes());
-        let view = format!(
-            "{} {}",
-            &url[self.addresses.widget_base_url().len()..],
-            self.picture_width()
-        );
+        let query = self.widget_query(self.form.attributes());
+        let view = format!("embed.html{query} {}", self.picture_width());
         format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
     }
 
@@ -196,7 +210,7 @@ impl Embed {
     ) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes();
         attributes.extend(self.custom_height().map(|height| ("height", height)));
-        let mut options = widget::read(&self.widget_url(attributes));
+        let mut options = widget::read(&self.widget_query(attributes));
         let mut session = session.with_link_view(&options.link);
         session.apply_widget_options(&mut options);
         let outcomes = Outcomes::new(&session, &mut options);
@@ -206,11 +220,10 @@ impl Embed {
     /// Draws `session` as the widget will show it.
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
         let (session, options, outcomes) = self.preview_widget(session);
-        let site = self.addresses.site.as_str();
         let mut export = ExportOptions {
             figure: options.figure,
             width: Some(self.picture_width() - 2 * MARGIN),
-            page: if hosting::is_loopback(site) { "" } else { site },
+            page: self.public_lab_url().unwrap_or_default(),
             outcomes: outcomes.as_ref(),
         };
         // Draw a PNG with the `auto` theme as light. A PNG cannot adapt to the reader's theme, and would otherwise get
@@ -252,6 +265,17 @@ impl Embed {
                 |height: u32| height.clamp(widget::HEIGHT_LIMITS.0, widget::HEIGHT_LIMITS.1);
             Some(format!("{},{}", limit(wide), limit(narrow.max(wide))))
         })
+    }
+
+    /// The URL of the lab, unless it is on `localhost`, which readers cannot reach.
+    fn public_lab_url(&self) -> Option<&str> {
+        Some(self.addresses.site.as_str()).filter(|site| !hosting::is_loopback(site))
+    }
+
+    /// The attribute that tells self-hosted widget files, which have no lab of their own, where to link.
+    fn lab_attribute(&self) -> Option<(&'static str, String)> {
+        self.addresses.folder.as_ref()?;
+        Some(("lab", self.public_lab_url().unwrap_or("none").to_owned()))
     }
 
     fn lesson_step(&self) -> Option<&LessonStep> {
@@ -300,36 +324,48 @@ impl Embed {
     /// tables.
     fn picture_link_url(&self) -> String {
         match self.form.kind {
-            FigureKind::Table => {
-                self.build_frame_url(self.form.figure.theme.name(), Some("content".to_owned()))
-            }
+            FigureKind::Table => self.widget_page_url() + &self.table_page_query(),
             _ => self.lab_or_lesson_url(),
         }
     }
 
-    fn build_frame_url(&self, theme: &str, height: Option<String>) -> String {
+    /// The query with which `embed.html` shows a table as a page of its own.
+    fn table_page_query(&self) -> String {
+        let height = vec![("height", "content".to_owned())];
+        self.frame_query(self.form.figure.theme.name(), height)
+    }
+
+    /// The URL of the figure's page. A lesson ignores the `extra` attributes.
+    fn build_frame_url(&self, theme: &str, extra: Vec<(&'static str, String)>) -> String {
         if let Some(step) = self.lesson_step() {
             let only = self.lesson_scope_attribute();
             let only = only.map(|(name, number)| format!("&only={name}-{number}"));
             let (url, only) = (self.lesson_url(step), only.unwrap_or_default());
             return format!("{url}?embed{only}&theme={theme}");
         }
+        self.widget_page_url() + &self.frame_query(theme, extra)
+    }
+
+    fn frame_query(&self, theme: &str, extra: Vec<(&'static str, String)>) -> String {
         let mut attributes = self.form.attributes();
         attributes.retain(|(name, _)| *name != "theme");
         attributes.extend((theme != "auto").then(|| ("theme", theme.to_owned())));
-        attributes.extend(height.map(|height| ("height", height)));
-        self.widget_url(attributes)
+        attributes.extend(extra);
+        self.widget_query(attributes)
     }
 
-    fn widget_url(&self, attributes: Vec<(&str, String)>) -> String {
+    fn widget_page_url(&self) -> String {
+        format!("{}embed.html", self.addresses.widget_base_url())
+    }
+
+    fn widget_query(&self, attributes: Vec<(&str, String)>) -> String {
         // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
         let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
-        let mut url = format!("{}embed.html{view}", self.addresses.widget_base_url());
+        let mut query = view.to_owned();
         for (name, value) in attributes {
-            url.extend(["&", name, "="]);
-            query::encode(&mut url, &value);
+            query::append(&mut query, name, &value);
         }
-        url + "&" + version
+        query + "&" + version
     }
 
     fn is_netlify_embed(&self) -> bool {

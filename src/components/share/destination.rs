@@ -4,7 +4,8 @@
 use highwater_i18n::say;
 use highwater_lab::snippet::Platform;
 use highwater_lab::snippet::hosting::{
-    self, ARCHIVE_FILE_NAME, AddressError, DEFAULT_FOLDER_URL, EXAMPLE_ADDRESS, Hosting,
+    self, ARCHIVE_FILE_NAME, ARCHIVE_FOLDER_NAME, AddressError, DEFAULT_FOLDER_URL,
+    EXAMPLE_ADDRESS, Hosting,
 };
 use leptos::prelude::*;
 
@@ -119,13 +120,21 @@ pub fn SelfHostingField() -> impl IntoView {
     let checked = Signal::derive(move || destination.hosting.read().own_files);
     let choose = move |on| destination.update_and_save_hosting(|hosting| hosting.own_files = on);
     let error = Signal::derive(move || destination.hosting.read().self_hosted_url().err());
+    let unpack = move || match destination
+        .platform
+        .get()
+        .source_folder(ARCHIVE_FOLDER_NAME)
+    {
+        Some(folder) => say!(text, EmbedUnpackAs, folder),
+        None => say!(text, EmbedUnpack),
+    };
     let archive = format!("{}{ARCHIVE_FILE_NAME}", use_route().root());
     view! {
         <div class="share-files">
             <Checkbox label=say!(text, EmbedOwnFiles) checked on_change=choose />
             <a href=archive download=ARCHIVE_FILE_NAME on:click=move |_| choose(true)>{say!(text, EmbedDownload)}</a>
             <div hidden=move || !checked.get()>
-                <p class="quiet">{say!(text, EmbedUnpack)}</p>
+                <p class="quiet">{unpack}</p>
                 <UrlField label=say!(text, EmbedFolder) field=|hosting| &mut hosting.folder placeholder=DEFAULT_FOLDER_URL error />
             </div>
         </div>

@@ -2,6 +2,7 @@
 
 use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
+use highwater_lab::snippet::SetupFile;
 use leptos::prelude::*;
 
 use super::destination::{PlatformField, PublicAddressField, SelfHostingField, use_destination};
@@ -38,7 +39,7 @@ pub fn SnippetPanel() -> impl IntoView {
         Some(say!(text, LinkTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();
-    let setup = Memo::new(move |_| embed.read().hugo_shortcode_file());
+    let setup = Memo::new(move |_| embed.read().setup_file());
     let destination = use_destination();
     let can_self_host = Memo::new(move |_| embed.read().can_self_host());
     let uses_files =
@@ -70,11 +71,11 @@ pub fn SnippetPanel() -> impl IntoView {
 /// Shows a file that the author must add to their site once before snippets work, such as Hugo's shortcode template.
 #[component]
 pub fn SetupFileView(
-    /// The setup file's path and content. `None` if the publishing platform needs no such file.
-    setup: Signal<Option<(&'static str, String)>>,
+    /// `None` if the publishing platform needs no such file.
+    setup: Signal<Option<SetupFile>>,
 ) -> impl IntoView {
     move || {
-        let (path, content) = setup.get()?;
+        let SetupFile { path, content } = setup.get()?;
         let content = Signal::stored(content);
         Some(view! {
             <div class="share-heading" role="group" aria-label=path><code>{path}</code><CopyButton content /></div>

@@ -10,7 +10,7 @@ use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::browser::{host, root};
+use crate::browser::{assets, host, root};
 use crate::i18n::{Language, use_language};
 use crate::recordings::{self, RecordingLoadError};
 use crate::store::Lab;
@@ -57,11 +57,15 @@ impl Widget {
         }
     }
 
-    /// Applies the theme, height and autoplay options, and starts reacting to host messages and to the reader's answer.
+    /// Applies the theme, height, lab and autoplay options, and starts reacting to host messages and to the reader's answer.
     pub(super) fn connect(self) {
         let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
         set_theme(options.figure.theme.name());
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
+        // Outside a frame, a crafted URL could make this site's own page link to any other site.
+        if let Some(url) = options.lab.as_ref().filter(|_| host::is_framed()) {
+            assets::set_lab_url(url);
+        }
         host::on_requests(move |requests| self.apply_host_requests(requests, language));
         if options.autoplay && !root::prefers_reduced_motion() {
             lab.play_from_start();

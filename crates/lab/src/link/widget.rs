@@ -10,6 +10,7 @@ use highwater_diagram::style::Theme;
 
 use super::{LinkError, query};
 use crate::figure::FigureSpec;
+use crate::snippet::hosting;
 use crate::toggle::Toggle;
 pub use errors::error_messages;
 
@@ -22,7 +23,7 @@ pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
-    "load", "heading", "answer", "rows", "columns", "hide", "layout",
+    "load", "heading", "answer", "rows", "columns", "hide", "layout", "lab",
 ];
 /// The valid values of the `layout` attribute, which arranges the cluster view.
 const LAYOUTS: &[&str] = &["rows", "tree"];
@@ -94,6 +95,8 @@ pub struct WidgetOptions {
     pub autoplay: bool,
     /// Whether the widget's iframe has a fixed height, fits its content or is sized by the host page's CSS.
     pub height: Height,
+    /// The URL that "Open in the lab" leads to instead of this copy's lab. An empty one removes the link.
+    pub lab: Option<String>,
     /// The query parameters that are not widget options. They choose the scenario and its settings, as in a lab link.
     pub link: String,
     /// One error for each invalid attribute of `<highwater-lab>`.
@@ -170,6 +173,7 @@ pub fn read(address: &str) -> WidgetOptions {
             }
             "rows" => options.figure.rows = query::plain(address, name).trim().to_owned(),
             "columns" => options.figure.columns = query::plain(address, name).trim().to_owned(),
+            "lab" => set_lab(&mut options, query::plain(address, name).trim()),
             "question" => set_question(&mut options, &query::plain(address, name)),
             _ => set_attribute(&mut options, name, &value.trim().to_ascii_lowercase()),
         }
@@ -209,6 +213,19 @@ fn reject_attribute(options: &mut WidgetOptions, name: &str, found: &str, expect
     // Report no position in the query, because the author wrote an HTML attribute and never saw the query.
     let mistake = LinkError::new(name, 0, found, expected);
     options.mistakes.push(LinkError { instead, ..mistake });
+}
+
+fn set_lab(options: &mut WidgetOptions, url: &str) {
+    if url.eq_ignore_ascii_case("none") {
+        options.lab = Some(String::new());
+    } else if hosting::host(url).is_some() && !url.contains(['?', '#']) {
+        options.lab = Some(url.to_owned());
+    } else {
+        let expected = Expected::OneOf(&["none", hosting::EXAMPLE_ADDRESS]);
+        options
+            .mistakes
+            .push(LinkError::new("lab", 0, url, expected));
+    }
 }
 
 fn set_question(options: &mut WidgetOptions, value: &str) {

@@ -2,34 +2,17 @@
 
 use highwater_i18n::{Key, Text, say};
 
-use super::hosting::{ARCHIVE_FOLDER_NAME, Addresses, DEFAULT_FOLDER_URL};
+use super::fallback::stylesheet_link;
+use super::hosting::{Addresses, DEFAULT_FOLDER_URL};
 use super::{Embed, Platform};
 use crate::link::widget::{self, NARROW_BREAKPOINT};
 
-impl Addresses {
-    /// The path and content of the shortcode file that Hugo needs. `None` on other platforms.
-    pub fn hugo_shortcode_file(&self, platform: Platform) -> Option<(&'static str, String)> {
-        // Pass `/highwater/` URLs through Hugo's `relURL`, so that they also work on a site such as `example.com/blog/`.
-        const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
-  {{ replace .Inner `="/highwater/` (printf `="%s` (relURL "highwater/")) | safeHTML }}
-</highwater-lab>"#;
-        let script = match self.widget_base_url() {
-            DEFAULT_FOLDER_URL => {
-                format!(
-                    r#"<script async src="{{{{ relURL `{ARCHIVE_FOLDER_NAME}/embed.js` }}}}"></script>"#
-                )
-            }
-            _ => self.script_tag(platform),
-        };
-        (platform == Platform::Hugo).then(|| {
-            (
-                "layouts/shortcodes/highwater.html",
-                format!("{script}\n{SHORTCODE}"),
-            )
-        })
-    }
+/// The attributes that a snippet writes with the prefix `data-`. Minifiers drop the value of `controls`, which is a boolean
+/// attribute in HTML. An older `embed.js` ignores `data-lab`, whereas it would report `lab` as an error.
+const DATA_ATTRIBUTES: [&str; 2] = ["controls", "lab"];
 
-    fn script_tag(&self, platform: Platform) -> String {
+impl Addresses {
+    pub(super) fn script_tag(&self, platform: Platform) -> String {
         let source = self.widget_file_url(platform, "embed.js");
         format!(r#"<script async src="{source}"></script>"#)
     }
@@ -44,11 +27,6 @@ impl Addresses {
 }
 
 impl Embed {
-    /// The path and content of the shortcode file that a Hugo author adds to their site once. `None` on other platforms.
-    pub fn hugo_shortcode_file(&self) -> Option<(&'static str, String)> {
-        self.addresses.hugo_shortcode_file(self.form.platform)
-    }
-
     /// Returns the code that the author pastes into a post. Call [`Embed::with_fallback_text`] first, to fill in its fallback
     /// text.
     pub fn code(&self) -> String {
@@ -57,7 +35,9 @@ impl Embed {
         let (attributes, fallback) = (self.element_attributes(), self.fallback_html());
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
         match platform {
-            Platform::Html | Platform::WordPress => format!("{script}\n{element}"),
+            Platform::Html | Platform::Eleventy | Platform::Hexo | Platform::WordPress => {
+                format!("{script}\n{element}")
+            }
             Platform::Frame | Platform::Tistory => self.iframe_html(),
             Platform::Hugo => {
                 format!("{{{{< highwater `{attributes}` >}}}}{fallback}{{{{< /highwater >}}}}")
@@ -83,23 +63,27 @@ impl Embed {
         } else {
             platform.instructions_key()
         };
-        let in_folder = |folder| say!(text, EmbedPicturePath, path = format!("{folder}/{file}"));
-        let picture = match platform {
-            _ if !self.needs_published_picture() => None,
-            Platform::Html => Some(say!(text, EmbedPictureBeside, file)),
-            Platform::Hugo => Some(in_folder("static/highwater")),
-            Platform::Jekyll => Some(in_folder("assets/highwater")),
-            Platform::Mdx => Some(say!(text, EmbedPictureMdx, file)),
-            Platform::WordPress => Some(say!(text, EmbedPictureWordPress, file)),
-            Platform::Markdown | Platform::Zhihu | Platform::DevTo => {
-                Some(say!(text, EmbedPictureUpload, file))
+        let mut sentences = vec![text.fill(note, &[])];
+        if self.needs_published_picture() && platform.uses_picture_url() {
+            let folder = platform.source_folder(platform.picture_folder());
+            sentences.push(match (platform, folder) {
+                (_, Some(folder)) => say!(text, EmbedPictureFolder, file, folder),
+                (Platform::Html, _) => say!(text, EmbedPictureBeside, file),
+                (Platform::WordPress, _) => say!(text, EmbedPictureWordPress, file),
+                _ => say!(text, EmbedPictureUpload, file),
+            });
+            if matches!(
+                platform,
+                Platform::Eleventy | Platform::Hexo | Platform::Mdx
+            ) {
+                sentences.push(say!(text, EmbedPictureBasePath));
             }
-            Platform::Frame | Platform::Tistory | Platform::Notion | Platform::Medium => None,
-        };
-        text.sentences([text.fill(note, &[])].into_iter().chain(picture))
+        }
+        text.sentences(sentences)
     }
 
-    /// Writes a plain `<iframe>`, preceded by a `<noscript>` element with the figure's title, summary and caption.
+    /// Writes a plain `<iframe>`, preceded by a `<noscript>` element with the figure's title, summary and caption. Without
+    /// scripts, that text replaces a widget's frame.
     fn iframe_html(&self) -> String {
         let platform = self.form.platform;
         let mut url = self.frame_url();
@@ -107,8 +91,9 @@ impl Embed {
             url += &self.iframe_url_fragment();
         }
         format!(
-            r#"<div style="container-type:inline-size"><noscript>{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
+            r#"<div style="container-type:inline-size"><noscript>{}{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
             self.summary_box_html(&platform.escape_text(&self.title)),
+            stylesheet_link("noscript+iframe[src*='/embed.html']{display:none!important}"),
             platform.escape_attribute(&url),
             platform.escape_attribute(&self.title),
             self.reserved_heights()[1],
@@ -119,6 +104,11 @@ impl Embed {
     fn element_attributes(&self) -> String {
         let mut attributes = self.attributes();
         attributes.extend(self.height_attribute().map(|height| ("height", height)));
+        attributes.extend(self.lab_attribute());
+        // A page uses one `embed.js`. If that is the author's own, it must be told where lessons and recordings are.
+        if self.addresses != self.chosen_addresses {
+            attributes.push(("lab", self.addresses.site.clone()));
+        }
         attributes.push(("lang", self.form.locale.folder().to_owned()));
         if self.form.load_on_touch {
             attributes.push(("load", "touch".to_owned()));
@@ -129,7 +119,13 @@ impl Embed {
             attributes.push(("title", self.title.clone()));
         }
         let written = attributes.iter().map(|(name, value)| {
-            format!(r#"{name}="{}""#, self.form.platform.escape_attribute(value))
+            let prefix = if DATA_ATTRIBUTES.contains(name) {
+                "data-"
+            } else {
+                ""
+            };
+            let value = self.form.platform.escape_attribute(value);
+            format!(r#"{prefix}{name}="{value}""#)
         });
         let style = [("display", "block"), ("container-type", "inline-size")];
         let written: Vec<_> = written.chain([self.form.platform.style(&style)]).collect();
@@ -140,7 +136,7 @@ impl Embed {
     fn reserved_heights(&self) -> [u32; 2] {
         let height = self.height_attribute().map(|height| ("height", height));
         let attributes = [self.attributes(), Vec::from_iter(height)].concat();
-        widget::read(&self.widget_url(attributes)).collapsed_heights()
+        widget::read(&self.widget_query(attributes)).collapsed_heights()
     }
 
     /// Returns [`Embed::reserved_heights`] as one CSS length. An inline style cannot hold a container query, so a `clamp()`

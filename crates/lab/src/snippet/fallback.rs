@@ -4,7 +4,7 @@ use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_i18n::{Locale, Text, answer, say};
 
 use super::hosting::is_loopback;
-use super::{Embed, Platform};
+use super::{Embed, FigureKind, Platform};
 use crate::export::shared_settings_for_display;
 use crate::link::query;
 use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
@@ -14,6 +14,13 @@ use crate::session::Session;
 pub fn gallery_picture_path(id: &str, locale: Locale, narrow: bool) -> String {
     let suffix = if narrow { "-narrow" } else { "" };
     format!("gallery/{}/{id}{suffix}.svg", locale.folder())
+}
+
+/// Writes a `<link>` that applies `css`. Unlike a `<style>`, it has no text that an excerpt or a sanitizer could expose.
+pub(super) fn stylesheet_link(css: &str) -> String {
+    let mut url = "data:text/css,".to_owned();
+    query::encode(&mut url, css);
+    format!(r#"<link rel="stylesheet" href="{url}" />"#)
 }
 
 impl Embed {
@@ -68,7 +75,7 @@ impl Embed {
     }
 
     /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
-    /// reserves the widget's height.
+    /// reserves the widget's height, unless scripts are disabled.
     pub(super) fn fallback_html(&self) -> String {
         let (platform, height, link) =
             (self.form.platform, self.css_height(), self.fallback_href());
@@ -81,7 +88,7 @@ impl Embed {
             ("overflow", "auto"),
         ];
         let reserve = platform.style(&reserve);
-        match self.fallback_picture_html(&height) {
+        let content = match self.fallback_picture_html(&height) {
             Some(picture) => format!(r#"<a href="{link}" {reserve}>{picture}</a>"#),
             None => {
                 let title = format!(
@@ -90,7 +97,10 @@ impl Embed {
                 );
                 format!("<span {reserve}>{}</span>", self.summary_box_html(&title))
             }
-        }
+        };
+        let release =
+            stylesheet_link("highwater-lab>*{min-height:0!important;contain:none!important}");
+        format!("{content}<noscript>{release}</noscript>")
     }
 
     fn fallback_picture_html(&self, height: &str) -> Option<String> {
@@ -133,16 +143,18 @@ impl Embed {
         ))
     }
 
-    /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. Readers cannot reach a lab on `localhost`, so in that
-    /// case the link opens the author's own `embed.html`, if they host one.
+    /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. It opens `embed.html` for a table, which the lab
+    /// cannot show, and if the author hosts that page while the lab is on `localhost`, which readers cannot reach.
     fn fallback_href(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
-        if addresses.folder.is_some() && is_loopback(&addresses.site) {
-            addresses.widget_file_url(platform, "embed.html")
-                + &platform.escape_attribute(&self.query)
+        let query = if self.form.kind == FigureKind::Table {
+            self.table_page_query()
+        } else if addresses.folder.is_some() && is_loopback(&addresses.site) {
+            self.query.clone()
         } else {
-            platform.escape_attribute(&self.lab_or_lesson_url())
-        }
+            return platform.escape_attribute(&self.lab_or_lesson_url());
+        };
+        addresses.widget_file_url(platform, "embed.html") + &platform.escape_attribute(&query)
     }
 
     /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only inline elements, because
@@ -177,8 +189,7 @@ impl Embed {
         let mut fragment = "#heading=".to_owned();
         query::encode(&mut fragment, &self.title);
         for line in &self.summary {
-            fragment.push_str("&text=");
-            query::encode(&mut fragment, line);
+            query::append(&mut fragment, "text", line);
         }
         fragment
     }
@@ -186,16 +197,29 @@ impl Embed {
 
 /// Returns a table as text: the settings that all rows share, each row, and the results that all rows share.
 fn table_lines(text: &Text, settings: String, table: OutcomeTable) -> Vec<String> {
+    let name = |heading: &OutcomeHeading| {
+        with_notes(text, &heading.label, [&heading.settings, &heading.isr])
+    };
     let row = |(heading, cells): &(OutcomeHeading, Vec<OutcomeCell>)| {
         let cell = |((column, _), cell): (&(OutcomeHeading, u32), &OutcomeCell)| {
-            say!(text, AnswerLine, name = column.label, value = cell.value)
+            let value = with_notes(text, &cell.value, &cell.notes);
+            say!(text, AnswerLine, name = name(column), value)
         };
-        let cells = Vec::from_iter(table.columns.iter().zip(cells).map(cell));
-        format!("{} → {}", heading.label, cells.join(" · "))
+        let cells: Vec<_> = table.columns.iter().zip(cells).map(cell).collect();
+        format!("{} → {}", name(heading), cells.join(" · "))
     };
     let mut lines = vec![settings];
     lines.extend(table.rows.iter().map(row));
     lines.push(table.common);
     lines.retain(|line| !line.is_empty());
     lines
+}
+
+/// Writes `value (note; note)`, or only `value` if every note is empty.
+fn with_notes<'a>(text: &Text, value: &str, notes: impl IntoIterator<Item = &'a String>) -> String {
+    let notes = notes.into_iter().filter(|note| !note.is_empty()).cloned();
+    match notes.reduce(|a, b| say!(text, SceneAlso, a, b)) {
+        Some(note) => say!(text, AnswerWithNote, value, note),
+        None => value.to_owned(),
+    }
 }

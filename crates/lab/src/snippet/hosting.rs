@@ -6,6 +6,8 @@ use highwater_i18n::{Text, say};
 pub const ARCHIVE_FILE_NAME: &str = "highwater-widget.zip";
 /// The name of the top-level folder in [`ARCHIVE_FILE_NAME`].
 pub const ARCHIVE_FOLDER_NAME: &str = "highwater";
+/// The name of the folder for the author's own pictures. They stay out of [`ARCHIVE_FOLDER_NAME`], which an update may replace.
+pub const PICTURE_FOLDER_NAME: &str = "highwater-pictures";
 /// The URL of the widget files when the author unpacks the ZIP archive in the root of their site.
 pub const DEFAULT_FOLDER_URL: &str = "/highwater/";
 /// The example of a public Highwater URL in the Share dialog's hints and errors.
@@ -100,7 +102,7 @@ pub fn is_loopback(url: &str) -> bool {
 }
 
 /// The host of an HTTP or HTTPS URL. `None` for any other scheme, or if the host or the port is invalid.
-pub(super) fn host(url: &str) -> Option<&str> {
+pub(crate) fn host(url: &str) -> Option<&str> {
     let (scheme, rest) = url.split_once("://")?;
     let is_http = ["http", "https"].contains(&scheme.to_ascii_lowercase().as_str());
     let authority = rest.split(['/', '?', '#']).next()?;

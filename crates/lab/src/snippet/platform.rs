@@ -2,6 +2,8 @@
 
 use highwater_i18n::Key;
 
+use super::hosting::PICTURE_FOLDER_NAME;
+
 /// A publishing platform into which an author pastes the embed code.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Platform {
@@ -14,6 +16,10 @@ pub enum Platform {
     Hugo,
     /// Jekyll, including GitHub Pages.
     Jekyll,
+    /// The Eleventy site generator.
+    Eleventy,
+    /// The Hexo site generator.
+    Hexo,
     /// MDX, as in Docusaurus, Astro and Next.js.
     Mdx,
     /// Tistory, a Korean blog platform. The code is pasted into its editor's HTML mode.
@@ -34,12 +40,14 @@ pub enum Platform {
 
 impl Platform {
     /// All platforms, in menu order.
-    pub const ALL: [Platform; 12] = [
+    pub const ALL: [Platform; 14] = [
         Self::Html,
         Self::Markdown,
         Self::Frame,
         Self::Hugo,
         Self::Jekyll,
+        Self::Eleventy,
+        Self::Hexo,
         Self::Mdx,
         Self::Tistory,
         Self::Zhihu,
@@ -56,6 +64,8 @@ impl Platform {
             Self::Frame => "HTML (iframe)",
             Self::Hugo => "Hugo",
             Self::Jekyll => "Jekyll",
+            Self::Eleventy => "Eleventy",
+            Self::Hexo => "Hexo",
             Self::Mdx => "MDX",
             Self::Tistory => "Tistory",
             Self::WordPress => "WordPress",
@@ -80,6 +90,8 @@ impl Platform {
             Self::Frame => Key::EmbedNoteFrame,
             Self::Hugo => Key::EmbedNoteHugo,
             Self::Jekyll => Key::EmbedNoteJekyll,
+            Self::Eleventy => Key::EmbedNoteEleventy,
+            Self::Hexo => Key::EmbedNoteHexo,
             Self::Mdx => Key::EmbedNoteMdx,
             Self::Tistory => Key::EmbedNoteTistory,
             Self::WordPress => Key::EmbedNoteWordPress,
@@ -94,7 +106,13 @@ impl Platform {
     pub fn runs_scripts(self) -> bool {
         matches!(
             self,
-            Self::Html | Self::Hugo | Self::Jekyll | Self::Mdx | Self::WordPress
+            Self::Html
+                | Self::Hugo
+                | Self::Jekyll
+                | Self::Eleventy
+                | Self::Hexo
+                | Self::Mdx
+                | Self::WordPress
         )
     }
 
@@ -139,12 +157,31 @@ impl Platform {
         }
     }
 
+    /// The folder in a site generator's sources that it publishes as `/FOLDER/`. `None` on other platforms.
+    pub fn source_folder(self, folder: &str) -> Option<String> {
+        Some(match self {
+            Self::Hugo => format!("static/{folder}/"),
+            Self::Jekyll | Self::Eleventy => format!("{folder}/"),
+            Self::Hexo => format!("source/{folder}/"),
+            Self::Mdx => format!("public/{folder}/ (Docusaurus: static/{folder}/)"),
+            _ => return None,
+        })
+    }
+
+    /// The folder in which a site generator publishes the author's pictures.
+    pub(super) fn picture_folder(self) -> &'static str {
+        match self {
+            Self::Jekyll => "assets/highwater",
+            _ => PICTURE_FOLDER_NAME,
+        }
+    }
+
     /// The `src` of a picture. Site generators move a post to its own URL, so a bare file name would not resolve.
     pub(super) fn picture_source(self, file: &str) -> String {
-        match self {
-            Self::Hugo | Self::Mdx => format!("/highwater/{file}"),
-            Self::Jekyll => self.author_site_url(&format!("/assets/highwater/{file}")),
-            _ => file.to_owned(),
+        let folder = self.picture_folder();
+        match self.source_folder(folder) {
+            Some(_) => self.author_site_url(&format!("/{folder}/{file}")),
+            None => file.to_owned(),
         }
     }
 

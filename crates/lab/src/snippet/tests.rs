@@ -112,13 +112,28 @@ fn pictures_go_where_the_platform_publishes_them() {
         (Platform::Html, "NAME.svg", "same folder"),
         (
             Platform::Hugo,
-            "/highwater/NAME.svg",
-            "static/highwater/NAME.svg",
+            "/highwater-pictures/NAME.svg",
+            "folder static/highwater-pictures/",
+        ),
+        (
+            Platform::Eleventy,
+            "/highwater-pictures/NAME.svg",
+            "folder highwater-pictures/",
+        ),
+        (
+            Platform::Hexo,
+            "/highwater-pictures/NAME.svg",
+            "folder source/highwater-pictures/",
+        ),
+        (
+            Platform::Mdx,
+            "/highwater-pictures/NAME.svg",
+            "folder public/highwater-pictures/",
         ),
         (
             Platform::Jekyll,
             "{{ '/assets/highwater/NAME.svg' | relative_url }}",
-            "assets/highwater/NAME.svg",
+            "folder assets/highwater/",
         ),
         (Platform::WordPress, "NAME.png", "Media Library"),
     ] {
@@ -126,7 +141,7 @@ fn pictures_go_where_the_platform_publishes_them() {
         let file = embed.picture_file_name();
         let (name, _) = file.split_once('.').expect("an extension");
         assert!(name.starts_with("highwater-state-e-"), "{name}");
-        let (source, place) = (source.replace("NAME", name), place.replace("NAME", name));
+        let source = source.replace("NAME", name);
         let alt = "A loss".to_owned();
         let code = Embed {
             alt,
@@ -142,7 +157,7 @@ fn pictures_go_where_the_platform_publishes_them() {
             "{code}"
         );
         assert!(
-            embed.instructions(&Text::english()).contains(&place),
+            embed.instructions(&Text::english()).contains(place),
             "{platform:?}"
         );
     }
@@ -283,4 +298,10 @@ fn different_views_get_different_picture_names() {
     ];
     let names: std::collections::HashSet<_> = views.iter().map(Embed::picture_file_name).collect();
     assert_eq!(names.len(), views.len());
+}
+
+#[test]
+fn the_toggles_are_written_in_an_attribute_that_minifiers_keep() {
+    let code = embed(Platform::Hugo, |form| form.figure.controls.truncate(1)).code();
+    assert!(code.contains(r#"`data-controls="acks" "#), "{code}");
 }

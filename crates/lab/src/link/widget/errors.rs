@@ -1,14 +1,16 @@
 //! Writes the error messages for a widget's invalid attributes.
 
+use highwater_core::scenario::Expected;
 use highwater_i18n::mistake::{expected, with_suggestion};
 use highwater_i18n::{Text, say};
 
 use crate::link::LinkError;
+use crate::session::outcomes::MAX_RUNS;
 
-/// Returns a sentence for each error. If `rows` or `columns` has an error, a last sentence explains their syntax.
+/// Returns a sentence for each error. If a row or a column has an error, a last sentence explains their syntax.
 pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
     let is_in_table = |error: &LinkError| {
-        ["rows", "columns"]
+        ["rows[", "columns["]
             .iter()
             .any(|name| error.part.starts_with(name))
     };
@@ -22,6 +24,21 @@ fn error_message(text: &Text, error: &LinkError) -> String {
     // error message, which explains these causes.
     if error.part == "v" {
         return error.message(text);
+    }
+    match (error.part.as_str(), &error.expected) {
+        ("rows", &Expected::Number { max, .. }) => {
+            return say!(
+                text,
+                TableTooManyRows,
+                n = error.found,
+                max,
+                runs = MAX_RUNS
+            );
+        }
+        ("columns", &Expected::Number { max, .. }) => {
+            return say!(text, TableTooManyColumns, n = error.found, max);
+        }
+        _ => {}
     }
     let (found, expected) = (
         format!("`{}`", error.found),

@@ -210,3 +210,60 @@ fn a_height_with_a_unit_suggests_the_number() {
     assert_eq!(instead("400px").as_deref(), Some("400"));
     assert_eq!(instead("4px").as_deref(), Some("auto"));
 }
+
+#[test]
+fn the_lab_is_a_web_address_or_none() {
+    let lab = |value| read(&format!("?lab={value}")).lab;
+    assert_eq!(
+        lab("https://a.example/Lab/").as_deref(),
+        Some("https://a.example/Lab/")
+    );
+    assert_eq!(lab("none").as_deref(), Some(""));
+    for invalid in [
+        "",
+        "a.example",
+        "ftp://a.example/",
+        "https://a.example/%3Fv=1",
+    ] {
+        assert_eq!(lab(invalid), None);
+        assert_eq!(mistakes(&format!("?lab={invalid}"))[0].0, "lab");
+    }
+}
+
+/// React sets a property instead of an attribute if the element has one of that name.
+#[test]
+fn no_member_of_the_element_has_the_name_of_an_attribute() {
+    const READ_BY_THE_SCRIPT: [&str; 5] = ["lesson", "step", "sandbox", "title", "lang"];
+    fn identifier(code: &str) -> &str {
+        code.split(|c: char| !c.is_alphanumeric())
+            .next()
+            .unwrap_or_default()
+    }
+    let script = include_str!("../../../../../public/embed.js");
+    let (_, class) = script.split_once("class Lab").expect("the element's class");
+    let (class, _) = class.split_once("\n  }\n").expect("the end of the class");
+    let declared = class.lines().filter_map(|line| line.strip_prefix("    "));
+    let declared = declared.map(|line| line.trim_start_matches("get ").trim_start_matches("set "));
+    let assigned = class.split("this.").skip(1);
+    let assigned = assigned.filter(|rest| rest[identifier(rest).len()..].starts_with(" = "));
+    let mut members: Vec<_> = declared.chain(assigned).map(identifier).collect();
+    members.retain(|name| !name.is_empty());
+    for known in ["wake", "reserved", "frame"] {
+        assert!(members.contains(&known), "{members:?}");
+    }
+    let is_attribute = |name: &str| {
+        let (_, options) = crate::session::Session::of_widget(&format!("?{name}=1&v=1"));
+        let is_unknown = |mistake: &LinkError| match &mistake.expected {
+            Expected::Words(names) => names.ends_with(NAMES),
+            _ => false,
+        };
+        READ_BY_THE_SCRIPT.contains(&name) || !options.mistakes.iter().any(is_unknown)
+    };
+    assert!(
+        ["view", "lesson", "show", "acks"]
+            .into_iter()
+            .all(is_attribute)
+    );
+    members.retain(|name| is_attribute(name));
+    assert_eq!(members, [""; 0]);
+}

@@ -186,7 +186,12 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
         panic!("{:?}", errors(&form));
     };
     assert!(error.starts_with("rows[2] acks: found `al`") && syntax.contains("acks=1 | acks=all"));
-    form.figure.rows.clear();
+    (form.figure.rows, form.figure.columns) = ("acks=1|".repeat(7), "elr=on|elr=off".into());
+    let limit = "The table has 7 rows, but only 6 fit: rows times columns may be at most 12.";
+    assert_eq!(errors(&form), [limit]);
+    (form.figure.rows, form.figure.columns) = ("acks=1".into(), "elr=on|".repeat(4));
+    assert_eq!(errors(&form), ["The table has 4 columns, but only 3 fit."]);
+    (form.figure.rows, form.figure.columns) = Default::default();
     assert!(errors(&form)[0].starts_with("The table has no rows"));
 
     form.choose_kind(FigureKind::Story, &session);

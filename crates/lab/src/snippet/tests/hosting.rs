@@ -23,8 +23,8 @@ fn own_files(folder: &str) -> Hosting {
 
 /// The snippet and the file that goes with it.
 fn pasted(embed: Embed) -> String {
-    let setup = embed.hugo_shortcode_file().unwrap_or_default().1;
-    setup + &embed.with_gallery_picture("id").code()
+    let setup = embed.setup_file().map(|file| file.content);
+    setup.unwrap_or_default() + &embed.with_gallery_picture("id").code()
 }
 
 #[test]
@@ -49,7 +49,33 @@ fn the_public_address_replaces_loopback_everywhere_but_in_the_preview() {
             .svg
     };
     assert!(svg(&hosting).contains("lab.example"));
-    assert!(!svg(&Hosting::default()).contains("127.0.0.1"));
+    let without = svg(&Hosting::default());
+    assert!(!without.contains("127.0.0.1") && !without.contains("Try it live"));
+}
+
+#[test]
+fn the_preview_links_to_the_lab_that_readers_get() {
+    for (address, own_files, expected) in [
+        ("", false, None),
+        ("", true, Some("")),
+        (EXAMPLE_ADDRESS, false, Some(EXAMPLE_ADDRESS)),
+        (EXAMPLE_ADDRESS, true, Some(EXAMPLE_ADDRESS)),
+    ] {
+        let hosting = Hosting {
+            address: address.to_owned(),
+            own_files,
+            folder: String::new(),
+        };
+        let embed = local(Platform::Html, &hosting);
+        let lab = |url: &str| widget::read(url).lab;
+        assert_eq!(lab(&embed.preview_url(None)).as_deref(), expected);
+        // A whole copy of the site links to its own lab.
+        assert_eq!(
+            lab(&embed.frame_url()).as_deref(),
+            expected.filter(|_| own_files)
+        );
+        assert_eq!(embed.code().contains(" data-lab="), own_files);
+    }
 }
 
 #[test]
@@ -84,6 +110,7 @@ fn a_lesson_does_not_use_the_widget_files() {
     let lesson = embed(Platform::Html, |form| form.kind = FigureKind::Lesson);
     let code = lesson.with_hosting(&own_files("")).code();
     assert!(code.contains(&format!("{SITE}embed.js")), "{code}");
+    assert!(code.contains(&format!("data-lab=\"{SITE}\"")), "{code}");
 }
 
 fn described(platform: Platform, query: &str) -> String {
@@ -101,7 +128,10 @@ fn the_fallback_has_the_title_the_answer_and_the_caption() {
         for (options, expected) in [
             ("acks=1", lost),
             ("acks=all&b.acks=1", "B: Data"),
-            ("rows=Fast:%20acks=1|acks=all", "Fast → "),
+            (
+                "rows=Fast:%20acks=1|acks=all",
+                "Fast (ISR &#123;1, 2, 3&#125;",
+            ),
             ("rows=acks=1|acks=all", "min.insync.replicas="),
             ("show=cluster&answer=off", "Broker 1"),
         ] {
@@ -123,6 +153,44 @@ fn the_fallback_has_the_title_the_answer_and_the_caption() {
             code.contains("<br />Which?<") && !code.contains(lost),
             "{code}"
         );
+    }
+}
+
+#[test]
+fn a_tables_text_and_link_say_what_the_table_says() {
+    let text = Text::english();
+    for columns in [
+        "",
+        "&columns=Up:%20script=produce|Down:%20script=stop_3~produce",
+    ] {
+        let query =
+            format!("?script=produce&heading=Mine&rows=Fast:%20acks=1|acks=all{columns}&v=1");
+        let (session, form) = EmbedForm::of_widget(&query, Locale::En);
+        for hosting in [Hosting::default(), own_files("")] {
+            let embed = Embed::new(&session, &text, SITE, form.clone()).with_hosting(&hosting);
+            let embed = embed.with_fallback_text(&session, &text);
+            let (_, options, outcomes) = embed.preview_widget(&session);
+            let table = outcomes
+                .expect("a table")
+                .table(&text, options.figure.parts);
+            for ((heading, cells), line) in table.rows.iter().zip(&embed.summary[1..]) {
+                let of_cells = cells
+                    .iter()
+                    .flat_map(|cell| cell.notes.iter().chain([&cell.value]));
+                for words in of_cells.chain([&heading.label, &heading.settings, &heading.isr]) {
+                    assert!(line.contains(words), "{words}: {line}");
+                }
+            }
+            let warning = "but one failure can lose them";
+            assert_eq!(embed.summary[1].contains(warning), columns.is_empty());
+            assert!(embed.picture(&session, &text).alt.contains(warning));
+
+            let code = embed.code().replace("&amp;", "&");
+            let (_, rest) = code.split_once("<a href=\"").expect("a link");
+            let (link, _) = rest.split_once('"').expect("the link's end");
+            assert!(link.starts_with(&embed.widget_page_url()), "{link}");
+            assert_eq!(widget::read(link).figure, options.figure);
+        }
     }
 }
 
