@@ -1,6 +1,7 @@
 //! The Share dialog. It offers a link, and builds figures for blog posts. A figure is exported as a snippet or a picture.
 
 pub mod destination;
+pub mod drafts;
 mod fields;
 mod figure;
 mod link;
@@ -13,7 +14,7 @@ mod table;
 use highwater_i18n::{Text, say};
 use highwater_lab::link::LONGEST;
 use highwater_lab::session::Session;
-use highwater_lab::snippet::{Embed, EmbedForm};
+use highwater_lab::snippet::{Draft, Embed, EmbedForm};
 use leptos::prelude::*;
 use leptos::task;
 
@@ -56,8 +57,10 @@ fn use_share() -> ShareState {
 pub fn ShareDialog(
     /// The session that the figure shows. It is a copy, so playback behind the dialog does not change the snippet.
     session: Session,
-    /// The figure options that the dialog starts with.
+    /// The figure options that the dialog starts with, unless the author has a draft.
     form: EmbedForm,
+    /// The key under which the author's changes are kept for the next visit to the dialog.
+    draft_key: String,
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
     link: Option<String>,
@@ -79,10 +82,10 @@ pub fn ShareDialog(
         is_building.set(true);
         focus::after_render(FIGURE_BUILDER_ID);
     };
-    let mut props = Some((session, form, gallery_id, children));
+    let mut props = Some((session, form, draft_key, gallery_id, children));
     let builder = move || {
-        let (session, form, gallery_id, more) = props.take_if(|_| is_building.get())?;
-        Some(view! { <FigureBuilder session form gallery_id more /> })
+        let (session, form, draft_key, gallery_id, more) = props.take_if(|_| is_building.get())?;
+        Some(view! { <FigureBuilder session form draft_key gallery_id more /> })
     };
     let gallery = use_route().href(&Route::Gallery, text.locale());
     view! {
@@ -106,13 +109,18 @@ pub fn ShareDialog(
 fn FigureBuilder(
     session: Session,
     form: EmbedForm,
+    draft_key: String,
     gallery_id: Option<String>,
     more: Option<Children>,
 ) -> impl IntoView {
     let (destination, site, mut form) = (use_destination(), site_url(), form);
-    form.set_platform(destination.platform.get_untracked());
     let original = gallery_id.map(|id| (id, Embed::new(&session, use_text(), &site, form.clone())));
+    if let Some(draft) = drafts::get(&draft_key) {
+        form = draft.resume(&session, use_text());
+    }
+    form.set_platform(destination.platform.get_untracked());
     let (session, form) = (StoredValue::new(session), RwSignal::new(form));
+    keep_draft(draft_key, session, form);
     Effect::new(move || form.write().set_platform(destination.platform.get()));
     let text = use_figure_text(form);
     let embed = Memo::new(move |_| {
@@ -150,6 +158,25 @@ fn FigureBuilder(
             </div>
         </div>
     }
+}
+
+/// Saves the form from the author's first change on. The platform does not count, because it is saved for all figures.
+fn keep_draft(key: String, session: StoredValue<Session>, form: RwSignal<EmbedForm>) {
+    let (mut opened, page_locale) = (form.get_untracked(), use_text().locale());
+    let mut is_changed = false;
+    Effect::new(move || {
+        let form = form.get();
+        opened.set_platform(form.platform);
+        is_changed |= form != opened;
+        if is_changed {
+            let draft = Draft {
+                session: session.get_value(),
+                form,
+                page_locale,
+            };
+            drafts::set(&key, Some(draft));
+        }
+    });
 }
 
 /// Loads the translations for the figure's language. While they load, the signal keeps the previous language.

@@ -91,7 +91,7 @@ pub fn FigureButtons(
         // Drop the gallery's preset height, so that the dialog measures the height of the customized figure.
         form.height.clear();
         Some(
-            view! { <ShareDialog session form gallery_id=id.get_value() on_close /> },
+            view! { <ShareDialog session form draft_key=id.get_value() gallery_id=id.get_value() on_close /> },
         )
     };
     // If the platform needs a picture, the copy button opens the Share dialog, which says to upload the picture first.

@@ -2,6 +2,7 @@
 //! snippet).
 
 mod code;
+mod draft;
 mod fallback;
 mod form;
 pub mod hosting;
@@ -15,6 +16,7 @@ use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Text, say};
 
+pub use draft::Draft;
 pub use fallback::gallery_picture_path;
 pub use form::{EmbedForm, LessonStep};
 pub use kind::FigureKind;

@@ -5,6 +5,7 @@ use highwater_lab::session::{Command, naming};
 use leptos::prelude::*;
 
 use super::comparison::ComparisonActions;
+use super::share;
 use super::state::{Modal, Tab, use_page};
 use crate::components::toggles::Toggles;
 use crate::i18n::use_text;
@@ -22,6 +23,7 @@ pub fn Toolbar() -> impl IntoView {
     );
     let new = move |_| {
         lab.dispatch(Command::New);
+        share::set_draft(page, None);
         page.select_tab(Tab::Timelines);
     };
     view! {

@@ -1,3 +1,4 @@
+mod drafts;
 mod figures;
 mod hosting;
 

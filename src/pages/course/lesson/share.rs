@@ -35,7 +35,7 @@ pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
         };
         form.figure.heading = step.heading.replace('`', "");
         form.choose_kind(FigureKind::Step, &session);
-        Some(view! { <ShareDialog session form link on_close /> })
+        Some(view! { <ShareDialog session form draft_key=number.to_string() link on_close /> })
     };
     view! {
         <button type="button" class="btn lesson-share" id=BUTTON_ID aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
