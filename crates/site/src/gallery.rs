@@ -23,15 +23,14 @@ const SITE_ROOT: &str = "../../";
 /// Writes the gallery and the example posts in every language. Returns the paths of the figures' SVG files.
 pub fn write(site: &Site) -> Result<Vec<String>> {
     let mut pictures = Vec::new();
+    // A picture spells out the site's address, if the build has one.
+    let root = site.address.as_deref().unwrap_or(SITE_ROOT);
     for locale in Locale::ALL {
         let figures = figure::load(site::text(locale))?;
         for figure in &figures {
             for narrow in [false, true] {
                 let path = gallery_picture_path(&figure.id, locale, narrow);
-                site.write(
-                    &path,
-                    figure.fallback_svg(site::text(locale), SITE_ROOT, narrow),
-                )?;
+                site.write(&path, figure.fallback_svg(site::text(locale), root, narrow))?;
                 pictures.push(path);
             }
         }

@@ -113,14 +113,19 @@ impl GalleryFigure {
             ("height", &words.height),
         ] {
             if !value.is_empty() {
-                query.extend(["&", name, "="]);
-                query::encode(&mut query, value);
+                query::append(&mut query, name, value);
             }
         }
         query.push_str("&v=1");
 
         let (widget, mut options) = Session::of_widget(&query);
-        Outcomes::new(&widget, &mut options);
+        let outcomes = Outcomes::new(&widget, &mut options);
+        let of_table = outcomes.iter().flat_map(Outcomes::scenarios);
+        let mut scenarios = of_table.chain([&**widget.scenario()]);
+        ensure!(
+            scenarios.all(|scenario| scenario.start.is_none()),
+            "found a start section, expected steps only"
+        );
         ensure!(options.mistakes.is_empty(), "{:?}", options.mistakes);
         ensure!(widget.errors().is_empty(), "{:?}", widget.errors());
         let (session, form) = EmbedForm::of_widget(&query, text.locale());
