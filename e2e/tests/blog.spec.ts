@@ -1,6 +1,6 @@
 // A blog that has no copy of Highwater, and a reader whose widget has not loaded.
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { expect, fits, post, test, widget } from "../helpers/blog";
@@ -9,6 +9,7 @@ import { button, openBuilder, openShare, snippetOf } from "../helpers/share";
 import { layoutShift } from "../helpers/shift";
 
 const PUBLIC = "https://lab.example/kafka/";
+const DAY_MS = 86_400_000;
 const COLUMN = { filler: 0, style: "body { max-width: 700px }" };
 const BELOW = "<p>The post goes on below the figure, and must stay where it is.</p>".repeat(30);
 
@@ -52,6 +53,8 @@ test("the widget files work below a sub-path of another site, in three languages
   execFileSync("unzip", ["-q", await download.path(), "-d", folder]);
   for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.includes("."))) {
     site.put(`/blog/${file}`, readFileSync(join(folder, file)));
+    // rsync and caches recognize an update by its date. A zip has no time zone, hence the margin of a day.
+    expect(statSync(join(folder, file)).mtimeMs, file).toBeGreaterThan(statSync(join(process.env.HIGHWATER_SITE ?? "", "embed.html")).mtimeMs - DAY_MS);
   }
   await page.getByLabel("Folder URL").fill("/blog/highwater");
   await expect(page.getByRole("note")).toBeHidden();
@@ -132,6 +135,7 @@ for (const [kind, platform, words, tags] of [
     const plain = await browser.newPage({ javaScriptEnabled: false });
     await plain.goto(url);
     await expectText(plain.getByRole("main"));
+    expect((await plain.locator("highwater-lab, div:has(> iframe)").boundingBox())?.height, "no room is kept for the widget").toBeLessThan(300);
     await plain.close();
   });
 }
@@ -174,3 +178,18 @@ for (const storage of ["works", "throws"]) {
     expect(await copyFigure(page, "min-isr")).toMatch(new RegExp(`^\\{\\{< highwater .*src="${PUBLIC}gallery/en/min-isr.svg"`));
   });
 }
+
+test("the preview has the link to the lab that readers of the widget files get", async ({ page }) => {
+  const dialog = await openBuilder(page, "?scenario=state-e&lang=en&v=1");
+  const preview = dialog.locator("iframe").first().contentFrame();
+  const link = preview.getByRole("link", { name: "Open in the lab" });
+  await dialog.getByLabel("Serve the widget from my own site").check();
+  expect(await snippetOf(dialog)).toContain('data-lab="none"');
+  await expect(preview.getByRole("button", { name: "Show all" })).toBeVisible();
+  await expect(link).toHaveCount(0);
+  await dialog.getByLabel("Public address").fill(PUBLIC);
+  await expect(link).toHaveAttribute("href", new RegExp(`^${PUBLIC}\\?scenario=state-e`));
+
+  await open(page, `embed.html?lab=${PUBLIC}&v=1`);
+  await expect(page.getByRole("link", { name: "Open in the lab" }), "outside a frame").toHaveAttribute("href", /^\.\/\?/);
+});

@@ -91,3 +91,40 @@ test("a figure of long polling keeps the idle fetches", async ({ page }) => {
   await expect(preview(dialog).getByText(/^500\sms later/).first()).toBeAttached();
   await expect(preview(dialog).getByText(/^1\ss later|Idle polling is left out/)).toHaveCount(0);
 });
+
+test("a figure outlives edits of its run without storage, comes back from its picture, and ends with New", async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => { throw new Error("blocked"); } }));
+  await open(page, LAB);
+  await typeScript(page, "produce");
+  const dialog = await openTable(page);
+  const title = dialog.getByRole("textbox", { name: "Title" });
+  await title.fill("My title");
+  await dialog.getByLabel("Label of row 1").fill("My row");
+  await dialog.getByText("More", { exact: true }).click();
+  await dialog.getByLabel("Caption").fill("My caption");
+  const expectFigure = async (isr: string) => {
+    await expect(title).toHaveValue("My title");
+    await expect(preview(dialog).getByRole("rowheader").first()).toHaveText(`My row ISR {1, 2, 3} → ${isr}`);
+    await expect(preview(dialog).getByText("My caption")).toBeVisible();
+  };
+  for (const [script, isr] of [["stop 3\nthen produce", "{1, 2}"], ["stop 2\nthen produce", "{1, 3}"]] as const) {
+    await page.keyboard.press("Escape");
+    await typeScript(page, script);
+    await openBuilder(page);
+    await expectFigure(isr);
+  }
+  const [picture] = await Promise.all([page.waitForEvent("download"), button(dialog, "Save picture").click()]);
+
+  await button(dialog, "Close").click();
+  await button(page, "New").click();
+  await openBuilder(page);
+  await expect(title).toHaveValue("");
+  await expect(dialog.getByRole("radio", { name: "Story" })).toBeChecked();
+
+  await open(page, LAB);
+  await showTab(page, "Script");
+  await page.locator("input[type=file]").setInputFiles(await picture.path());
+  await expect(page).toHaveURL(/stop_2/);
+  await openBuilder(page);
+  await expectFigure("{1, 3}");
+});

@@ -122,7 +122,7 @@ test("a ready figure is four clicks from the front page, and its results open th
 
   expect(await shiftOfLateLoad(page, site, snippet)).toBeLessThan(0.05);
   const inside = widget(page);
-  await expect(inside.getByRole("columnheader").last()).toHaveText("Two brokers down ISR {1}");
+  await expect(inside.getByRole("columnheader").last()).toHaveText("Two brokers down ISR {1, 2, 3} → {1}");
   const cells = (name: string) => inside.getByRole("row", { name }).getByRole("cell");
   await expect(cells("min.insync.replicas=2")).toContainText(["3 of 3", /rejected NOT_.ENOUGH_.REPLICAS/]);
   await expect(cells("min.insync.replicas=1")).toContainText(["3 of 3", /acknowledged.*1 of 3/]);
@@ -132,9 +132,38 @@ test("a ready figure is four clicks from the front page, and its results open th
   await inside.getByRole("button", { name: "rejected" }).press("Enter");
   await expect(story).toContainText("1 in sync, 2 required");
   await expect(inside.getByRole("button", { expanded: true })).toHaveText(["Writes: rejected"]);
-  await expect(widget(page).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", /script=.*down/);
+  await expect(widget(page).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", /script=.*stop/);
   await fits(page);
   await expectAccessible(page);
+});
+
+test("a gallery table is right for five replicas, and keeps the new row", async ({ page }) => {
+  await page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  await open(page, "gallery/en/");
+  const change = button(page.getByRole("region", { name: "min.insync.replicas 2 or 1" }), "Change this figure");
+  const dialog = page.getByRole("dialog");
+  await change.click();
+  await dialog.getByLabel("A Share link, or acks=1").fill("replication.factor=5 min.insync.replicas=3");
+  await button(dialog, "Add").click();
+  await expect(dialog.getByLabel("Label of row 3")).toBeVisible();
+  await button(dialog, "Close").click();
+  await change.click();
+  const cells = dialog.locator("iframe").first().contentFrame().getByRole("row", { name: "replication factor 5" }).getByRole("cell");
+  await expect(cells).toContainText([/acknowledged.*5 of 5/, /acknowledged.*3 of 5/]);
+});
+
+test("the gallery's states A to E end as their caption says", async ({ page }) => {
+  await page.goto("gallery/en/");
+  const figure = page.getByRole("region", { name: "States A–E" });
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure.frameLocator("iframe").getByRole("row", { name: /^[A-E]\d?\./ })).toContainText([
+    /\{1, 2, 3\}.*acknowledged/,
+    /→ \{1, 2\}.*acknowledged/,
+    /→ \{1\}.*rejected/,
+    /→ \{2\}.*nothing lost.*rejected/,
+    /nothing lost.*no replica can be elected/,
+    /→ \{2, 3\}.*m1 lost/,
+  ]);
 });
 
 test("a row of a table opens and closes its story", async ({ page }) => {

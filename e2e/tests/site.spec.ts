@@ -70,3 +70,11 @@ test("the evidence page separates Kafka from self-checks and opens a recording",
   await page.getByRole("link", { name: "history-truncate-to-hw.kafka-0.10.2.2" }).click();
   await expect(page.getByText(/lost after its ack/).first()).toBeInViewport();
 });
+
+test("the style sheet has no text-decoration shorthand that Safari before 26.2 drops", async ({ page, request }) => {
+  await page.goto("./");
+  const css = await (await request.get(`./${await page.locator("link[rel=stylesheet]").getAttribute("href")}`)).text();
+  const values = css.match(/(?<=[{;\s]text-decoration:)[^;}]+/g) ?? [];
+  expect(values.length).toBeGreaterThan(0);
+  expect(values.filter((value) => value.trim().includes(" "))).toEqual([]);
+});

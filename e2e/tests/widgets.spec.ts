@@ -63,6 +63,8 @@ test("any script at any width shows its diagram on scrolling into view", async (
 test("load=touch waits for the reader, with or without a picture @phone", async ({ page, site, isMobile }) => {
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
+  // A click has no `pointerType` before Safari 18.2 and Firefox 129.
+  await page.addInitScript(() => addEventListener("click", (event) => Object.defineProperty(event, "pointerType", {}), true));
   await site.visit(site.lab(`load="touch"`) + withPicture(site, `load="touch"`), { filler: 0 });
   const button = widget(page).getByRole("button", { name: "Run it" });
   await expect(button).toBeVisible();

@@ -30,11 +30,12 @@ pub fn prepare(sh: &Shell) -> Result<()> {
         "HIGHWATER_CHROMIUM",
         tools::system_program(sh, "HIGHWATER_CHROMIUM", CHROMIUM, &packages)?,
     );
-    tools::ensure_node_packages(sh)
+    tools::ensure_node_packages(sh, "e2e")
 }
 
 /// Finds or installs what only the `@full` tests need.
 pub fn prepare_full(sh: &Shell) -> Result<()> {
+    tools::ensure_node_packages(sh, "e2e/blog-tools")?;
     let firefox = [
         "firefox",
         "firefox-esr",
@@ -42,6 +43,7 @@ pub fn prepare_full(sh: &Shell) -> Result<()> {
     ];
     for (variable, names, package) in [
         ("HIGHWATER_FIREFOX", &firefox[..], "firefox-esr"),
+        ("HIGHWATER_HUGO", &["hugo"], "hugo"),
         (
             "HIGHWATER_NGINX",
             &["nginx", "/usr/sbin/nginx"],

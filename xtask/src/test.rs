@@ -12,7 +12,7 @@ use crate::{browser, build, evidence, fuzz, library, package, paths};
 
 #[derive(Args)]
 pub struct Options {
-    /// Add the slow tests: large searches, fresh seeds, the API check, other browsers, nginx, installs and a real Kafka cluster
+    /// Add the slow tests: large searches, fresh seeds, the API check, other browsers, nginx, blog tools, installs and a real Kafka cluster
     #[arg(long)]
     full: bool,
     /// Only the lints, the native tests and the wasm comparison
@@ -102,7 +102,7 @@ fn run_lints(sh: &Shell, report: &mut TestReport) {
     });
     report.check("rustdoc", || library::check_docs(sh));
     report.check("script and workflow lints", || {
-        tools::ensure_node_packages(sh)?;
+        tools::ensure_node_packages(sh, "e2e")?;
         let npm = tools::npm()?;
         Ok(cmd!(sh, "{npm} run --silent --prefix e2e lint").run()?)
     });
@@ -142,7 +142,7 @@ fn run_browser_tests(sh: &Shell, report: &mut TestReport, options: &Options) {
         return;
     }
     if options.full {
-        report.check("Firefox, WebKit and nginx set-up", || {
+        report.check("Firefox, WebKit, nginx and blog tools set-up", || {
             browser::prepare_full(sh)
         });
         report.tests("site archive", || package::test_archive(sh));

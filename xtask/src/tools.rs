@@ -107,18 +107,18 @@ pub fn npm() -> Result<PathBuf> {
     which::which("npm").context("install Node.js 20 or newer, with npm")
 }
 
-/// Installs the packages of `e2e/package-lock.json` unless they are up to date.
-pub fn ensure_node_packages(sh: &Shell) -> Result<()> {
-    const STAMP: &str = "e2e/node_modules/.highwater-lock";
-    let lock = sh.read_file("e2e/package-lock.json")?;
-    if sh.read_file(STAMP).ok().as_ref() != Some(&lock) {
+/// Installs the packages of `folder`'s `package-lock.json` unless they are up to date.
+pub fn ensure_node_packages(sh: &Shell, folder: &str) -> Result<()> {
+    let stamp = format!("{folder}/node_modules/.highwater-lock");
+    let lock = sh.read_file(format!("{folder}/package-lock.json"))?;
+    if sh.read_file(&stamp).ok().as_ref() != Some(&lock) {
         let npm = npm()?;
         cmd!(
             sh,
-            "{npm} ci --prefix e2e --ignore-scripts --no-audit --no-fund"
+            "{npm} ci --prefix {folder} --ignore-scripts --no-audit --no-fund"
         )
         .run()?;
-        sh.write_file(STAMP, lock)?;
+        sh.write_file(stamp, lock)?;
     }
     Ok(())
 }

@@ -1,0 +1,95 @@
+// Posts that real site generators build, set up only as Share says.
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Download, Locator, Page } from "@playwright/test";
+import { expect, fits, test, toggle, verdict, widget } from "../helpers/blog";
+import { eleventy, hugo, mdx, write } from "../helpers/generators";
+import { button, openBuilder, snippetOf } from "../helpers/share";
+
+const LAB = "https://lab.example/kafka/";
+const TITLE = `"Mine" {{ a }} {% b %} <c> *d* \`e\``;
+
+async function download(page: Page, trigger: Locator): Promise<Download> {
+  const [file] = await Promise.all([page.waitForEvent("download"), trigger.click()]);
+  return file;
+}
+
+/** The folder that one of Share's instructions names. */
+async function folderIn(instruction: Locator): Promise<string> {
+  return /folder (\S+\/)/.exec(await instruction.innerText())?.[1] ?? "";
+}
+
+for (const { platform, base, build } of [hugo, eleventy, mdx]) {
+  test(`${platform} publishes a figure, a table and a lesson @full`, async ({ page, site, browser }, info) => {
+    test.slow();
+    const root = info.outputPath("blog");
+    const dialog = await openBuilder(page, "?scenario=state-e&lang=en&v=1");
+    await dialog.getByLabel("Platform").selectOption(platform);
+    const zip = await download(page, dialog.getByRole("link", { name: "Download the widget files" }));
+    const parent = join(root, dirname(await folderIn(dialog.getByText("Unpack the zip"))));
+    mkdirSync(parent, { recursive: true });
+    execFileSync("unzip", ["-q", await zip.path(), "-d", parent]);
+    if (platform !== "MDX") {
+      const setup = dialog.getByRole("textbox", { name: /\.(html|mjs)$/ });
+      write(root, (await setup.getAttribute("aria-label")) ?? "", await setup.inputValue());
+    }
+
+    await dialog.getByLabel("Public address").fill(LAB);
+    await dialog.getByLabel("Title").fill(TITLE);
+    await dialog.getByText("More", { exact: true }).click();
+    for (const box of await dialog.getByRole("group", { name: "Settings that readers can change" }).getByRole("checkbox").all()) await box.uncheck();
+    await dialog.getByLabel("Unclean election").check();
+    await dialog.getByLabel("Show my own picture").check();
+    const figure = await snippetOf(dialog);
+    const picture = await download(page, button(dialog, "Save picture"));
+    await picture.saveAs(join(root, await folderIn(dialog.getByText("in your site’s folder")), picture.suggestedFilename()));
+
+    await dialog.getByLabel("Show my own picture").uncheck();
+    await dialog.getByRole("radio", { name: "Table of settings" }).check();
+    await dialog.getByLabel("Columns for a grid").fill("Fast: acks=1 | acks=all");
+    const table = await snippetOf(dialog);
+
+    // The lesson has to come from this copy of Highwater.
+    await dialog.getByLabel("Public address").fill("");
+    const lesson = await snippetOf(await openBuilder(page, "lessons/en/the-fetch-is-the-ack/?step=3"));
+
+    // An author may add attributes by hand.
+    const messages = figure.replace(/data-controls="/, `view="messages" $&`);
+    const output = build(root, ["Some *text*.", figure, table, lesson, messages, "The end."].join("\n\n"));
+    for (const file of readdirSync(output, { recursive: true, encoding: "utf8" })) {
+      if (statSync(join(output, file)).isFile()) site.put(base + file.replace(/index\.html$/, ""), readFileSync(join(output, file)));
+    }
+
+    // The author's own embed.js must serve the whole post, so the lesson's copy arrives too late to define the element.
+    await page.route(site.at("embed.js"), (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+    await page.goto(`${site.origin}${base}post/`);
+    const elements = page.locator("highwater-lab");
+    await expect(elements).toHaveCount(4);
+    for (const nth of [3, 2, 1, 0]) {
+      await elements.nth(nth).scrollIntoViewIfNeeded();
+      await fits(page, nth);
+      await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
+    }
+    await expect(elements.first().locator("img")).toHaveJSProperty("naturalWidth", 1400);
+    await expect(widget(page).getByRole("heading")).toHaveText(TITLE);
+    await expect(widget(page).getByRole("radiogroup")).toHaveCount(1);
+    await toggle(widget(page), "Unclean election", "on").check();
+    await expect(verdict(widget(page))).toContainText("lost: m1");
+    await expect(widget(page).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", new RegExp(`^${LAB}\\?scenario=state-e`));
+    await expect(widget(page, 1).getByRole("columnheader")).toHaveText(["Run", /^Fast/, /^acks=all/]);
+    await expect(widget(page, 2).getByRole("button", { name: "Check" })).toHaveCount(1);
+    await expect(widget(page, 3).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", /view=messages/);
+
+    await page.emulateMedia({ media: "print" });
+    await elements.nth(1).getByRole("link", { name: TITLE }).click();
+    await expect(page.getByRole("columnheader")).toHaveText(["Run", /^Fast/, /^acks=all/]);
+
+    // The MDX post is rendered by a script.
+    if (platform === "MDX") return;
+    const plain = await browser.newPage({ javaScriptEnabled: false });
+    await plain.goto(`${site.origin}${base}post/`);
+    await expect(plain.locator("highwater-lab > span").first()).toHaveCSS("min-height", "0px");
+    await plain.close();
+  });
+}
