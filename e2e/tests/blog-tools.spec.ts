@@ -3,8 +3,9 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Download, Locator, Page } from "@playwright/test";
-import { expect, fits, test, toggle, verdict, widget } from "../helpers/blog";
+import { expect, test, toggle, verdict, widget } from "../helpers/blog";
 import { eleventy, hugo, mdx, write } from "../helpers/generators";
+import { ready } from "../helpers/page";
 import { button, openBuilder, snippetOf } from "../helpers/share";
 
 const LAB = "https://lab.example/kafka/";
@@ -68,7 +69,8 @@ for (const { platform, base, build } of [hugo, eleventy, mdx]) {
     await expect(elements).toHaveCount(4);
     for (const nth of [3, 2, 1, 0]) {
       await elements.nth(nth).scrollIntoViewIfNeeded();
-      await fits(page, nth);
+      await ready(widget(page, nth));
+      await expect(elements.nth(nth).locator("iframe")).toHaveAttribute("data-ready");
       await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
     }
     await expect(elements.first().locator("img")).toHaveJSProperty("naturalWidth", 1400);
