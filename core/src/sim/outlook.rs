@@ -134,6 +134,10 @@ impl LookAhead {
                     send: Some(_),
                     ..
                 } => self.appended_by = Some(broker),
+                // The consumer has read a probe, so a deposed leader still serves it although the partition is down.
+                EventKind::Consumed { .. } if self.outlook.reads == Recovery::NeedsRepair => {
+                    self.outlook.reads = Recovery::Unknown;
+                }
                 _ => {}
             }
         }

@@ -50,6 +50,12 @@ fn a_wait_ends_by_itself_only_if_a_timer_frees_it() {
             "at 0 produce / at 6 stop 1",
             [NeedsRepair, ByItself, NeedsRepair],
         ),
+        // The only replica is fenced, but does not know it and keeps serving both clients.
+        (
+            "set rf=1",
+            "then isolate 1",
+            [Unknown, Unknown, NeedsRepair],
+        ),
         (OPEN, "then check", [ByItself; 3]),
         (OPEN, "then stop 2,3", [NeedsRepair, ByItself, NeedsRepair]),
         (
