@@ -127,7 +127,7 @@ fn an_old_client_restarts_its_sequence_after_retention() {
 
 #[test]
 fn a_batch_that_fails_at_its_deadline_does_not_fail_the_next_one() {
-    let script = super::script("no-epoch-bump-at-deadline");
+    let script = include_str!("no-epoch-bump-at-deadline.hw");
     for (version, is_bumped) in [("2.4", false), ("2.5", true), ("3.5", true), ("4.4", true)] {
         // One of these deadlines is the very millisecond in which an error arrives.
         let mut errors_at_deadline = 0;
