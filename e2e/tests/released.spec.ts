@@ -27,6 +27,12 @@ test("the What if link of bd2b9009 still loses the quorum with a zone", async ({
   await expect(page.getByRole("row", { name: /A zone is lost/ })).toContainText(/stay stopped|until/);
 });
 
+test("the What if link of 5091a75d still stops writes with its one voter", async ({ page }) => {
+  const lines = fixture("lab/tests/released/5091a75d/links.txt").split("\n");
+  await open(page, lines[lines.indexOf("What if, with one voter") + 1]);
+  await expect(page.getByRole("row", { name: /A broker crashes/ })).toContainText(/stay stopped|until/);
+});
+
 test("storage of ddd2747 restores the language, the theme and the answers", async ({ page }) => {
   const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-ddd2747.json"));
   await page.addInitScript((items) => Object.assign(localStorage, items), storage);

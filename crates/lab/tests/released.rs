@@ -3,16 +3,19 @@
 
 use std::path::Path;
 
+use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::verdict::Verdict;
 use highwater_diagram::view::Style;
 use highwater_i18n::{Locale, Text};
 use highwater_lab::open_file;
 use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::session::{Session, query};
+use highwater_summary::answer::Data;
 
 const C0CEB99: &str = include_str!("released/c0ceb99/links.txt");
 const DDD2747: &str = include_str!("released/ddd2747/links.txt");
 const BD2B9009: &str = include_str!("released/bd2b9009/links.txt");
+const R5091A75D: &str = include_str!("released/5091a75d/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
 /// experiences it, and the full verdict gives the answer's figure.
@@ -43,13 +46,17 @@ fn link(list: &'static str, name: &str) -> &'static str {
         .unwrap()
 }
 
-fn assert_opens_as(file: &str, link: &str) {
+fn open_saved_file(file: &str) -> Session {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("tests/released")
         .join(file);
     let mut session = Session::default();
     session.apply(open_file::file(&std::fs::read(path).unwrap()).unwrap());
-    let expected = Session::from_link(link);
+    session
+}
+
+fn assert_opens_as(file: &str, link: &str) {
+    let (session, expected) = (open_saved_file(file), Session::from_link(link));
     assert_eq!(session.scenario(), expected.scenario(), "{file}");
     assert_eq!(session.playhead(), expected.playhead(), "{file}");
     assert_ne!(session.scenario(), Session::default().scenario(), "{file}");
@@ -102,6 +109,11 @@ fn saved_files_open() {
         assert_opens_as(&format!("bd2b9009/{file}"), zones);
     }
     assert_opens_as("bd2b9009/story.png", "?scenario=four-toggles&v=1");
+    for file in ["saved.hw", "election-steps.hw", "story.svg"] {
+        let session = open_saved_file(&format!("5091a75d/{file}"));
+        assert_stops_for_11_s_without_loss(&session);
+    }
+    assert_opens_as("5091a75d/story.png", "?scenario=empty-disk&v=1");
 }
 
 /// The checker's and the challenge's links are in `e2e/tests/released.spec.ts`.
@@ -175,9 +187,12 @@ fn links_of_ddd2747_keep_their_view() {
     }
 }
 
-/// Opens a link of `bd2b9009`. Its link to What if is in `e2e/tests/released.spec.ts`.
-fn open_bd2b9009(name: &str) -> (Session, highwater_lab::link::widget::WidgetOptions) {
-    let (_, query) = link(BD2B9009, name).split_once('?').unwrap();
+/// Opens a link to the lab or a widget. The links to What if are in `e2e/tests/released.spec.ts`.
+fn open_listed(
+    list: &'static str,
+    name: &str,
+) -> (Session, highwater_lab::link::widget::WidgetOptions) {
+    let (_, query) = link(list, name).split_once('?').unwrap();
     let (session, options) = Session::of_widget(query);
     assert_eq!(options.mistakes, [], "{name}");
     assert!(session.errors().is_empty(), "{name}");
@@ -191,12 +206,12 @@ fn attribute(options: &highwater_lab::link::widget::WidgetOptions, name: &str) -
 
 #[test]
 fn links_of_bd2b9009_keep_their_outcome() {
-    let (zones, _) = open_bd2b9009("zones and voters in a script");
+    let (zones, _) = open_listed(BD2B9009, "zones and voters in a script");
     let answer = zones.result().answer();
     assert!(answer.data.lost_records().is_empty());
     assert!((27_000..33_000).contains(&answer.writes.delay().0));
 
-    let (pair, _) = open_bd2b9009("A/B in Story");
+    let (pair, _) = open_listed(BD2B9009, "A/B in Story");
     assert_eq!(query::style(&pair), Style::Story);
     assert_eq!(pair.result().answer().data.lost_records(), [2]);
     assert!(
@@ -209,20 +224,20 @@ fn links_of_bd2b9009_keep_their_outcome() {
             .is_empty()
     );
 
-    let (tree, options) = open_bd2b9009("tree widget with hidden parts");
+    let (tree, options) = open_listed(BD2B9009, "tree widget with hidden parts");
     assert!(options.figure.parts.tree && !options.figure.answer);
     assert!(options.figure.controls.is_empty());
     assert_eq!(attribute(&options, "show"), "cluster");
     assert_eq!(attribute(&options, "hide").split(',').count(), 6);
     assert_eq!(tree.playhead().at.0, 200);
 
-    let (story, options) = open_bd2b9009("story widget with hidden parts and a heading");
+    let (story, options) = open_listed(BD2B9009, "story widget with hidden parts and a heading");
     assert_eq!(story.result().answer().data.lost_records(), [2]);
     assert_eq!(options.figure.heading, "My title");
     assert_eq!(attribute(&options, "show"), "acks,lag");
     assert_eq!(attribute(&options, "hide"), "lateness,causes");
 
-    let (_, options) = open_bd2b9009("requests widget");
+    let (_, options) = open_listed(BD2B9009, "requests widget");
     assert_eq!(attribute(&options, "show"), "messages");
     assert_eq!(attribute(&options, "hide"), "consumer");
     assert_eq!(options.end.map(|end| end.0), Some(14));
@@ -231,7 +246,7 @@ fn links_of_bd2b9009_keep_their_outcome() {
 #[test]
 fn tables_of_bd2b9009_keep_their_cells() {
     let outcomes = |name| {
-        let (session, mut options) = open_bd2b9009(name);
+        let (session, mut options) = open_listed(BD2B9009, name);
         Outcomes::new(&session, &mut options).unwrap()
     };
     let table = outcomes("table widget");
@@ -250,4 +265,36 @@ fn tables_of_bd2b9009_keep_their_cells() {
         .iter()
         .map(|run| run.result().answer().data.lost_records().len());
     assert_eq!(Vec::from_iter(lost), [0, 0, 1, 0]);
+}
+
+fn assert_stops_for_11_s_without_loss(session: &Session) {
+    let answer = session.result().answer();
+    assert_eq!(answer.data, Data::NothingLost);
+    assert!(
+        (10_000..12_000).contains(&answer.writes.delay().0),
+        "{answer:?}"
+    );
+}
+
+#[test]
+fn links_of_5091a75d_keep_their_outcome() {
+    let (voter, _) = open_listed(R5091A75D, "the active voter, and the buttons' words");
+    assert_stops_for_11_s_without_loss(&voter);
+
+    let (upgraded, _) = open_listed(R5091A75D, "a release's own defaults, changed by the link");
+    assert_eq!(upgraded.scenario().settings.acks, Acks::All);
+    assert!(upgraded.result().answer().data.lost_records().is_empty());
+
+    let (pair, options) = open_listed(R5091A75D, "cropped Charts, A beside B");
+    assert_eq!(query::style(&pair), Style::Charts);
+    assert_eq!(options.end.map(|end| end.0), Some(665));
+    let waits = [pair.result(), &pair.compared().unwrap().result].map(|result| {
+        let m2 = result.impact.record(2).unwrap();
+        m2.ack.as_ref().unwrap().length().0
+    });
+    assert_eq!(waits, [8, 52]);
+
+    let (stalled, options) = open_listed(R5091A75D, "one toggle");
+    assert_eq!(attribute(&options, "controls"), "acks");
+    assert_stops_for_11_s_without_loss(&stalled);
 }

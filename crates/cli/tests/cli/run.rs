@@ -109,6 +109,30 @@ fn json_has_the_answer() {
     assert!(answer(&["--set", "acks=0"])["fewest_copies"].is_null());
 }
 
+/// Asserts that `now` has every key of `released`, with a value of the same type.
+fn assert_has_shape(now: &serde_json::Value, released: &serde_json::Value, path: &str) {
+    assert_eq!(
+        std::mem::discriminant(now),
+        std::mem::discriminant(released),
+        "{path}"
+    );
+    for (key, value) in released.as_object().into_iter().flatten() {
+        assert_has_shape(now.get(key).unwrap(), value, &format!("{path}.{key}"));
+    }
+    for (index, value) in released.as_array().into_iter().flatten().enumerate() {
+        assert_has_shape(&now[index], value, &format!("{path}[{index}]"));
+    }
+}
+
+#[test]
+fn the_answer_keeps_the_keys_and_types_of_5091a75d() {
+    let script = crate::support::repository().join("scenarios/four-toggles.hw");
+    let run: serde_json::Value =
+        serde_json::from_str(&printed(&[script.to_str().unwrap(), "--json"])).unwrap();
+    let released = serde_json::from_str(include_str!("answer-5091a75d.json")).unwrap();
+    assert_has_shape(&run["answer"], &released, "answer");
+}
+
 #[test]
 fn all_adds_messages_and_idle_events() {
     let name = file("all.scenario", LOST);

@@ -92,6 +92,22 @@ fn progress_of_bd2b9009_opens_whole() {
     }
 }
 
+#[test]
+fn progress_of_5091a75d_opens_whole() {
+    const LESSON: &str = "last-stable-offset";
+    let storage = include_str!("released/storage-5091a75d.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(progress.seen(LESSON), [1]);
+    let question = &lesson(LESSON).steps[0]
+        .prediction
+        .as_ref()
+        .unwrap()
+        .question;
+    let response = progress.response(LESSON, 1, question);
+    assert!(matches!(response, Some(Response::Picked(picks)) if question.is_correct(&picks)));
+}
+
 /// The first two releases saved their storage after the same answers.
 fn check_released_progress(storage: &str) -> Progress {
     let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
