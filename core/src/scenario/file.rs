@@ -4,6 +4,7 @@ use super::error::ScriptError;
 use super::json::from_json;
 use super::json_repair::repair;
 use super::parser::{self, too_long};
+use super::setup::ScriptSetup;
 use super::trace::{self, Trace};
 use super::value::Scenario;
 use super::{Script, json_item, names, normalize};
@@ -52,7 +53,8 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
         File::Scenario(scenario) => *scenario,
         File::Trace(trace) => trace.scenario(),
     });
-    script.setup.client = client_library_from_json(&repair(&text));
+    let client = client_library_from_json(&repair(&text));
+    script.setup = ScriptSetup::new(script.settings().clone(), client);
     Ok(script)
 }
 

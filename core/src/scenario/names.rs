@@ -257,12 +257,20 @@ pub fn find(name: &str) -> Option<&'static Setting> {
         .find(|s| s.name == name || s.alias == Some(name.as_str()))
 }
 
+/// Returns the one name for all spellings that set the same value, such as `replicas` for `rf` and `replication.factor`.
+/// Also knows [`CLIENT`] and [`VOTERS`].
+pub fn canonical(name: &str) -> Option<&'static str> {
+    match find(name) {
+        Some(setting) if matches!(setting.kind, Kind::ReplicationFactor) => Some("replicas"),
+        Some(setting) => Some(setting.name),
+        None if is_client_library_setting(name) => Some(CLIENT),
+        None => is_voters_setting(name).then_some(VOTERS),
+    }
+}
+
 /// Whether a name is that of a setting, modelled or not.
 pub(super) fn is_known(name: &str) -> bool {
-    find(name).is_some()
-        || is_client_library_setting(name)
-        || is_voters_setting(name)
-        || unmodelled::find(name).is_some()
+    canonical(name).is_some() || unmodelled::find(name).is_some()
 }
 
 pub(super) fn is_voters_setting(name: &str) -> bool {

@@ -451,20 +451,20 @@ impl Parser {
             .iter()
             .map(|pair| (pair.name.as_str(), pair.value.as_str()))
             .collect();
-        if let Err(errors) = self.setup.set_all(&pairs) {
-            for (place, error) in errors {
-                let Some(pair) = self.pairs.get(place) else {
-                    continue;
-                };
-                let mark = match error.expected {
-                    Expected::SettingName | Expected::Once => pair.name_mark,
-                    _ => pair.value_mark.narrow_to_item(&pair.value, &error.found),
-                };
-                self.errors.push(ScriptError {
-                    instead: error.instead,
-                    ..mark.error(&error.found, error.expected)
-                });
-            }
+        let (setup, errors) = ScriptSetup::read(&pairs);
+        self.setup = setup;
+        for (place, error) in errors {
+            let Some(pair) = self.pairs.get(place) else {
+                continue;
+            };
+            let mark = match error.expected {
+                Expected::SettingName | Expected::Once => pair.name_mark,
+                _ => pair.value_mark.narrow_to_item(&pair.value, &error.found),
+            };
+            self.errors.push(ScriptError {
+                instead: error.instead,
+                ..mark.error(&error.found, error.expected)
+            });
         }
         self.has_invalid_setting = !self.errors.is_empty();
         self.parsed.scenario.settings = self.setup.settings.clone();

@@ -50,7 +50,12 @@ pub fn print_when(when: When) -> String {
 
 /// Formats a whole script: the title, non-default settings, start section and steps.
 pub fn print(scenario: &Scenario) -> String {
-    let mut out = print_header(scenario, &entries(&scenario.settings));
+    print_with_settings(scenario, &entries(&scenario.settings))
+}
+
+/// Formats a whole script with the given settings.
+pub(super) fn print_with_settings(scenario: &Scenario, settings: &[(&str, String)]) -> String {
+    let mut out = print_header(scenario, settings);
     for step in &scenario.steps {
         out.push_str(&print_step(step));
         out.push('\n');

@@ -8,7 +8,7 @@ use super::error::{ScriptError, SettingError};
 use super::names;
 use super::parser::{self, Parsed};
 use super::placement::Placement;
-use super::printer::{print, print_header, print_when};
+use super::printer::{print, print_header, print_when, print_with_settings};
 use super::setup::{ScriptSetup, blamed_pair_index};
 use super::value::{Action, Scenario, When};
 use crate::clients::Client;
@@ -194,6 +194,46 @@ impl Script {
         names::get(self.settings(), name)
     }
 
+    /// The settings that the script names, in script syntax and canonical order, then `client` and `voters`. A value is
+    /// left out if it equals a default that no later change can alter.
+    ///
+    /// In a script that was made from a [`Scenario`], the values that differ from the defaults count as named.
+    pub fn named_settings(&self) -> Vec<(&'static str, String)> {
+        self.setup.entries()
+    }
+
+    /// Returns the script with `pairs` typed into its `set` lines. Their order does not matter.
+    ///
+    /// Unlike [`Script::set_all`], this keeps a named value when the release or idempotence changes its default, as
+    /// Kafka does. Choosing `client` replaces the producer's settings, and choosing other `defaults` replaces the
+    /// values that were at the old ones. New replicas are added to a named `brokers`.
+    ///
+    /// ```
+    /// use highwater_core::scenario::Script;
+    ///
+    /// let upgrade = |text| Script::parse(text).unwrap().with_settings(&[("version", "3.0")]).unwrap().get("acks");
+    /// assert_eq!(upgrade("set version=2.8 defaults=kafka").unwrap(), "all");
+    /// assert_eq!(upgrade("set version=2.8 defaults=kafka acks=1").unwrap(), "1");
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// As for [`Script::set_all`]. Here too, [`check`](super::check::check) the scenario afterwards.
+    pub fn with_settings(
+        &self,
+        pairs: &[(&str, &str)],
+    ) -> Result<Script, Vec<(usize, SettingError)>> {
+        self.with_setup(self.setup.changed(pairs)?, pairs)
+    }
+
+    /// Formats the expanded scenario, as [`print()`] does, but with the [named settings](Script::named_settings). The
+    /// voters are left out, because the expanded steps replace them.
+    pub fn print_expanded(&self) -> String {
+        let mut entries = self.named_settings();
+        entries.retain(|(name, _)| *name != names::VOTERS);
+        print_with_settings(self.scenario(), &entries)
+    }
+
     /// Changes one setting. See [`Script::set_all`].
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
         self.set_all(&[(name, value)])
@@ -212,12 +252,23 @@ impl Script {
     pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), Vec<(usize, SettingError)>> {
         let mut setup = self.setup.clone();
         setup.set_all(pairs)?;
+        *self = self.with_setup(setup, pairs)?;
+        Ok(())
+    }
+
+    /// Expands the steps again under `setup`, which is the result of applying `pairs`.
+    fn with_setup(
+        &self,
+        setup: ScriptSetup,
+        pairs: &[(&str, &str)],
+    ) -> Result<Script, Vec<(usize, SettingError)>> {
         if !self.depends_on_placement() && setup.placement.voters().is_empty() {
-            self.parsed.scenario.settings = setup.settings.clone();
-            self.setup = setup;
-            return Ok(());
+            let mut script = self.clone();
+            script.parsed.scenario.settings = setup.settings.clone();
+            script.setup = setup;
+            return Ok(script);
         }
-        *self = parser::reparse_with_setup(&self.source, setup).map_err(|mut errors| {
+        parser::reparse_with_setup(&self.source, setup).map_err(|mut errors| {
             let ScriptError {
                 found,
                 expected,
@@ -232,8 +283,7 @@ impl Script {
                     instead,
                 },
             )]
-        })?;
-        Ok(())
+        })
     }
 }
 
@@ -262,7 +312,7 @@ impl From<Scenario> for Script {
             .collect();
         Script {
             source: source.into(),
-            setup: ScriptSetup::new(scenario.settings.clone()),
+            setup: ScriptSetup::new(scenario.settings.clone(), None),
             parsed: Parsed {
                 step_lines: statements.iter().map(|statement| statement.line).collect(),
                 scenario,

@@ -1,10 +1,13 @@
 //! A script's settings, including the two that [`Settings`] cannot hold: the voters and the client library.
 
+mod named;
+
 use super::error::{Expected, SettingError};
 use super::names;
 use super::placement::{Placement, Voters, read_voters};
 use crate::clients::Client;
 use crate::kafka::settings::Settings;
+use named::{Entries, canonical_names};
 
 /// Errors in a list of settings, each with the index of its `(name, value)` pair.
 pub(super) type SettingErrors = Vec<(usize, SettingError)>;
@@ -16,28 +19,52 @@ pub(super) struct ScriptSetup {
     pub placement: Placement,
     pub client: Option<Client>,
     /// The `rule.` settings that were given explicitly. They are applied again after a change of release.
-    rules: Vec<(&'static str, String)>,
+    rules: Entries,
+    /// The settings that the script names, other than `voters`. [`ScriptSetup::read`] turns them into `settings`.
+    named: Entries,
 }
 
 impl Default for ScriptSetup {
     fn default() -> ScriptSetup {
-        ScriptSetup::new(Settings::default())
-    }
-}
-
-impl ScriptSetup {
-    pub fn new(settings: Settings) -> ScriptSetup {
+        let settings = Settings::default();
         ScriptSetup {
             placement: Placement::new(&settings, Voters::default()),
             settings,
             client: None,
             rules: Vec::new(),
+            named: Vec::new(),
         }
     }
+}
 
-    /// Applies settings as [`names::set_all`] does, including `voters`. Valid pairs are applied even if others are
-    /// invalid.
+impl ScriptSetup {
+    /// Creates a setup from bare settings. The values that differ from the defaults count as named.
+    pub fn new(settings: Settings, client: Option<Client>) -> ScriptSetup {
+        let mut setup = ScriptSetup {
+            placement: Placement::new(&settings, Voters::default()),
+            settings,
+            client,
+            ..ScriptSetup::default()
+        };
+        setup.infer_named(|_| false);
+        setup
+    }
+
+    /// Applies settings as [`names::set_all`] does, including `voters`. A named value that equals its old default moves
+    /// with the default.
     pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), SettingErrors> {
+        self.apply(pairs)?;
+        let mut named = canonical_names(pairs);
+        let is_unchanged = |(name, value): &&(&str, String)| {
+            names::get(&self.settings, name).as_ref() == Some(value)
+        };
+        named.extend(self.named.iter().filter(is_unchanged).map(|entry| entry.0));
+        self.infer_named(|name| named.contains(&name));
+        Ok(())
+    }
+
+    /// Sets the values, but not `named`. Valid pairs are applied even if others are invalid.
+    fn apply(&mut self, pairs: &[(&str, &str)]) -> Result<(), SettingErrors> {
         let canonical = |name| names::find(name).map(|setting| setting.name);
         let is_given = |name| pairs.iter().any(|pair| canonical(pair.0) == Some(name));
         let mut rules = self.rules.clone();
@@ -86,26 +113,6 @@ impl ScriptSetup {
         } else {
             Err(errors)
         }
-    }
-
-    /// Returns the `(name, value)` pairs to print: the settings that differ from the defaults, including `voters` and
-    /// `client`. The chosen client library is left out if naming it would make the pairs parse to different [`Settings`].
-    pub fn entries(&self) -> Vec<(&'static str, String)> {
-        let reproduces = |entries: &Vec<(&str, String)>| {
-            let pairs = Vec::from_iter(entries.iter().map(|(name, value)| (*name, value.as_str())));
-            let mut settings = Settings::default();
-            names::set_all(&mut settings, &pairs).is_ok() && settings == self.settings
-        };
-        let named = self
-            .client
-            .map(|_| names::entries_with_client_library(&self.settings, self.client));
-        let mut entries = named
-            .filter(reproduces)
-            .unwrap_or_else(|| names::entries(&self.settings));
-        if !self.placement.voters().is_empty() {
-            entries.push((names::VOTERS, self.placement.print_voters()));
-        }
-        entries
     }
 }
 

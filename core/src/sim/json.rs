@@ -18,6 +18,7 @@ use crate::kafka::event::{Event, EventKind};
 use crate::kafka::ids::{EventId, MessageId, Millis};
 use crate::kafka::message::Message;
 use crate::kafka::settings::Settings;
+use crate::scenario::Script;
 use crate::scenario::names;
 use crate::scenario::notices::{self, InvalidConfig, MissingFeature};
 use crate::scenario::printer::{print, print_step};
@@ -92,6 +93,14 @@ struct RecordingJson<'a> {
 /// Serializes a run as one line of JSON.
 pub fn to_json(run: &Run) -> String {
     text(&document(run))
+}
+
+/// Like [`to_json`], for a run of `script`. The `script` in the output keeps the settings that it names.
+pub fn script_run_to_json(script: &Script, run: &Run) -> String {
+    text(&RunJson {
+        script: script.print_expanded(),
+        ..document(run)
+    })
 }
 
 /// Serializes the replay of a real cluster's recording, with the differences between that cluster and the model.
