@@ -3,6 +3,7 @@
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use highwater_lab::toggle::{Toggle, value_label};
+use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
 use super::segmented::Segmented;
@@ -48,7 +49,7 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
     let on_change = Callback::new(move |value| {
         let name = toggle.name().to_owned();
         lab.dispatch(if b {
-            Command::Compare(vec![(name, value)])
+            Command::Compare(SettingsChange::of(&name, value))
         } else {
             Command::SetSetting { name, value }
         });

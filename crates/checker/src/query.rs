@@ -4,6 +4,7 @@ use highwater_core::check::{Bounds, Budget, Fault, NoBudget, Property, Question}
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Expected, Script, SettingError, Voter, names, time};
+use highwater_summary::trial::{InvalidSetting, SettingsChange};
 use serde::{Deserialize, Serialize};
 
 use crate::layout;
@@ -177,14 +178,13 @@ impl Query {
     }
 
     fn cluster_from_valid_settings(&self) -> (Script, Option<InvalidParameter>) {
-        let mut pairs: Vec<_> = self.setting_pairs().collect();
-        let (mut cluster, mut first) = (Script::default(), None);
-        while let Err(mut errors) = cluster.set_all(&pairs) {
-            let (index, error) = errors.swap_remove(0);
-            let name = pairs.remove(index).0.to_owned();
-            first.get_or_insert(InvalidParameter { name, error });
-        }
-        (cluster, first)
+        let mut change: SettingsChange = self.setting_pairs().collect();
+        let (cluster, invalid) = change.apply_valid(&Script::default());
+        let first = invalid.into_iter().next();
+        (
+            cluster,
+            first.map(|InvalidSetting { name, error, .. }| InvalidParameter { name, error }),
+        )
     }
 
     fn raw_value(&self, name: &str) -> &str {

@@ -4,7 +4,8 @@ use std::fmt::Display;
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::check::{Fault, Place, check};
-use highwater_core::scenario::{Scenario, Script, SettingError, names, print_step};
+use highwater_core::scenario::{Expected, Scenario, Script, SettingError, names, print_step};
+use highwater_summary::trial::SettingsChange;
 
 use crate::error::{Error, Result, reject};
 
@@ -16,13 +17,23 @@ pub struct Overrides {
 }
 
 impl Overrides {
+    /// Applies the `--set` pairs to bare settings, in which the values that differ from the defaults count as named.
     pub fn apply(&self, settings: &mut Settings) -> Result {
-        self.apply_pairs_with(|pairs| names::set_all(settings, pairs))
+        let script = self.changed(&Script::from(Scenario {
+            settings: settings.clone(),
+            ..Scenario::default()
+        }))?;
+        if let Some(value) = self.change().get(names::VOTERS) {
+            let error = SettingError::new(names::VOTERS, Expected::SettingName);
+            return reject([describe_invalid_pair(names::VOTERS, value, &error)]);
+        }
+        *settings = script.settings().clone();
+        Ok(())
     }
 
     /// Applies the `--set` pairs to `script` and validates the resulting scenario. `source` names the script in errors.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
-        self.apply_pairs_with(|pairs| script.set_all(pairs))?;
+        *script = self.changed(script)?;
         let scenario = script.scenario();
         reject(check(scenario).iter().map(|fault| {
             format!(
@@ -32,22 +43,22 @@ impl Overrides {
         }))
     }
 
-    fn apply_pairs_with(
-        &self,
-        set_all: impl FnOnce(&[(&str, &str)]) -> std::result::Result<(), Vec<(usize, SettingError)>>,
-    ) -> Result {
-        let pairs: Vec<(&str, &str)> = self
-            .pairs
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.as_str()))
-            .collect();
-        set_all(&pairs).map_err(|errors| {
-            Error::lines(errors.iter().map(|(index, error)| {
-                let (name, value) = pairs.get(*index).copied().unwrap_or_default();
-                format!("--set {name}={value}: {error}")
-            }))
+    fn change(&self) -> SettingsChange {
+        self.pairs.iter().cloned().collect()
+    }
+
+    fn changed(&self, script: &Script) -> Result<Script> {
+        self.change().try_apply(script).map_err(|errors| {
+            let errors = errors.iter();
+            Error::lines(
+                errors.map(|pair| describe_invalid_pair(&pair.name, &pair.value, &pair.error)),
+            )
         })
     }
+}
+
+fn describe_invalid_pair(name: &str, value: &str, error: &SettingError) -> String {
+    format!("--set {name}={value}: {error}")
 }
 
 pub fn parse_pair(text: &str) -> Result<(String, String)> {

@@ -76,7 +76,7 @@ impl Args {
                     terminal::warn(&format!("note: {note}"));
                 }
             }
-            return add_answer_to_json(run_json::to_json(&run), script, &run);
+            return add_answer_to_json(run_json::script_run_to_json(script, &run), script, &run);
         }
         self.format_run(script, &run)
     }

@@ -18,6 +18,7 @@ use highwater_core::scenario::Expected;
 use highwater_diagram::view::Style;
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
+use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
 /// The maximum length of a link, in characters.
 pub const LONGEST: usize = 8_000;
@@ -96,15 +97,6 @@ pub enum Content {
     Script(String),
 }
 
-/// A setting's name and value, as given in a link.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Setting {
-    /// The setting's name in scripts.
-    pub name: String,
-    /// The setting's value in script syntax.
-    pub value: String,
-}
-
 impl Default for Content {
     fn default() -> Content {
         Content::Library(frozen::SCENARIO.to_owned())
@@ -124,9 +116,9 @@ pub enum Playhead {
 pub struct View {
     pub content: Content,
     /// Settings that override those in the scenario's script.
-    pub settings: Vec<Setting>,
+    pub settings: SettingsChange,
     /// In a comparison, the settings in which run B differs from run A.
-    pub against: Option<Vec<Setting>>,
+    pub against: Option<SettingsChange>,
     /// The playback position, or `None` for the scenario's default position.
     pub playhead: Option<Playhead>,
     /// The selected record. `Some(None)` selects no record, and `None` uses the default selection.
@@ -165,6 +157,18 @@ impl Link {
         let place = place.map_or(0, |(_, place)| *place);
         let mistake = LinkError::new(part, place, found, expected);
         self.mistakes.push(LinkError { instead, ..mistake });
+    }
+
+    /// Records an error for each setting that cannot be applied. `prefix` is `b.` for the settings of run B.
+    pub fn refuse_settings(&mut self, prefix: &str, invalid: Vec<InvalidSetting>) {
+        for InvalidSetting { name, value, error } in invalid {
+            self.refuse(
+                &format!("{prefix}{name}"),
+                &value,
+                error.expected,
+                error.instead,
+            );
+        }
     }
 }
 

@@ -91,11 +91,9 @@ mod tests {
         let (puzzle, text) = (Puzzle::default(), Text::english());
         let mut solutions = Vec::new();
         for toggles in combinations(puzzle.start.script.settings()) {
-            let (mut script, mut values) = (puzzle.start.script.clone(), Vec::new());
-            for (name, value) in toggles_as_overrides(toggles) {
-                script.set(&name, &value).unwrap();
-                values.push(value);
-            }
+            let change = toggles_as_overrides(toggles);
+            let values: Vec<_> = change.pairs().map(|(_, value)| value.to_owned()).collect();
+            let script = change.apply(&puzzle.start.script).unwrap();
             let run = RunResult::of_script(script);
             let (state, answer) = (puzzle.judge(&run), run.answer());
             let message = puzzle.message(&text, &state);

@@ -15,6 +15,7 @@ pub mod hops;
 pub mod library;
 mod lines;
 pub mod link;
+mod link_script;
 pub mod matrix;
 pub mod moments;
 pub mod naming;

@@ -3,6 +3,7 @@
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 use highwater_i18n::{Text, prevention, say};
+use highwater_summary::trial::SettingsChange;
 
 /// One of the four main settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,6 +26,13 @@ impl Toggle {
     pub fn from_name(name: &str) -> Option<Toggle> {
         let name = names::find(name)?.name;
         Toggle::ALL.into_iter().find(|toggle| toggle.name() == name)
+    }
+
+    /// Returns the toggle that `change` sets, if it sets nothing else.
+    pub fn changed_by(change: &SettingsChange) -> Option<Toggle> {
+        let mut pairs = change.pairs();
+        let (name, _) = pairs.next().filter(|_| pairs.len() == 0)?;
+        Toggle::from_name(name)
     }
 
     /// The setting's full name in scripts and links.

@@ -11,6 +11,7 @@ use highwater_diagram::cluster::ClusterSnapshot;
 use highwater_lab::link::query::{encode, parameters};
 use highwater_lab::link::tracking::is_tracking;
 use highwater_lab::session::RunResult;
+use highwater_summary::trial::{InvalidSetting, SettingsChange};
 use serde::{Deserialize, Serialize};
 
 use crate::query::{self, Mismatch};
@@ -126,22 +127,21 @@ impl Rules {
         for action in &attempt.moves {
             script += &format!("\nafter 10ms {action}\n{}", self.after_move.join("\n"));
         }
-        let mut script = Script::parse(&script).map_err(|errors| {
+        let script = Script::parse(&script).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
             Mismatch::new(
                 attempt.moves.join(", "),
                 format!("valid steps ({})", errors.join("; ")),
             )
         })?;
-        for (name, value) in &attempt.settings {
-            script.set(name, value).map_err(|error| {
-                Mismatch::new(
-                    format!("{name}={value}"),
-                    format!("a valid setting ({error})"),
-                )
-            })?;
-        }
-        Ok(script)
+        let change: SettingsChange = attempt.settings.iter().cloned().collect();
+        change.try_apply(&script).map_err(|mut invalid| {
+            let InvalidSetting { name, value, error } = invalid.swap_remove(0);
+            Mismatch::new(
+                format!("{name}={value}"),
+                format!("a valid setting ({error})"),
+            )
+        })
     }
 
     /// Parses one of [`Rules::actions`].

@@ -1,61 +1,16 @@
 //! Reruns a script with changed settings, and compares the outcomes ([`Answer`]s) of the two runs.
 
+mod change;
 mod records;
 
 use std::cmp::{Ordering, Reverse};
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::Script;
-use highwater_core::scenario::check::check;
-use highwater_core::sim;
 
+pub use change::{InvalidSetting, SettingsChange};
 pub use records::RecordChange;
 
 use crate::answer::{Answer, Availability, Data, Part, Period};
-
-/// New values for some settings, with the names and values that `--set` accepts.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SettingsChange(Vec<(String, String)>);
-
-impl<N: Into<String>, V: Into<String>> FromIterator<(N, V)> for SettingsChange {
-    fn from_iter<I: IntoIterator<Item = (N, V)>>(pairs: I) -> SettingsChange {
-        let own = |(name, value): (N, V)| (name.into(), value.into());
-        SettingsChange(pairs.into_iter().map(own).collect())
-    }
-}
-
-impl SettingsChange {
-    pub fn pairs(&self) -> impl ExactSizeIterator<Item = (&str, &str)> {
-        self.0.iter().map(|(name, value)| (&**name, &**value))
-    }
-
-    /// Applies the new values to a copy of `script`, as `--set` does. `None` if a value is invalid, or makes a step invalid.
-    pub fn apply(&self, script: &Script) -> Option<Script> {
-        let mut script = script.clone();
-        script.set_all(&Vec::from_iter(self.pairs())).ok()?;
-        check(script.scenario()).is_empty().then_some(script)
-    }
-
-    /// Runs `script` with the new values and summarizes the outcome. `None` if [`SettingsChange::apply`] fails.
-    pub fn answer(&self, script: &Script) -> Option<Answer> {
-        Some(Answer::of(&sim::run(self.apply(script)?.scenario())))
-    }
-
-    fn has_setting(&self, name: &str) -> bool {
-        self.pairs().any(|(own, _)| own == name)
-    }
-
-    /// Whether this change sets every setting that `other` does. The values may differ.
-    pub(crate) fn has_all_settings_of(&self, other: &SettingsChange) -> bool {
-        other.pairs().all(|(name, _)| self.has_setting(name))
-    }
-
-    /// Combines the settings of both changes. Returns `None` if they have a setting in common.
-    pub(crate) fn merge_disjoint(&self, other: &SettingsChange) -> Option<SettingsChange> {
-        let overlaps = other.pairs().any(|(name, _)| self.has_setting(name));
-        (!overlaps).then(|| self.pairs().chain(other.pairs()).collect())
-    }
-}
 
 /// How one result of a run, such as a delay, compares with the same result of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -7,6 +7,7 @@ use highwater_i18n::{Key, say};
 use highwater_lab::difference::summarize;
 use highwater_lab::session::Command;
 use highwater_lab::toggle::{Toggle, value_label};
+use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
 use super::dialog::Dialog;
@@ -15,7 +16,7 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 
 /// Runs B with these settings and shows both runs at their first difference.
-pub fn compare(page: Page, settings: Vec<(String, String)>) {
+pub fn compare(page: Page, settings: SettingsChange) {
     page.lab.dispatch(Command::Compare(settings));
     page.modal.set(None);
     if page.tab.get_untracked() != Tab::Messages {
@@ -31,11 +32,11 @@ pub fn CompareDialog() -> impl IntoView {
         let current = toggle.value(&settings);
         let others = toggle.values(&settings).into_iter().filter(|value| *value != current).map(|value| {
             let label = say!(text, Versus, value = value_label(text, &value));
-            let overrides = Toggle::ALL.map(|each| {
-                (each.name().to_owned(), if each == toggle { value.clone() } else { each.value(&settings) })
-            });
+            // Reset the other toggles, which may differ in an earlier run B.
+            let mut overrides: SettingsChange = Toggle::ALL.into_iter().map(|each| (each.name(), each.value(&settings))).collect();
+            overrides.set(toggle.name(), &value);
             view! {
-                <button type="button" class="btn" on:click=move |_| compare(page, overrides.to_vec())>{label}</button>
+                <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>{label}</button>
             }
         });
         view! {
@@ -67,7 +68,7 @@ fn TimeoutComparisonRows() -> impl IntoView {
         .filter(|limit| !limit.is_fixed);
     let row = |limit: Limit| {
         let others = [limit.value.0 / 2, limit.value.0.saturating_mul(2)].map(|ms| {
-            let overrides = vec![(limit.setting.to_owned(), ms.to_string())];
+            let overrides = SettingsChange::of(limit.setting, ms);
             view! {
                 <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>
                     {say!(text, Versus, value = duration(Millis(ms)))}

@@ -25,8 +25,12 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
         return Ok(given);
     }
     let mut defaults = Query::from_iter([("defaults", "kafka")]);
+    let of_release = defaults.with(query).cluster()?;
     for name in PRESET_DURABILITY_SETTINGS {
-        defaults.set(name, &given.get(name).unwrap_or_default());
+        // A starting value that is also the release's default stays unnamed, as it would in the user's configuration.
+        if given.get(name) != of_release.get(name) {
+            defaults.set(name, &given.get(name).unwrap_or_default());
+        }
     }
     defaults.with(query).cluster()
 }

@@ -9,15 +9,13 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 
 fn any_view() -> impl Strategy<Value = View> {
-    let setting =
-        (0..names::ALL.len(), "[a-z0-9.,-]{0,11}[a-z0-9]").prop_map(|(place, value)| Setting {
-            name: names::ALL[place].name.to_owned(),
-            value,
-        });
+    let setting = (0..names::ALL.len(), "[a-z0-9.,-]{0,11}[a-z0-9]");
     let settings = || {
-        prop::collection::vec(setting.clone(), 0..5).prop_map(|mut settings| {
-            settings.sort_by_key(|one| names::ALL.iter().position(|n| n.name == one.name));
-            settings.dedup_by(|a, b| a.name == b.name);
+        prop::collection::vec(setting.clone(), 0..5).prop_map(|pairs| {
+            let mut settings = SettingsChange::default();
+            for (place, value) in pairs {
+                settings.set(names::ALL[place].name, value);
+            }
             settings
         })
     };
@@ -167,8 +165,9 @@ proptest! {
         let mut found = link.view;
         if how == 12 {
             // The order of the parameters means nothing.
-            found.settings.reverse();
-            found.against.iter_mut().for_each(|settings| settings.reverse());
+            let reversed = |settings: &SettingsChange| Vec::from_iter(settings.pairs()).into_iter().rev().collect();
+            found.settings = reversed(&found.settings);
+            found.against = found.against.as_ref().map(reversed);
         }
         prop_assert_eq!(found, view, "{}", mangled);
     }
@@ -284,7 +283,7 @@ fn invalid_parameters_are_reported_and_the_rest_applies() {
     );
     assert_eq!(link.mistakes[1].instead.as_deref(), Some("acks"));
     assert_eq!(link.view.content, Content::Library("state-a".into()));
-    assert_eq!(link.view.settings[0].name, "acks");
+    assert!(link.view.settings.get("acks").is_some());
 }
 
 #[test]
@@ -307,7 +306,7 @@ fn a_repeated_parameter_is_reported_and_the_first_wins() {
     );
     assert_eq!(link.mistakes.len(), 2);
     assert_eq!(link.mistakes[0].expected, Expected::Once);
-    let values: Vec<&str> = link.view.settings.iter().map(|s| &*s.value).collect();
+    let values: Vec<&str> = link.view.settings.pairs().map(|(_, value)| value).collect();
     assert_eq!(values, ["1", "on"]);
 }
 

@@ -8,7 +8,7 @@ use highwater_diagram::view::Style;
 
 use super::query;
 use super::tracking::is_tracking;
-use super::{Content, Link, LinkError, Playhead, Setting, View, script};
+use super::{Content, Link, LinkError, Playhead, View, script};
 
 /// The names of a link's query parameters, other than those that change a setting.
 const NAMES: &[&str] = &[
@@ -148,10 +148,10 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
                 Some(name) => (view.against.get_or_insert_default(), name),
                 None => (&mut view.settings, name),
             };
-            settings.push(Setting {
-                name: name.to_owned(),
-                value: value.to_owned(),
-            });
+            // `replicas` wins over `replication.factor`, whichever comes first.
+            if name == "replicas" || settings.get(name).is_none() {
+                settings.set(name, value);
+            }
         }
     }
     Ok(())
@@ -214,15 +214,15 @@ pub fn write(view: &View) -> String {
         Content::Recording(id) => add("recording", id),
         Content::Script(text) => add("script", &script::shorten(text)),
     }
-    for setting in &view.settings {
-        add(&setting.name, &setting.value);
+    for (name, value) in view.settings.pairs() {
+        add(name, value);
     }
-    match view.against.as_deref() {
+    match &view.against {
         None => {}
-        Some([]) => add("b", "a"),
+        Some(settings) if settings.is_empty() => add("b", "a"),
         Some(settings) => {
-            for setting in settings {
-                add(&format!("b.{}", setting.name), &setting.value);
+            for (name, value) in settings.pairs() {
+                add(&format!("b.{name}"), value);
             }
         }
     }

@@ -7,6 +7,7 @@ use highwater_core::kafka::map::Set;
 use highwater_core::scenario::value::Scenario;
 use highwater_core::scenario::{Script, normalize};
 use highwater_core::sim::Instant;
+use highwater_summary::trial::SettingsChange;
 
 use super::command::Command;
 use super::history::UndoPoint;
@@ -26,7 +27,9 @@ impl Session {
             Command::CloseError => self.error = None,
             Command::LoadScenario(id) => self.load_scenario(&id),
             Command::LoadTrace { id, file } => self.load_trace(&id, &file),
-            Command::SetSetting { name, value } => self.set_setting(name, value),
+            Command::SetSetting { name, value } => {
+                self.change_settings(&SettingsChange::of(&name, value))
+            }
             Command::ChangeSettings(change) => self.change_settings(&change),
             Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
@@ -49,7 +52,7 @@ impl Session {
                     self.restore(after);
                 }
             }
-            Command::Compare(changes) => self.compare_with(changes, self.overrides()),
+            Command::Compare(change) => self.change_run_b(&change),
             Command::Swap => self.swap_runs(),
             Command::CloseB if self.compared.is_some() => {
                 self.begin_edit();
@@ -245,6 +248,8 @@ impl Session {
     /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays where it is, if that is
     /// still within the run.
     pub(super) fn run_script(&mut self, script: Script) {
+        let overrides =
+            (self.compared()).map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
         if !self.player.playing {
@@ -253,7 +258,7 @@ impl Session {
         if let Some(matrix) = &mut self.matrix {
             matrix.reset_if_script_changed(&self.result.script);
         }
-        self.set_compared(self.overrides());
+        self.set_compared(overrides.map(Arc::new));
         self.selected = self.selected.filter(|record| self.has_record(*record));
     }
 }

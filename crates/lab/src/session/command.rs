@@ -57,7 +57,7 @@ pub enum Command {
 
     // Comparison
     /// Changes settings of run B, which starts as a copy of A.
-    Compare(Vec<(String, String)>),
+    Compare(SettingsChange),
     /// Swaps the settings of the two runs.
     Swap,
     /// Ends the comparison.

@@ -4,18 +4,17 @@ use std::sync::Arc;
 
 use highwater_core::scenario::Script;
 use highwater_core::sim::compare::{Comparison, compare};
+use highwater_summary::trial::SettingsChange;
 
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
-
-/// Setting names and values, in script syntax.
-pub type Overrides = Vec<(String, String)>;
+use crate::toggle::Toggle;
 
 /// Run B and its differences from run A.
 #[derive(Clone, Debug)]
 pub struct ComparedRun {
     /// The settings that B overrides. It inherits the rest from A.
-    pub overrides: Arc<Overrides>,
+    pub overrides: Arc<SettingsChange>,
 
     /// The run of A's script with B's settings.
     pub result: Arc<RunResult>,
@@ -24,19 +23,14 @@ pub struct ComparedRun {
 }
 
 impl ComparedRun {
-    /// Returns a copy of A's script with B's overrides applied. An invalid override is ignored.
-    pub(super) fn script_with_overrides(a: &Script, overrides: &Overrides) -> Script {
-        let mut script = a.clone();
-        for (name, value) in overrides {
-            // Overrides are validated when they are added.
-            let _ = script.set(name, value);
-        }
-        script
+    /// Returns A's script with B's overrides. An override that an edit of A has made invalid is ignored.
+    pub(super) fn script_with_overrides(a: &Script, overrides: &SettingsChange) -> Script {
+        overrides.clone().apply_valid(a).0
     }
 
     pub(super) fn of(
         result: &RunResult,
-        overrides: Arc<Overrides>,
+        overrides: Arc<SettingsChange>,
         cache: &mut RunCache,
     ) -> ComparedRun {
         let script = ComparedRun::script_with_overrides(&result.script, &overrides);
@@ -53,9 +47,32 @@ impl ComparedRun {
     pub fn changed_settings(&self, a: &Script) -> Vec<(&str, String, String)> {
         let get = |script: &Script, name| script.get(name).unwrap_or_default();
         self.overrides
-            .iter()
-            .map(|(name, _)| (name.as_str(), get(a, name), get(&self.result.script, name)))
+            .pairs()
+            .map(|(name, _)| (name, get(a, name), get(&self.result.script, name)))
             .filter(|(_, a, b)| a != b)
             .collect()
+    }
+
+    /// Returns the overrides for a link. Those that repeat A's value are left out, unless B would change without them.
+    pub(super) fn shortest_overrides(&self, a: &Script) -> SettingsChange {
+        let changed = self.changed_settings(a).into_iter();
+        let short: SettingsChange = changed.map(|(name, _, value)| (name, value)).collect();
+        if ComparedRun::script_with_overrides(a, &short).settings() == self.result.script.settings()
+        {
+            short
+        } else {
+            SettingsChange::clone(&self.overrides)
+        }
+    }
+
+    /// Returns the overrides with which B keeps its four toggles when A changes from `old` to `new`.
+    pub(super) fn overrides_keeping_toggles(&self, old: &Script, new: &Script) -> SettingsChange {
+        let mut overrides = SettingsChange::clone(&self.overrides);
+        for toggle in Toggle::ALL {
+            if toggle.value(old.settings()) != toggle.value(new.settings()) {
+                overrides.set(toggle.name(), toggle.value(self.result.script.settings()));
+            }
+        }
+        overrides
     }
 }

@@ -9,20 +9,24 @@ use highwater_core::sim::Instant;
 use highwater_core::sim::compare::{Difference, Kind, Moment, Subject, compare};
 use highwater_core::sim::matrix::Toggles;
 use highwater_diagram::clock::Clock;
+use highwater_summary::trial::SettingsChange;
 
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use super::{lines, rewrite};
+use super::{library, naming, rewrite};
 use crate::explain::{ChangeRemark, same_outcome_remark};
 use crate::toggle::Toggle;
 
-pub use super::compared_run::{ComparedRun, Overrides};
+pub use super::compared_run::ComparedRun;
 
 /// Returns the name and value of each [`Toggle`] setting, in script syntax.
-pub fn toggles_as_overrides(toggles: Toggles) -> Overrides {
+pub fn toggles_as_overrides(toggles: Toggles) -> SettingsChange {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
-    Vec::from(Toggle::ALL.map(|toggle| (toggle.name().to_owned(), toggle.value(&settings))))
+    let toggles = Toggle::ALL.into_iter();
+    toggles
+        .map(|toggle| (toggle.name(), toggle.value(&settings)))
+        .collect()
 }
 
 /// Finds the event in `result` that explains a difference between runs A and B. This is usually the event at `moment`, where
@@ -52,13 +56,23 @@ pub fn reason<'a>(
     decided.or_else(|| result.event(moment?.event?))
 }
 
-fn setting_values(script: &Script, which: impl Iterator<Item = impl AsRef<str>>) -> Overrides {
-    which
-        .filter_map(|name| {
-            let value = script.get(name.as_ref())?;
-            Some((name.as_ref().to_owned(), value))
-        })
+fn setting_values<'a>(script: &Script, names: impl Iterator<Item = &'a str>) -> SettingsChange {
+    names
+        .filter_map(|name| Some((name, script.get(name)?)))
         .collect()
+}
+
+/// Returns the change that takes `changed` back to `original`, where `change` led from one to the other.
+fn reverse_change(change: &SettingsChange, original: &Script, changed: &Script) -> SettingsChange {
+    let mut reverse = setting_values(original, change.pairs().map(|(name, _)| name));
+    // A change of `defaults` or of the replicas also replaces other values.
+    let restored = ComparedRun::script_with_overrides(changed, &reverse);
+    for (name, value) in original.named_settings() {
+        if restored.get(name).as_ref() != Some(&value) {
+            reverse.set(name, value);
+        }
+    }
+    reverse
 }
 
 impl Session {
@@ -121,7 +135,7 @@ impl Session {
     }
 
     /// Reruns B with these overriding settings. `None` ends the comparison.
-    pub(super) fn set_compared(&mut self, overrides: Option<Arc<Overrides>>) {
+    pub(super) fn set_compared(&mut self, overrides: Option<Arc<SettingsChange>>) {
         let compared = |overrides| ComparedRun::of(&self.result, overrides, &mut self.cache);
         self.compared = overrides.map(compared).map(Arc::new);
         self.rebuild_clock();
@@ -132,29 +146,28 @@ impl Session {
     }
 
     /// The settings that run B overrides, or `None` outside a comparison.
-    pub(super) fn overrides(&self) -> Option<Arc<Overrides>> {
+    pub(super) fn overrides(&self) -> Option<Arc<SettingsChange>> {
         self.compared.as_ref().map(|b| b.overrides.clone())
     }
 
-    /// Applies `changes` to `overrides`, the settings that run B overrides, and reruns B if they changed. If
-    /// `overrides` is `None`, starts from run A's values of the four main settings.
-    pub(super) fn compare_with(&mut self, changes: Overrides, overrides: Option<Arc<Overrides>>) {
+    /// Adds `change` to the settings that run B overrides. Starts a comparison if there is none.
+    pub(super) fn change_run_b(&mut self, change: &SettingsChange) {
+        self.compare_with(&self.overrides().unwrap_or_default().with(change));
+    }
+
+    /// Runs B as run A with `overrides`, unless it already is.
+    pub(super) fn compare_with(&mut self, overrides: &SettingsChange) {
         let script = &self.result.script;
-        let mut next = match overrides {
-            Some(overrides) => Overrides::clone(&overrides),
-            None => setting_values(script, Toggle::ALL.into_iter().map(Toggle::name)),
-        };
-        let mut tried = script.clone();
-        for (name, value) in changes {
-            if let Err(error) = tried.set(&name, &value) {
-                self.error = Some(CommandError::Setting { name, value, error });
-                return;
-            }
-            let name = names::find(&name).map_or(name, |setting| setting.name.to_owned());
-            match next.iter_mut().find(|(of, _)| *of == name) {
-                Some(entry) => entry.1 = value,
-                None => next.push((name, value)),
-            }
+        if let Err(invalid) = overrides.try_apply(script) {
+            return self.reject_settings(invalid);
+        }
+        let full_name = |name| names::find(name).map_or(name, |setting| setting.name);
+        let mut next: SettingsChange = overrides
+            .pairs()
+            .map(|(name, value)| (full_name(name), value))
+            .collect();
+        if naming::unedited_library_entry(self).is_some() {
+            next = library::with_kept_values(script, &next);
         }
         if self.compared.as_ref().is_none_or(|b| *b.overrides != next) {
             self.begin_edit();
@@ -174,16 +187,13 @@ impl Session {
             self.error = Some(CommandError::InvalidScript);
             return;
         };
-        let before = setting_values(&self.result.script, overrides.iter().map(|(name, _)| name));
         let script = ComparedRun::script_with_overrides(&self.result.script, &overrides);
         if self.result.is_run_of(&script) {
             return;
         }
         self.begin_edit();
-        let mut text = rewrite::with_settings(&self.text, script.settings());
-        if let Some((name, voters)) = overrides.iter().find(|(name, _)| name == names::VOTERS) {
-            text = lines::with_setting(&text, name, voters);
-        }
+        let before = reverse_change(&overrides, &self.result.script, &script);
+        let text = rewrite::with_settings(&self.text, &script);
         self.load_script(script, text.into());
         self.set_compared(Some(Arc::new(before)));
     }

@@ -3,65 +3,61 @@
 use std::sync::Arc;
 
 use highwater_core::clients::Client;
-use highwater_core::scenario::{Script, names, parse};
+use highwater_core::scenario::{Script, names};
 use highwater_core::sim::Instant;
-use highwater_summary::trial::SettingsChange;
+use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use super::{lines, naming, rewrite};
+use super::{library, lines, naming, rewrite};
 use crate::explain::{prevention_remark, same_outcome_remark};
 use crate::toggle::Toggle;
 
 impl Session {
-    pub(super) fn set_setting(&mut self, name: String, value: String) {
-        let mut script = self.last_valid_script();
-        if let Err(error) = script.set(&name, &value) {
-            self.error = Some(CommandError::Setting { name, value, error });
-            return;
-        }
+    /// Changes the settings of run A, and rewrites the script's text to match.
+    pub(super) fn change_settings(&mut self, change: &SettingsChange) {
+        let (before, entry) = (
+            self.last_valid_script(),
+            naming::unedited_library_entry(self),
+        );
+        let applied = match entry {
+            Some(_) => library::with_kept_values(&before, change).try_apply(&before),
+            None => change.try_apply(&before),
+        };
+        let script = match applied {
+            Ok(script) => script,
+            Err(invalid) => return self.reject_settings(invalid),
+        };
         if self.result.is_run_of(&script) && self.errors.is_empty() {
             self.error = None;
             return;
         }
         self.begin_edit();
-        if self.errors.is_empty() {
-            let unedited = naming::library_entry(self)
-                .filter(|entry| entry.script(&self.scenario.settings) == *self.text);
-            let text = Arc::<str>::from(match unedited {
-                _ if name == names::VOTERS => lines::with_setting(&self.text, &name, &value),
-                Some(entry) => entry.script(script.settings()),
-                // Change only the version line, so that `set client=…` picks up the new release's producer defaults.
-                None if name == "kafka.version"
-                    && lines::has_setting(&self.text, names::CLIENT) =>
-                {
-                    lines::with_setting(&self.text, &name, &value)
-                }
-                None => rewrite::with_settings(&self.text, script.settings()),
-            });
-            // The new setting can make steps invalid, for example by removing a broker that they mention.
-            let Ok(script) = Script::parse(&text) else {
-                self.parse_and_load_script(text);
-                return self.run_valid_lines();
-            };
-            return self.load_changed_settings(script, text, Toggle::from_name(&name));
-        }
-        // The script is invalid, so apply the setting both to its text and to the last valid scenario.
-        self.parse_and_load_script(lines::with_setting(&self.text, &name, &value).into());
         if !self.errors.is_empty() {
-            self.run_script(script);
+            // The script is invalid, so apply the change both to its text and to the last valid scenario.
+            self.parse_and_load_script(lines::with_settings(&self.text, change).into());
+            if !self.errors.is_empty() {
+                self.run_script(script);
+            }
+            return;
         }
+        let text = Arc::<str>::from(match entry {
+            Some(entry) => entry.script(&script),
+            None => rewrite::with_settings(&self.text, &script),
+        });
+        // The new settings can make steps invalid, for example by removing a broker that they mention.
+        let Ok(script) = Script::parse(&text) else {
+            self.parse_and_load_script(text);
+            return self.run_valid_lines();
+        };
+        self.load_changed_settings(script, text, Toggle::changed_by(change));
     }
 
-    pub(super) fn change_settings(&mut self, change: &SettingsChange) {
-        let changed = change.apply(&self.result.script);
-        let Some(script) = changed.filter(|_| self.errors.is_empty()) else {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        };
-        self.begin_edit();
-        let text = rewrite::with_settings(&self.text, script.settings());
-        self.load_changed_settings(script, text.into(), None);
+    pub(super) fn reject_settings(&mut self, invalid: Vec<InvalidSetting>) {
+        let first = invalid.into_iter().next();
+        self.error = first.map(
+            |InvalidSetting { name, value, error }| CommandError::Setting { name, value, error },
+        );
     }
 
     /// Runs a script whose settings have changed, and sets or clears [`Session::remark`], which explains the effect.
@@ -104,20 +100,7 @@ impl Session {
             self.error = Some(CommandError::InvalidScript);
             return;
         }
-        let mut settings = self.scenario.settings.clone();
-        client.apply(&mut settings);
-        let implicit = lines::without_setting(&self.text, "enable.idempotence");
-        let named = lines::with_setting(&implicit, names::CLIENT, client.id());
-        let text = if parse(&named).is_ok() {
-            &*named
-        } else {
-            &*self.text
-        };
-        // Rewriting the settings removes the script's explicit producer settings, which would override the defaults of
-        // the chosen client library.
-        let text = rewrite::with_settings(text, &settings);
-        self.begin_edit();
-        self.parse_and_load_script(text.into());
+        self.change_settings(&SettingsChange::of(names::CLIENT, client.id()));
     }
 
     pub(super) fn edit_text(&mut self, text: &str) {

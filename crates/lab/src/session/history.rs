@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use highwater_core::scenario::value::Scenario;
+use highwater_summary::trial::SettingsChange;
 
-use super::compared_run::Overrides;
 use super::origin::Origin;
 
 /// The state that undo restores.
@@ -17,7 +17,7 @@ pub struct UndoPoint {
     /// The built-in scenario or recording that the script came from.
     pub origin: Origin,
     /// The settings that run B overrides, during a comparison.
-    pub overrides: Option<Arc<Overrides>>,
+    pub overrides: Option<Arc<SettingsChange>>,
 }
 
 /// The limit on script text in the undo stack, in bytes. The newest entry is kept even if it is larger.

@@ -1,7 +1,8 @@
 //! The built-in scenarios from `scenarios/`.
 
-use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Script, names};
 use highwater_i18n::Key;
+use highwater_summary::trial::SettingsChange;
 
 use super::{lines, rewrite};
 
@@ -49,10 +50,41 @@ impl LibraryEntry {
         self.title() == title || self.former_title() == Some(title)
     }
 
-    /// Returns the script with other settings. Lines that mention a broker missing from those settings are removed.
-    pub fn script(&self, settings: &Settings) -> String {
-        lines::without_invalid(rewrite::with_settings(self.text, settings))
+    /// Returns the script with the settings of `wanted`. Lines that mention a broker missing from them are removed.
+    pub fn script(&self, wanted: &Script) -> String {
+        lines::without_invalid(rewrite::with_settings(self.text, wanted))
     }
+}
+
+/// Completes a change to `script`, which is a built-in scenario, so that published links keep their results. Such a
+/// scenario keeps its producer on an older release, and other replicas replace its brokers.
+pub(super) fn with_kept_values(script: &Script, change: &SettingsChange) -> SettingsChange {
+    let mut completed = change.clone();
+    if change.get("kafka.version").is_none() && change.get("replicas").is_none() {
+        return completed;
+    }
+    let mut kept = script.settings().clone();
+    let pairs: Vec<_> = change.pairs().collect();
+    // An invalid pair is reported when the change is applied.
+    let _ = names::set_all(&mut kept, &pairs);
+    let named = script.named_settings();
+    for name in ["brokers", "enable.idempotence", "acks", "retries"] {
+        let is_kept = match name {
+            "brokers" => true,
+            // Named idempotence would make Kafka reject a producer with which the default merely turns off.
+            "enable.idempotence" if !kept.idempotence_in_force() => false,
+            _ => named.iter().all(|(own, _)| *own != name),
+        };
+        if let (true, Ok(changed), Some(value)) = (
+            is_kept,
+            completed.try_apply(script),
+            names::get(&kept, name),
+        ) && changed.get(name).as_ref() != Some(&value)
+        {
+            completed.set(name, value);
+        }
+    }
+    completed
 }
 
 /// The id of the scenario that opens when a link does not name one.

@@ -1,25 +1,18 @@
 //! Edits single lines of a script.
 
 use highwater_core::scenario::{names, parse};
+use highwater_summary::trial::SettingsChange;
 
 use super::script::exceeds_step_limit;
 
 /// The maximum number of passes that remove invalid lines. Removing a line can make a later line invalid.
 const MAX_ROUNDS: u32 = 8;
 
-/// Maps a setting's name and its aliases to one canonical name, because a script may assign each setting only once.
-fn canonical_name(name: &str) -> &str {
-    match names::find(name).map_or(name, |setting| setting.name) {
-        "replication.factor" => "replicas",
-        "client.defaults" => names::CLIENT,
-        name => name,
-    }
-}
-
 /// Whether `word` is a `name=value` pair for the setting `name`.
 fn assigns(word: &str, name: &str) -> bool {
+    let key = |name| names::canonical(name).unwrap_or(name);
     word.split_once('=')
-        .is_some_and(|(written, _)| canonical_name(written) == canonical_name(name))
+        .is_some_and(|(written, _)| key(written) == key(name))
 }
 
 /// Iterates over the `name=value` words of a `set` line, up to any comment. Other lines have none.
@@ -96,6 +89,21 @@ pub fn without_invalid(mut text: String) -> String {
         text = lines.concat();
     }
     String::new()
+}
+
+/// Writes each pair of `change` with [`with_setting`], in canonical order.
+pub fn with_settings(text: &str, change: &SettingsChange) -> String {
+    let mut pairs: Vec<_> = change.pairs().collect();
+    pairs.sort_by_key(|(name, _)| {
+        let name = names::canonical(name);
+        names::ALL
+            .iter()
+            .take_while(|setting| Some(setting.name) != name)
+            .count()
+    });
+    (pairs.into_iter()).fold(text.to_owned(), |text, (name, value)| {
+        with_setting(&text, name, value)
+    })
 }
 
 /// Updates a setting in its `set` line, or adds such a line before the first step. `text` need not be a valid script.

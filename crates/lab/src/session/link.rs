@@ -4,14 +4,15 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
-use highwater_core::kafka::settings::Settings;
-use highwater_core::scenario::value::Scenario;
-use highwater_core::scenario::{Expected, Script, names, nearest, parse};
+use highwater_core::scenario::{Expected, Script, nearest};
 use highwater_core::sim::Instant;
 
+use super::link_script::{
+    changed_defaults, library_entry_of, required_overrides, resolve_script, split_off_settings,
+};
 use super::state::{Origin, Session};
 use super::{library, lines, query, rewrite};
-use crate::link::{self, Content, Link, Playhead, Setting, View, frozen};
+use crate::link::{self, Content, Link, Playhead, View};
 use highwater_diagram::clock::Segment;
 use highwater_diagram::view::Style;
 
@@ -69,13 +70,7 @@ impl Session {
             .style
             .or((points_inside && style == Style::Story).then_some(style));
         view.language = language.map(str::to_owned);
-        let a = &self.result.script;
-        view.against = self.compared().map(|b| {
-            let changed = b.changed_settings(a).into_iter();
-            changed
-                .map(|(name, _, value)| setting(name, &value))
-                .collect()
-        });
+        view.against = (self.compared()).map(|b| b.shortest_overrides(&self.result.script));
         link::write(&view)
     }
 
@@ -107,7 +102,7 @@ impl Session {
         let mut read = Link::default();
         if let Some(entry) = library {
             read.view.content = Content::Library(entry.id.to_owned());
-            read.view.settings = required_overrides(entry.text, &self.scenario.settings);
+            read.view.settings = required_overrides(entry, &self.result.script);
             if resolve_script(&mut read) == *self.text {
                 return read.view;
             }
@@ -173,11 +168,11 @@ impl Session {
 
     /// Applies the link's settings to the recording that the link opened.
     fn apply_link_settings(&mut self, read: &mut Link) {
-        let mut scenario = Scenario::clone(&self.scenario);
-        apply_settings(read, &mut scenario.settings, |_| {});
-        if scenario != *self.scenario {
-            let text = rewrite::with_settings(&self.text, &scenario.settings).into();
-            self.load_script(scenario.into(), text);
+        let (script, invalid) = read.view.settings.apply_valid(&self.result.script);
+        read.refuse_settings("", invalid);
+        if script.scenario() != &*self.scenario {
+            let text = rewrite::with_settings(&self.text, &script).into();
+            self.load_script(script, text);
             self.focus_on_outcome();
         }
     }
@@ -212,22 +207,15 @@ impl Session {
 
     /// Starts the A/B comparison that the link specifies. Ends any comparison if the link specifies none.
     fn open_compared(&mut self, read: &mut Link) {
-        let Some(settings) = read.view.against.take() else {
+        let Some(mut settings) = read.view.against.take() else {
             if self.compared().is_some() {
                 self.set_compared(None);
             }
             return;
         };
-        let mut good = Vec::new();
-        for Setting { name, value } in settings {
-            match self.result.script.clone().set(&name, &value) {
-                Ok(()) => good.push((name, value)),
-                Err(error) => {
-                    read.refuse(&format!("b.{name}"), &value, error.expected, error.instead);
-                }
-            }
-        }
-        self.compare_with(good, None);
+        let (_, invalid) = settings.apply_valid(&self.result.script);
+        read.refuse_settings("b.", invalid);
+        self.compare_with(&settings);
     }
 
     /// Applies the link's view, comparison, playhead and selection.
@@ -291,135 +279,6 @@ impl Session {
             self.rebuild_clock();
         }
     }
-}
-
-fn library_entry_of(content: &Content) -> Option<&'static library::LibraryEntry> {
-    match content {
-        Content::Library(id) => library::find(id),
-        Content::Recording(_) | Content::Script(_) => None,
-    }
-}
-
-/// Applies a link's settings in dependency order, and calls `done` for each valid one.
-fn apply_settings(read: &mut Link, settings: &mut Settings, mut done: impl FnMut(&Setting)) {
-    let wanted = core::mem::take(&mut read.view.settings);
-    for known in names::ALL {
-        let Some(one) = wanted.iter().find(|one| one.name == known.name) else {
-            continue;
-        };
-        match names::set(settings, &one.name, &one.value) {
-            Ok(()) => done(one),
-            Err(error) => read.refuse(&one.name, &one.value, error.expected, error.instead),
-        }
-    }
-    read.view.settings = wanted;
-}
-
-/// Returns the link's `voters` value if it is valid for a cluster with these settings, or else adds an error to `read`.
-fn validate_voters(read: &mut Link, settings: &Settings) -> Option<String> {
-    let mut wanted = read.view.settings.iter();
-    let value = wanted.find(|one| one.name == names::VOTERS)?.value.clone();
-    let mut cluster = Script::from(Scenario {
-        settings: settings.clone(),
-        ..Scenario::default()
-    });
-    match cluster.set(names::VOTERS, &value) {
-        Ok(()) => Some(value),
-        Err(error) => {
-            read.refuse(names::VOTERS, &value, error.expected, error.instead);
-            None
-        }
-    }
-}
-
-/// Returns the script that a link opens, with the link's settings applied. An unknown scenario is reported and replaced
-/// by the default.
-fn resolve_script(read: &mut Link) -> String {
-    let is_script = matches!(read.view.content, Content::Script(_));
-    let mut text = match read.view.content.clone() {
-        Content::Script(text) => text,
-        Content::Library(id) | Content::Recording(id) => match library::find(&id) {
-            Some(entry) => entry.text.to_owned(),
-            None => {
-                let ids: Vec<&str> = library::entries().map(|entry| entry.id).collect();
-                let instead = nearest(&id, ids.iter().copied()).map(str::to_owned);
-                read.refuse("scenario", &id, Expected::Words(ids), instead);
-                library::default_entry().text.to_owned()
-            }
-        },
-    };
-    let mut scenario = parse(&text).unwrap_or_default();
-    for (name, frozen_value, _) in frozen::changed_in(&Settings::default()) {
-        if !lines::has_setting(&text, name) {
-            // Ignoring the error is safe: a test checks every value in `frozen::DEFAULTS`.
-            let _ = names::set(&mut scenario.settings, name, frozen_value);
-            text = lines::with_setting(&text, name, frozen_value);
-        }
-    }
-    apply_settings(read, &mut scenario.settings, |set| {
-        text = lines::with_setting(&text, &set.name, &set.value);
-    });
-    if let Some(voters) = validate_voters(read, &scenario.settings) {
-        return lines::with_setting(&text, names::VOTERS, &voters);
-    }
-    if is_script || read.view.settings.is_empty() {
-        return text;
-    }
-    let entry = library_entry_of(&read.view.content).unwrap_or(library::default_entry());
-    entry.script(&scenario.settings)
-}
-
-/// Returns the settings that `text` leaves unset and whose default has changed since link format 1. A link must include
-/// them, or it would open with the old defaults.
-fn changed_defaults(text: &str) -> Vec<Setting> {
-    frozen::changed_in(&Settings::default())
-        .filter(|(name, ..)| !lines::has_setting(text, name))
-        .map(|(name, _, now)| setting(name, &now))
-        .collect()
-}
-
-fn setting(name: &str, value: &str) -> Setting {
-    Setting {
-        name: name.to_owned(),
-        value: value.to_owned(),
-    }
-}
-
-/// Returns the settings that a link must include so that the script `text` runs with the settings `wanted`.
-fn required_overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
-    let mut settings = changed_defaults(text);
-    let mut from = parse(text).unwrap_or_default().settings;
-    for known in names::ALL {
-        let value = known.get(wanted);
-        // `replication.factor=N` implies replicas 1 to N. Any other list is written as `replicas`.
-        let consecutive = wanted
-            .replicas
-            .iter()
-            .zip(1..)
-            .all(|(broker, n)| broker.0 == n);
-        if known.get(&from) == value || (known.name == "replication.factor" && !consecutive) {
-            continue;
-        }
-        if names::set(&mut from, known.name, &value).is_ok() {
-            settings.retain(|one| one.name != known.name);
-            settings.push(setting(known.name, &value));
-        }
-    }
-    settings
-}
-
-/// Returns the script without its `set` lines, and the settings that those lines assigned.
-fn split_off_settings(text: &str) -> (Content, Vec<Setting>) {
-    let mut rest = String::with_capacity(text.len());
-    let mut settings = changed_defaults(text);
-    for line in text.split_inclusive('\n') {
-        let pair = line.strip_prefix("set ").map(str::trim_end);
-        match pair.and_then(|pair| pair.split_once('=')) {
-            Some((name, value)) => settings.push(setting(name, value)),
-            None => rest.push_str(line),
-        }
-    }
-    (Content::Script(rest), settings)
 }
 
 #[cfg(test)]

@@ -5,7 +5,6 @@ use highwater_core::scenario::{Scenario, Script};
 use highwater_core::sim::matrix::{Toggles, combinations};
 use highwater_i18n::Text;
 use highwater_i18n::answer::{self, Answer, Part, Severity};
-use highwater_summary::trial::SettingsChange;
 
 use super::comparison::toggles_as_overrides;
 use crate::record_table::CellTone;
@@ -39,8 +38,8 @@ impl Matrix {
     /// Computes one more cell, by running the script with the next combination of settings.
     pub fn step(&mut self) {
         if let Some(toggles) = self.all.get(self.done.len()) {
-            let change = SettingsChange::from_iter(toggles_as_overrides(*toggles));
-            self.done.push(change.answer(&self.script));
+            self.done
+                .push(toggles_as_overrides(*toggles).answer(&self.script));
         }
     }
 

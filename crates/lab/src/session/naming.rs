@@ -14,8 +14,14 @@ pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry
     let scenario = session.scenario();
     let entry = library::entries().find(|entry| entry.has_title(&scenario.title))?;
     let is_same = has_original_steps(entry, scenario)
-        || has_same_steps(&entry.script(&scenario.settings), scenario);
+        || has_same_steps(&entry.script(&session.result().script), scenario);
     is_same.then_some(entry)
+}
+
+/// Finds the built-in scenario that is open, if nothing but its settings was changed.
+pub(super) fn unedited_library_entry(session: &Session) -> Option<&'static library::LibraryEntry> {
+    library_entry(session)
+        .filter(|entry| entry.script(&session.result().script) == **session.text())
 }
 
 /// Whether a scenario has the initial state and the steps of the built-in `entry`.

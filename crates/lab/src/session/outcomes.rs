@@ -4,14 +4,15 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-use highwater_core::scenario::{Expected, Scenario, names};
+use highwater_core::scenario::{Expected, Scenario};
 use highwater_i18n::Text;
+use highwater_summary::trial::SettingsChange;
 
 use super::state::{CommandError, Session};
 use super::{Command, naming};
 use crate::figure::TableEntry;
 use crate::link::widget::WidgetOptions;
-use crate::link::{self, Content, LinkError, Setting};
+use crate::link::{self, Content, LinkError};
 use crate::toggle::Toggle;
 
 /// The maximum number of runs in a table of outcomes: its rows times its columns.
@@ -37,7 +38,7 @@ struct RowOrColumn {
     entry: TableEntry,
     /// Whether `entry` names a scenario or script, instead of only changing the widget's settings.
     has_own_scenario: bool,
-    settings: Vec<Setting>,
+    settings: SettingsChange,
     /// The run with only this row's or column's scenario and settings applied.
     session: Session,
 }
@@ -151,11 +152,10 @@ fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, Lin
         true => (column, row),
         false => (row, column),
     };
-    let full_name = |setting: &Setting| names::find(&setting.name).map(|found| found.name);
-    let is_repeated = |b: &&Setting| first.settings.iter().any(|a| full_name(a) == full_name(b));
-    let result = match second.settings.iter().find(is_repeated) {
+    let is_repeated = |(name, _): &(&str, &str)| first.settings.get(name).is_some();
+    let result = match second.settings.pairs().find(is_repeated) {
         _ if second.has_own_scenario => Err(LinkError::new("", 0, "scenario", Expected::Once)),
-        Some(Setting { name, value }) => Err(LinkError::new(name, 0, value, Expected::Once)),
+        Some((name, value)) => Err(LinkError::new(name, 0, value, Expected::Once)),
         None => with_settings(&first.session, &second.settings),
     };
     result.map_err(|error| with_error_location(&format!("{} {}", row.place, column.place), error))
@@ -210,11 +210,11 @@ impl RowOrColumn {
 
     /// Describes each setting that the row or column assigns, such as `acks=1`.
     fn describe_settings(&self, text: &Text) -> Vec<String> {
-        let describe = |Setting { name, value }: &Setting| match Toggle::from_name(name) {
+        let describe = |(name, value)| match Toggle::from_name(name) {
             Some(toggle) => toggle.describe(text, &self.session.scenario.settings),
             None => highwater_i18n::kafka_names::setting(text, name, value),
         };
-        self.settings.iter().map(describe).collect()
+        self.settings.pairs().map(describe).collect()
     }
 }
 
@@ -239,20 +239,16 @@ fn reject_invalid_script(session: Session) -> Result<Session, LinkError> {
     }
 }
 
-fn with_settings(base: &Session, settings: &[Setting]) -> Result<Session, LinkError> {
+fn with_settings(base: &Session, change: &SettingsChange) -> Result<Session, LinkError> {
     let mut session = base.clone();
-    for Setting { name, value } in settings {
-        session.set_setting(name.clone(), value.clone());
-        if let Some(CommandError::Setting { error, .. }) = session.error.take() {
-            return Err(LinkError {
-                instead: error.instead,
-                ..LinkError::new(name, 0, value, error.expected)
-            });
-        }
+    session.change_settings(change);
+    match session.error.take() {
+        Some(CommandError::Setting { name, value, error }) => Err(LinkError {
+            instead: error.instead,
+            ..LinkError::new(&name, 0, &value, error.expected)
+        }),
+        // A setting can remove a broker that a step names. A run without that step would not match its heading.
+        _ if base.errors.is_empty() => reject_invalid_script(session),
+        _ => Ok(session),
     }
-    // A setting can remove a broker that a step names. A run without that step would not match its heading.
-    if base.errors.is_empty() {
-        return reject_invalid_script(session);
-    }
-    Ok(session)
 }

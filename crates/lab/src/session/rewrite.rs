@@ -3,9 +3,8 @@
 //! A script is a header (title, settings and start section) followed by step lines. One line can expand to several
 //! steps, as `repeat`, `restart` and `kill 1,2` do.
 
-use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{
-    Parsed, Script, Step, names, parse, parse_with_lines, print, print_step,
+    Parsed, Scenario, Script, Step, parse, parse_with_lines, print, print_step,
 };
 
 use super::lines;
@@ -13,61 +12,63 @@ use super::lines;
 /// The minimum number of identical consecutive steps to write as one `repeat` line.
 const MIN_REPEAT: usize = 3;
 
-/// Replaces the settings of the valid script `text`. The new script is invalid if it mentions a broker that is not in
-/// `settings`.
-pub fn with_settings(text: &str, settings: &Settings) -> String {
-    let parsed = parse_with_lines(text).unwrap_or_default();
-    let placed = Script::parse(text)
-        .ok()
-        .filter(Script::depends_on_placement);
-    let (header, body) = split(text, &parsed);
-    let mut scenario = parsed.scenario;
-    let steps = std::mem::take(&mut scenario.steps);
-    let was_canonical = header == print(&scenario);
-    scenario.settings = settings.clone();
-    let edited = (!was_canonical).then(|| edit_header(header, settings));
+/// Gives the valid script `text` the named settings of `wanted`. The new script is invalid if it mentions a broker that
+/// `wanted` lacks.
+pub fn with_settings(text: &str, wanted: &Script) -> String {
+    let script = Script::parse(text).unwrap_or_default();
+    let (header, body) = split(text, &script);
+    let named = wanted.named_settings();
+    let was_canonical = header == print_header(&script, &script.named_settings());
+    let edited = (!was_canonical).then(|| edit_header(header, &named));
     let header = edited.flatten().unwrap_or_else(|| {
         let comments = header.lines().filter_map(lines::comment);
-        comments
-            .flat_map(|comment| [comment, "\n"])
-            .collect::<String>()
-            + &print(&scenario)
+        let comments: String = comments.flat_map(|comment| [comment, "\n"]).collect();
+        comments + &print_header(&script, &named)
     });
     let text = format!("{header}{body}");
-    if let Some(script) = placed {
+    if script.depends_on_placement() || wanted.depends_on_placement() {
         // Keep the step lines as written, because a line such as `kill zone:a` must be expanded again under the new settings.
-        return match script.get(names::VOTERS) {
-            Some(voters) if voters != "none" => lines::with_setting(&text, names::VOTERS, &voters),
-            _ => text,
-        };
+        return text;
     }
     // A step such as `kill leader` must still target the same broker, even if the new settings change the leader.
-    if parse(&text).is_ok_and(|reparsed| reparsed.steps != steps) {
-        return with_steps(&text, &steps);
+    let steps = &script.scenario().steps;
+    if parse(&text).is_ok_and(|reparsed| reparsed.steps != *steps) {
+        return with_steps(&text, steps);
     }
     text
 }
 
-/// Edits the `set` lines of a header until it has the `wanted` settings. Returns `None` if that fails.
-fn edit_header(header: &str, wanted: &Settings) -> Option<String> {
-    let settings_of = |header: &str| Some(parse(header).ok()?.settings);
+/// Formats the title and the start section of `script`, with a `set` line for each of `named`.
+fn print_header(script: &Script, named: &[(&str, String)]) -> String {
+    let header = print(&Scenario {
+        title: script.scenario().title.clone(),
+        start: script.scenario().start.clone(),
+        ..Scenario::default()
+    });
+    (named.iter()).fold(header, |header, (name, value)| {
+        lines::with_setting(&header, name, value)
+    })
+}
+
+/// Edits the `set` lines of a header until it names the `wanted` settings. Returns `None` if that fails.
+fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String> {
     let mut header = header.to_owned();
-    let mut current = settings_of(&header)?;
-    for setting in names::ALL {
-        let value = setting.get(wanted);
-        if setting.get(&current) != value {
-            let without = lines::without_setting(&header, setting.name);
-            let is_default =
-                settings_of(&without).is_some_and(|defaults| setting.get(&defaults) == value);
-            header = if is_default {
-                without
-            } else {
-                lines::with_setting(&header, setting.name, &value)
-            };
-            current = settings_of(&header)?;
+    // The first edit can make a line matter that only repeated a default, so a second may be needed.
+    for _ in 0..3 {
+        let current = Script::parse(&header).ok()?.named_settings();
+        if current == wanted {
+            return Some(header);
+        }
+        for (name, _) in &current {
+            if wanted.iter().all(|(other, _)| other != name) {
+                header = lines::without_setting(&header, name);
+            }
+        }
+        for (name, value) in wanted.iter().filter(|pair| !current.contains(pair)) {
+            header = lines::with_setting(&header, name, value);
         }
     }
-    (current == *wanted).then_some(header)
+    None
 }
 
 /// Replaces the steps of `text`, which must be valid. Keeps every comment, and every line whose steps are unchanged.
@@ -121,11 +122,9 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
 }
 
 /// Splits a script before its first step.
-fn split<'a>(text: &'a str, parsed: &Parsed) -> (&'a str, &'a str) {
-    let header_lines = parsed
-        .step_lines
-        .first()
-        .map_or(usize::MAX, |line| *line as usize - 1);
+fn split<'a>(text: &'a str, script: &Script) -> (&'a str, &'a str) {
+    let first_step = script.statements().first();
+    let header_lines = first_step.map_or(usize::MAX, |step| step.line as usize - 1);
     text.split_at(
         text.split_inclusive('\n')
             .take(header_lines)

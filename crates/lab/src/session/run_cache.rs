@@ -67,7 +67,7 @@ mod tests {
     #[test]
     fn b_is_not_run_again_when_a_changes() {
         let mut session = Session::default();
-        let all = vec![("acks".to_owned(), "all".to_owned())];
+        let all = highwater_summary::trial::SettingsChange::of("acks", "all");
         session.apply(Command::Compare(all));
         let next = flipped(&session, "acks", "0");
         let b = |of: &Session| of.compared().expect("B").result.clone();

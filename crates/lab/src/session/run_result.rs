@@ -92,6 +92,7 @@ impl RunResult {
             && own.placement() == script.placement()
             && (!(own.depends_on_placement() || script.depends_on_placement())
                 || actions(own) == actions(script))
+            && own.named_settings() == script.named_settings()
     }
 
     /// Translates the run's summary into a title and detail sentences.

@@ -6,6 +6,7 @@ mod comparison;
 mod editing;
 mod guidance;
 mod matrix;
+mod named_settings;
 mod playback;
 mod scenarios;
 mod zones;
@@ -15,6 +16,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Scenario};
 use highwater_core::scenario::{parse, print};
 use highwater_core::sim::Instant;
+use highwater_summary::trial::SettingsChange;
 
 use super::history::UndoPoint;
 use super::state::{CommandError, Origin};

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use highwater_diagram::part::Parts;
 use highwater_i18n::Locale;
 use highwater_lab::session::RunResult;
+use highwater_summary::trial::SettingsChange;
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -118,7 +119,11 @@ impl Challenge {
         }
         for (name, values) in &spec.settings {
             for value in values {
-                source.take(value, setup.clone().set(name, value.get_ref()));
+                let changed = SettingsChange::of(name, value.get_ref()).try_apply(&setup);
+                source.take(
+                    value,
+                    changed.map_err(|mut invalid| invalid.swap_remove(0).error),
+                );
             }
         }
         source.check()?;

@@ -7,6 +7,7 @@ use highwater_core::scenario::value::Scenario;
 use highwater_core::scenario::{Script, check, print};
 use highwater_i18n::Locale;
 use highwater_lab::session::RunResult;
+use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
 use super::claim::{self, Runs};
 use super::comparison::{self, Titles};
@@ -144,7 +145,8 @@ fn script_for_run(
     source: &mut Source,
 ) -> Option<Script> {
     let mut words = run.get_ref().split_whitespace();
-    let mut script = source.include(load_script(root, slug, words.next().unwrap_or_default()))?;
+    let script = source.include(load_script(root, slug, words.next().unwrap_or_default()))?;
+    let mut change = SettingsChange::default();
     for setting in words {
         let (name, value) = source.take(
             run,
@@ -152,9 +154,11 @@ fn script_for_run(
                 .split_once('=')
                 .ok_or(Mismatch::new(setting, "NAME=VALUE")),
         )?;
-        if let Err(error) = script.set(name, value) {
-            source.error_at(run, format!("{setting}: {error}"));
-        }
+        change.set(name, value);
+    }
+    let (script, invalid) = change.apply_valid(&script);
+    for InvalidSetting { name, value, error } in invalid {
+        source.error_at(run, format!("{name}={value}: {error}"));
     }
     if let Some(error) = check::check(script.scenario()).first() {
         source.error_at(run, Mismatch::new(&error.found, error.expected.to_string()));

@@ -166,7 +166,7 @@ proptest! {
     fn a_link_keeps_its_meaning_inside_the_query(script in "[a-z0-9 _~!.\n#&+%=]{0,60}", acks in "(0|1|all)") {
         let view = crate::link::View {
             content: crate::link::Content::Script(script),
-            settings: vec![crate::link::Setting { name: "acks".to_owned(), value: acks }],
+            settings: highwater_summary::trial::SettingsChange::of("acks", acks),
             ..Default::default()
         };
         let link = crate::link::write(&view);

@@ -2,10 +2,12 @@
 #![allow(clippy::unwrap_used)]
 
 use super::*;
+use crate::link::frozen;
 use crate::recording::Recording;
 use crate::session::Command;
 use highwater_core::kafka::ids::EventId;
-use highwater_core::scenario::{Step, print, print_step};
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Scenario, Step, names, print, print_step};
 use std::fmt::Write as _;
 
 fn set(name: &str, value: &str) -> Command {

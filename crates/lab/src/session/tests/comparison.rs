@@ -3,13 +3,15 @@
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::compare::{Kind, Subject};
 
+use highwater_summary::trial::SettingsChange;
+
 use super::{at, open, set};
 use crate::session::state::CommandError;
 use crate::session::{Command, Session};
 use crate::toggle::Toggle;
 
 fn with(name: &str, value: &str) -> Command {
-    Command::Compare(vec![(name.into(), value.into())])
+    Command::Compare(SettingsChange::of(name, value))
 }
 
 fn acks_of_b(session: &Session) -> Acks {
@@ -142,11 +144,7 @@ fn a_cell_sets_all_four_and_the_playhead_reaches_the_end_of_the_longer_run() {
     let cell = cell.map(|(name, value)| (name.to_owned(), value.to_owned()));
     session.apply(Command::Compare(cell.collect()));
     let b = session.compared().unwrap();
-    let overrides: Vec<&str> = b
-        .overrides
-        .iter()
-        .map(|(_, value)| value.as_str())
-        .collect();
+    let overrides: Vec<&str> = b.overrides.pairs().map(|(_, value)| value).collect();
     assert_eq!(overrides, values);
     let longer = session.result().run.end.max(b.result.run.end);
     session.apply(Command::Last);
@@ -174,7 +172,7 @@ fn a_link_carries_b_and_says_which_of_its_settings_cannot_be() {
     );
     assert!(!opened.can_undo());
     session.apply(Command::CloseB);
-    session.apply(Command::Compare(Vec::new()));
+    session.apply(Command::Compare(SettingsChange::default()));
     let opened = Session::from_link(&session.link(None));
     assert!(opened.compared().unwrap().comparison.differences.is_empty());
     session.apply(Command::CloseB);

@@ -5,6 +5,8 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::scenario::{Action, parse};
 use proptest::test_runner::{Config, RngSeed};
 
+use highwater_summary::trial::SettingsChange;
+
 use super::{at, open, set};
 use crate::session::{Command, rewrite, script};
 
@@ -29,7 +31,7 @@ fn toggles_and_swapping_runs_keep_every_shorthand() {
         **session.text(),
         SCRIPT.replace("sarama\n", "sarama\nset acks=all\n")
     );
-    session.apply(Command::Compare(vec![("acks".into(), "1".into())]));
+    session.apply(Command::Compare(SettingsChange::of("acks", "1")));
     session.apply(Command::Swap);
     assert_eq!(&**session.text(), SCRIPT);
 }

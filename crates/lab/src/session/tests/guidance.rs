@@ -193,7 +193,7 @@ fn the_reason_for_no_effect_follows_from_the_run() {
         assert_eq!(no_effect(&session), Some(reason), "{script}");
         session.apply(Command::Undo);
         assert_eq!(session.remark(), None);
-        session.apply(Command::Compare(vec![(name.into(), value.into())]));
+        session.apply(Command::Compare(SettingsChange::of(name, value)));
         assert_eq!(no_effect(&session), Some(reason), "B of {script}");
     }
 }
@@ -247,7 +247,7 @@ fn editing_the_steps_drops_a_built_in_title() {
 #[test]
 fn a_comparison_in_steps_opens_at_its_first_difference() {
     let mut clicked = Session::from_link("?view=steps&v=1");
-    clicked.apply(Command::Compare(vec![("acks".into(), "all".into())]));
+    clicked.apply(Command::Compare(SettingsChange::of("acks", "all")));
     for session in [clicked, Session::from_link("?b.acks=all&view=steps&v=1")] {
         assert_eq!(
             session.playhead().at,

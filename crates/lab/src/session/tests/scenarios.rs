@@ -6,6 +6,8 @@ use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
+use highwater_summary::trial::SettingsChange;
+
 use super::{at, open, set};
 use crate::session::{Command, RunResult, Session, library, naming};
 use crate::toggle::Toggle;
@@ -44,7 +46,7 @@ fn traffic_continues_under_every_toggle_and_an_added_crash() {
             "{id}"
         );
         for (toggle, value) in Toggle::ALL.into_iter().zip(["1", "3", "true", "off"]) {
-            session.apply(Command::Compare(vec![(toggle.name().into(), value.into())]));
+            session.apply(Command::Compare(SettingsChange::of(toggle.name(), value)));
             let b = &session.compared().unwrap().result;
             assert!(!b.run.cut_off && send_times(b) == sends, "{id} {toggle:?}");
             session.apply(Command::CloseB);

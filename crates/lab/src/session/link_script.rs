@@ -1,0 +1,119 @@
+//! Turns a link's scenario and settings into a script's text, and back.
+
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Expected, Script, names, nearest};
+use highwater_summary::trial::SettingsChange;
+
+use super::library::{self, LibraryEntry};
+use super::{lines, rewrite};
+use crate::link::{Content, Link, frozen};
+
+pub(super) fn library_entry_of(content: &Content) -> Option<&'static LibraryEntry> {
+    match content {
+        Content::Library(id) => library::find(id),
+        Content::Recording(_) | Content::Script(_) => None,
+    }
+}
+
+/// Returns the script that a link opens, with the link's settings applied. Invalid settings are reported and removed from
+/// `read`. An unknown scenario is reported and replaced by the default.
+pub(super) fn resolve_script(read: &mut Link) -> String {
+    let (mut text, entry) = match read.view.content.clone() {
+        Content::Script(text) => (text, None),
+        Content::Library(id) | Content::Recording(id) => {
+            let entry = find_or_report(read, &id);
+            (entry.text.to_owned(), Some(entry))
+        }
+    };
+    for (name, frozen_value, _) in frozen::changed_in(&Settings::default()) {
+        if !lines::has_setting(&text, name) {
+            text = lines::with_setting(&text, name, frozen_value);
+        }
+    }
+    if read.view.settings.is_empty() {
+        return text;
+    }
+    // The script may be invalid without the link's settings, for example if a step names a broker that they add.
+    let original = Script::parse(&text).ok();
+    let base = original.clone().unwrap_or_default();
+    let (wanted, invalid) = read.view.settings.apply_valid(&base);
+    read.refuse_settings("", invalid);
+    let change = &read.view.settings;
+    if let Some(entry) = entry {
+        let kept = library::with_kept_values(&base, change).try_apply(&base);
+        return entry.script(&kept.unwrap_or(wanted));
+    }
+    // Prefer the link's own words, so that a script comes back as it was written.
+    let typed = lines::with_settings(&text, change);
+    let has_wanted = |script: Script| script.named_settings() == wanted.named_settings();
+    if original.is_none() || Script::parse(&typed).is_ok_and(has_wanted) {
+        return typed;
+    }
+    rewrite::with_settings(&text, &wanted)
+}
+
+fn find_or_report(read: &mut Link, id: &str) -> &'static LibraryEntry {
+    library::find(id).unwrap_or_else(|| {
+        let ids: Vec<&str> = library::entries().map(|entry| entry.id).collect();
+        let instead = nearest(id, ids.iter().copied()).map(str::to_owned);
+        read.refuse("scenario", id, Expected::Words(ids), instead);
+        library::default_entry()
+    })
+}
+
+/// Returns the settings that `text` leaves unset and whose default has changed since link format 1. A link must include
+/// them, or it would open with the old defaults.
+pub(super) fn changed_defaults(text: &str) -> SettingsChange {
+    frozen::changed_in(&Settings::default())
+        .filter(|(name, ..)| !lines::has_setting(text, name))
+        .map(|(name, _, now)| (name, now))
+        .collect()
+}
+
+/// Returns the settings that a link to `entry` must include to give the values and the named settings of `wanted`.
+pub(super) fn required_overrides(entry: &LibraryEntry, wanted: &Script) -> SettingsChange {
+    let mut change = changed_defaults(entry.text);
+    let original = Script::parse(entry.text).unwrap_or_default();
+    let (own, named) = (original.named_settings(), wanted.named_settings());
+    let mut from = original.settings().clone();
+    // `replication.factor=N` implies replicas 1 to N. Any other list is written as `replicas`.
+    let mut replicas = wanted.settings().replicas.iter().zip(1..);
+    let is_consecutive = replicas.all(|(broker, n)| broker.0 == n);
+    for setting in names::ALL {
+        let pair = (setting.name, setting.get(wanted.settings()));
+        let is_same_setting =
+            |(name, _): &(&str, String)| names::canonical(setting.name) == Some(*name);
+        let is_needed = match setting.name {
+            "replication.factor" if !is_consecutive => false,
+            _ if !own.iter().chain(&named).any(is_same_setting) => false,
+            _ if setting.get(&from) != pair.1 => true,
+            name => named.contains(&pair) && !own.contains(&pair) && change.get(name).is_none(),
+        };
+        if is_needed && names::set(&mut from, pair.0, &pair.1).is_ok() {
+            change.set(pair.0, pair.1);
+        }
+    }
+    if let Some(voters) = wanted
+        .get(names::VOTERS)
+        .filter(|now| Some(now) != original.get(names::VOTERS).as_ref())
+    {
+        change.set(names::VOTERS, voters);
+    }
+    change
+}
+
+/// Returns the script without its `set` lines, and the settings that those lines assigned.
+pub(super) fn split_off_settings(text: &str) -> (Content, SettingsChange) {
+    let mut rest = String::with_capacity(text.len());
+    let mut settings = changed_defaults(text);
+    for line in text.split_inclusive('\n') {
+        let pair = line.strip_prefix("set ").map(str::trim_end);
+        match pair.and_then(|pair| pair.split_once('=')) {
+            Some((name, value)) if name != names::CLIENT => settings.set(name, value),
+            // A link has no `client` parameter, so such a script is carried whole.
+            Some(_) => return (Content::Script(text.to_owned()), changed_defaults(text)),
+            None => rest.push_str(line),
+        }
+    }
+    (Content::Script(rest), settings)
+}
