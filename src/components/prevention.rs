@@ -1,7 +1,8 @@
 //! Suggests setting changes that would have prevented a run's bad outcome, such as lost records.
 
 use gloo_timers::callback::Timeout;
-use highwater_i18n::{kafka_names, prevention, say};
+use highwater_i18n::prevention::{self, RemedyLine};
+use highwater_i18n::{kafka_names, say};
 use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Command, Session};
 use highwater_summary::prevention::{Harm, Prevention, PreventionSearch, Remedy};
@@ -19,17 +20,18 @@ pub fn PreventedByLine() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let is_allowed =
         lab.select(|session| session.until().is_none() && session.compared().is_none());
-    let has_harm = Memo::new(move |_| Harm::of(lab.run.read().answer()).is_some());
-    let is_shown = Memo::new(move |_| is_allowed.get() && has_harm.get());
+    let harm = Memo::new(move |_| lab.run.with(|run| Harm::of(run.answer(), &run.verdict)));
+    let is_shown = Memo::new(move |_| is_allowed.get() && harm.read().is_some());
     let progress = lab.select(Session::progress);
     let found = use_prevention_search(lab, is_shown);
-    let items = move || {
-        let found = found.get()?;
-        let search_note = prevention::search_note(text, &found);
-        let remedies = (found.remedies.into_iter()).map(|remedy| view! { <RemedyItem remedy /> });
-        Some(
-            view! { {remedies.collect_view()}{search_note.map(|words| view! { <span>{words}</span> })} },
-        )
+    let lines = move || match (found.get(), harm.get()) {
+        (Some(found), _) => {
+            let lines = prevention::remedy_lines(text, &found).into_iter();
+            lines.map(remedy_line).collect_view().into_any()
+        }
+        (None, harm) => harm
+            .map(|harm| view! { <b>{prevention::safeguards_heading(text, &harm)}</b> })
+            .into_any(),
     };
     view! {
         <p
@@ -38,9 +40,17 @@ pub fn PreventedByLine() -> impl IntoView {
             hidden=move || !is_shown.get()
             aria-busy=move || found.read().is_none().to_string()
         >
-            <b>{say!(text, PreventedBy, list = "")}</b>{items}
+            {lines}
         </p>
     }
+}
+
+fn remedy_line(line: RemedyLine<'_>) -> impl IntoView + use<> {
+    let remedies = line
+        .remedies
+        .iter()
+        .map(|remedy| view! { <RemedyItem remedy=remedy.clone() /> });
+    view! { <b>{line.heading}</b>{remedies.collect_view()}{line.note.map(|note| view! { <span>{note}</span>" " })} }
 }
 
 /// Searches for settings that prevent the run's bad outcome, and returns `None` until the search ends. To keep the page

@@ -138,7 +138,7 @@ impl Args {
         {
             out.push_str(&format!(
                 "{}\n",
-                prevention::prevented_by_line(&text, &found)
+                prevention::format_remedy_lines(&text, &found).join("\n")
             ));
         }
         for warning in script_warnings(&text, script, run) {

@@ -42,23 +42,71 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     say!(text, AnswerWithNote, value = "", note)
 }
 
-/// Returns a note that the search for remedies found none or stopped at its event limit. `None` if the list needs no caveat.
-pub fn search_note(text: &Text, prevention: &Prevention) -> Option<String> {
-    match (prevention.remedies.is_empty(), prevention.is_complete) {
+/// A heading, such as "Loss prevented by", with its remedies.
+pub struct RemedyLine<'a> {
+    pub heading: String,
+    pub remedies: &'a [Remedy],
+    /// A note that the search found no safeguard, or stopped at its event limit.
+    pub note: Option<String>,
+}
+
+/// The heading of the safeguards against `harm`, up to and including its colon.
+pub fn safeguards_heading(text: &Text, harm: &Harm) -> String {
+    let harm = Arg::Said(match harm {
+        Harm::Loss(_) | Harm::LostMarker => Key::PreventedLoss,
+        Harm::Duplicate(_) => Key::PreventedDuplicate,
+        Harm::Skip(_) => Key::PreventedSkip,
+        Harm::Stall { .. } if harm.is_stop() => Key::PreventedStop,
+        Harm::Stall { .. } => Key::PreventedHidden,
+    });
+    say!(text, PreventedBy, harm, list = "")
+}
+
+/// The line of the safeguards, followed by that of the trades if there are any.
+pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLine<'a>> {
+    let first_trade = prevention
+        .remedies
+        .partition_point(|remedy| !remedy.is_trade);
+    let (safeguards, trades) = prevention.remedies.split_at(first_trade);
+    let note = match (safeguards.is_empty(), prevention.is_complete) {
         (true, true) => Some(say!(text, PreventionNone)),
         (true, false) => Some(say!(text, PreventionUnknown)),
         (false, true) => None,
         (false, false) => Some(say!(text, PreventionPartial)),
+    };
+    let mut lines = vec![RemedyLine {
+        heading: safeguards_heading(text, &prevention.harm),
+        remedies: safeguards,
+        note,
+    }];
+    if !trades.is_empty() {
+        let heading = match prevention.harm {
+            Harm::Stall { writes: true, .. } => say!(text, TradeForWrites, list = ""),
+            _ => say!(text, TradeForReads, list = ""),
+        };
+        lines.push(RemedyLine {
+            heading,
+            remedies: trades,
+            note: None,
+        });
     }
+    lines
 }
 
-/// Formats the "Prevented by" line: each remedy with its side effects, then any note about the search.
-pub fn prevented_by_line(text: &Text, prevention: &Prevention) -> String {
-    let remedies = prevention.remedies.iter();
-    let remedies = remedies
-        .map(|remedy| describe_remedy_settings(text, remedy) + &side_effects_note(text, remedy));
-    let items = Vec::from_iter(remedies.chain(search_note(text, prevention)));
-    say!(text, PreventedBy, list = items.join(" · "))
+/// Formats the [`remedy_lines`] as plain text: each remedy with its side effects, then any note about the search.
+pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> {
+    let format = |line: RemedyLine<'_>| {
+        let remedies = line.remedies.iter();
+        let remedies = remedies.map(|remedy| {
+            describe_remedy_settings(text, remedy) + &side_effects_note(text, remedy)
+        });
+        let items: Vec<String> = remedies.chain(line.note).collect();
+        line.heading + &items.join(" · ")
+    };
+    remedy_lines(text, prevention)
+        .into_iter()
+        .map(format)
+        .collect()
 }
 
 /// Describes what a change of settings gained and cost, such as "m3 is no longer lost. In this run it costs nothing." A
@@ -143,6 +191,10 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::Data(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Data(_) => say!(text, CostLostCommitted),
         ChangeCost::Slower(traffic, how) => describe_slowdown(text, *traffic, *how),
+        ChangeCost::NewRecordsHidden => say!(text, CostNewHidden),
+        ChangeCost::MayHaveCopies(1) => say!(text, CostMayHaveOneCopy),
+        ChangeCost::MayHaveCopies(n) => say!(text, CostMayHaveCopies, n = *n),
+        ChangeCost::MayElectStaleReplica => say!(text, CostStaleLeader),
         ChangeCost::WeakerDurability => say!(text, CostRisk),
         ChangeCost::UnreadableRecords => say!(text, CostHidden),
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),

@@ -11,114 +11,198 @@ use highwater_summary::prevention::Prevention;
 const FULL_DISKS: &str = "set version=0.10 defaults=kafka rf=2 brokers=1,2,3 / then produce 3 / then kill 2 / \
                           after 10s kill 1 / then start 2 / after 30s start 1";
 
-/// Searches a file of `scenarios/`, or a script with " / " between its lines.
+/// Searches a file of `scenarios/` or `remedies/`, or a script with " / " between its lines.
 fn search(script: &str) -> Option<Prevention> {
-    let file = format!("{}/../../scenarios/{script}.hw", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(file).unwrap_or(script.replace(" / ", "\n"));
+    let read = |folder| {
+        std::fs::read_to_string(format!(
+            "{}/{folder}/{script}.hw",
+            env!("CARGO_MANIFEST_DIR")
+        ))
+    };
+    let text = read("../../scenarios").or_else(|_| read("tests/remedies"));
+    let text = text.unwrap_or(script.replace(" / ", "\n"));
     let script = Script::parse(&text).unwrap();
     let run = sim::run(script.scenario());
     Prevention::of(&script, &sim::verdict(&run), &Answer::of(&run))
 }
 
+/// Compares each script's lines, joined by " / ".
 fn assert_lines(cases: &[(&str, &str)]) {
-    let found = cases.iter().map(|(script, _)| {
+    let mut wrong = String::new();
+    for (script, expected) in cases {
         let found = search(script).unwrap();
+        let lines = |text: &Text| prevention::format_remedy_lines(text, &found).join(" / ");
         for text in every_language() {
-            assert!(
-                !prevention::prevented_by_line(&text, &found).contains('{'),
-                "{script}"
-            );
+            assert!(!lines(&text).contains('{'), "{script}");
         }
-        prevention::prevented_by_line(&Text::english(), &found)
-    });
-    let expected = cases
-        .iter()
-        .map(|(_, line)| format!("Prevented by: {line}"));
-    assert_eq!(Vec::from_iter(found), Vec::from_iter(expected));
+        let english = lines(&Text::english()).replace('\u{a0}', " ");
+        if english != *expected {
+            wrong += &format!("{script}\n  found:    {english}\n  expected: {expected}\n");
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong}");
 }
 
 #[test]
-fn changes_are_listed_cheapest_first_with_their_costs() {
+fn safeguards_are_listed_cheapest_first_with_their_costs() {
     assert_lines(&[
         (
             "four-toggles",
-            "ELR on (no cost in this run) · Unclean election off (writes and reads stay stopped) · \
+            "Loss prevented by: ELR on (no cost in this run) · Unclean election off (writes and reads stay stopped) · \
              min.insync.replicas=3 (m2 is refused instead, writes stay stopped)",
         ),
-        ("empty-disk", "ELR on (no cost in this run)"),
+        (
+            "empty-disk",
+            "Loss prevented by: ELR on (no cost in this run)",
+        ),
         (
             "acknowledged-by-one",
-            "acks=all (m3 is then not acknowledged)",
+            "Loss prevented by: acks=all (m3 is then not acknowledged)",
         ),
-        ("gc-pause", "acks=all (m2 is then not acknowledged)"),
+        (
+            "gc-pause",
+            "Loss prevented by: acks=all (m2 is then not acknowledged)",
+        ),
         (
             "input-lost-response",
-            "enable.idempotence=true + retries≥1 (no cost in this run)",
+            "Duplicate prevented by: enable.idempotence=true + retries≥1 (no cost in this run)",
         ),
+    ]);
+}
+
+#[test]
+fn nothing_weaker_is_a_remedy_for_a_loss() {
+    assert_lines(&[(
+        "weaker-settings-offered",
+        "Loss prevented by: acks=all (m1 is then not acknowledged, writes stay stopped)",
+    )]);
+}
+
+#[test]
+fn a_release_is_not_offered_for_its_defaults_or_for_what_it_lacks() {
+    assert_lines(&[
+        (
+            "explicit-default-dropped",
+            "Loss prevented by: acks=all (no cost in this run)",
+        ),
+        (
+            "upgrade-changes-the-client",
+            "Loss prevented by: acks=all (no cost in this run)",
+        ),
+        (
+            "set version=2.8 defaults=kafka / then isolate 1 / then produce / then kill 1",
+            "Loss prevented by: acks=all (no cost in this run)",
+        ),
+        (
+            "upgrade-to-a-missing-feature",
+            "Loss prevented by: Unclean election off (no cost in this run) · \
+             min.insync.replicas=2 (m1 is refused instead, writes stop for 2.4 s instead of 802 ms)",
+        ),
+    ]);
+}
+
+#[test]
+fn a_release_is_offered_for_a_fix_or_a_feature() {
+    assert_lines(&[
         (
             FULL_DISKS,
-            "Unclean election off (writes and reads stop for 30.8 s instead of 5.2 s) · \
+            "Loss prevented by: Unclean election off (writes and reads stop for 30.8 s instead of 5.2 s) · \
              Kafka 0.11 (writes and reads stop for 30.8 s instead of 5.2 s)",
         ),
+        (
+            "zookeeper-kept-on-4",
+            "Loss prevented by: ELR on + KRaft + Kafka 4.0 (no cost in this run)",
+        ),
     ]);
 }
 
 #[test]
-fn a_newer_release_can_help_apart_from_its_defaults() {
-    // Without `defaults=kafka`, unclean election stays on in 0.11.
-    let script = FULL_DISKS.replace("defaults=kafka", "unclean=true acks=1 min.isr=1");
-    let remedies = search(&script).unwrap().remedies;
-    let mut changes = remedies.iter().map(|remedy| &remedy.change);
-    assert!(changes.any(|change| change.pairs().eq([("kafka.version", "0.11")])));
+fn safeguards_are_combined_only_if_none_helps_alone() {
+    assert_lines(&[(
+        "set acks=1 min.isr=1 / then stop 2 / then stop 3 / then produce / then wipe 1 / then await-fenced 1 / then start 1",
+        "Loss prevented by: acks=all + min.insync.replicas=2 (m1 is refused instead, writes stay stopped)",
+    )]);
 }
 
 #[test]
-fn settings_are_combined_only_if_none_helps_alone() {
+fn idempotence_comes_with_its_prerequisites() {
+    let retry = "at 0 produce id=p lose=response / at 600 produce retry-of=p";
     assert_lines(&[
         (
-            "set acks=1 min.isr=1 / then stop 2 / then stop 3 / then produce / then wipe 1 / then await-fenced 1 / then start 1",
-            "acks=all + min.insync.replicas=2 (m1 is refused instead, writes stay stopped)",
+            &format!("set version=0.10 / {retry}"),
+            "Duplicate prevented by: enable.idempotence=true + retries≥1 + max.in.flight.requests.per.connection=1 + \
+             Kafka 0.11 (no cost in this run)",
         ),
         (
-            "set version=0.10 / at 0 produce id=p lose=response / at 600 produce retry-of=p",
-            "enable.idempotence=true + retries≥1 + Kafka 4.4 (no cost in this run)",
-        ),
-        (
-            "set acks=1 max.in.flight=8 / at 0 produce id=p lose=response / at 600 produce retry-of=p",
-            "enable.idempotence=true + acks=all + retries≥1 + max.in.flight.requests.per.connection=5 (no cost in this run)",
+            &format!("set acks=1 max.in.flight=8 / {retry}"),
+            "Duplicate prevented by: enable.idempotence=true + acks=all + retries≥1 + \
+             max.in.flight.requests.per.connection=5 (no cost in this run)",
         ),
     ]);
 }
 
 #[test]
-fn an_endless_outage_is_traded_for_a_risk() {
+fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
+    const TRADES: &str = "To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · acks=1";
     assert_lines(&[
         (
-            "then stop 2 / then stop 3 / then produce",
-            "min.insync.replicas=1 (an ack with only 1 copy) · acks=1 (records stay hidden, an ack with only 1 copy)",
+            "third-replica-not-offered",
+            &format!(
+                "Stop prevented by: replication factor 3 (no cost in this run) / \
+                 {TRADES} (records stay hidden, a record may then have one copy)"
+            ),
         ),
         (
-            "set elr=off min.isr=1 / then stop 2 / then stop 3 / then produce / then kill 1 / then start 2",
-            "Unclean election on (m1 is lost)",
+            "acks-1-hides-records",
+            &format!(
+                "Stop prevented by: replication factor 4 (no cost in this run) / \
+                 {TRADES} (new records stay hidden, a record may then have one copy)"
+            ),
+        ),
+        // Before 3.7, the HW advances below min ISR.
+        (
+            "set version=3.6 broker.rack=1:a,2:b,3:b / then produce / then stop zone:b",
+            &format!(
+                "Stop prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (no cost in this run) / \
+                 {TRADES} (a record may then have one copy)"
+            ),
         ),
     ]);
 }
 
 #[test]
-fn a_lost_marker_is_a_harm() {
+fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
+    let script = |send| {
+        format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
+    };
+    let safeguard = "Stop prevented by: replication factor 4 (no cost in this run)";
+    assert_lines(&[
+        (&script("produce"), safeguard),
+        (
+            &script("check"),
+            &format!(
+                "{safeguard} / To keep writing at a risk: Unclean election on \
+                 (an out-of-date replica may then lead and lose committed records)"
+            ),
+        ),
+    ]);
+}
+
+#[test]
+fn hidden_records_get_no_trade() {
+    assert_lines(&[(
+        "set acks=1 / then stop 2,3 / then produce",
+        "Hidden records prevented by: acks=all (writes stay stopped, 1 more send fails)",
+    )]);
+}
+
+#[test]
+fn a_lost_marker_is_a_loss() {
     let script = "set defaults=kafka rf=2 unclean=true isolation.level=read_committed / then begin-transaction / \
                   then produce transactional / then stop 2 / then commit-transaction / then stop 1 / then start 2";
-    let line = prevention::prevented_by_line(&Text::english(), &search(script).unwrap());
-    assert!(line.contains("Unclean election off (writes"), "{line}");
-}
-
-#[test]
-fn a_weaker_setting_is_never_free() {
-    let script = "set client=java / at 0ms produce / at 1s stop 3 / at 5s kill 2 / then await-fenced 2 / \
-                  then power-loss 1 keep=0 / then await-fenced 1 / then start 2 / then start 1 / then start 3";
-    let line = prevention::prevented_by_line(&Text::english(), &search(script).unwrap());
+    let line = prevention::format_remedy_lines(&Text::english(), &search(script).unwrap()).concat();
     assert!(
-        line.contains("Unclean election on (more risk of loss in other failures)"),
+        line.starts_with("Loss") && line.contains("Unclean election off (writes"),
         "{line}"
     );
 }
@@ -129,21 +213,24 @@ fn it_says_when_nothing_helps_and_when_it_does_not_know() {
     assert_lines(&[
         (
             &format!("set rf=1 / then produce / {wiped}"),
-            "none of the changes tried (the four main settings, idempotence, a newer Kafka)",
+            "Loss prevented by: none of the safeguards that Highwater tries",
         ),
         (
-            &format!("set rf=1 fetch.max.wait.ms=1 / then produce / after 100s check / {wiped}"),
-            "unknown, because the search reached its limit of work",
+            &format!(
+                "set rf=1 elr=off fetch.max.wait.ms=1 / then produce / after 100s check / {wiped}"
+            ),
+            "Loss prevented by: unknown, because the search reached its limit of work",
         ),
     ]);
 }
 
 #[test]
-fn a_harm_that_passes_needs_no_prevention() {
+fn a_harm_that_passes_or_that_retention_did_gets_no_line() {
     for script in [
         "then produce",
         "then produce / then kill 1 / then produce",
         "set isolation.level=read_committed client=java / then begin-transaction / then produce",
+        "retention",
     ] {
         assert_eq!(search(script), None, "{script}");
     }

@@ -34,8 +34,8 @@ pub struct NoEffect {
 /// Reports that a setting change prevented the worst [`Harm`] of the run `before`, such as a lost record. `None` unless
 /// the run `after` proves it: a run that was cut off, or that damages its data in a worse way, does not count.
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<ChangeRemark> {
-    let harm = Harm::of(before.answer())?;
-    if !harm.is_absent_from(after.answer()) {
+    let harm = Harm::of(before.answer(), &before.verdict)?;
+    if !harm.is_absent_from(after.answer(), &after.verdict) {
         return None;
     }
     let both = [before, after];

@@ -2,23 +2,23 @@
 //!
 //! Whether a problem remains is decided from the run's records and final state, not from the summary under test.
 
-use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Scenario, Script, print};
+use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::scenario::{Scenario, Script, names, parse, print};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::AnswerJson;
-use highwater_summary::prevention::{Harm, Prevention, PreventionJson};
+use highwater_summary::prevention::{ChangeCost, Harm, Prevention, PreventionJson};
 use serde_json::json;
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// Reruns a scenario with each settings change that its summary recommends. Returns the number of changes checked.
+/// Reruns a scenario with each recommended settings change typed into its text. Returns the number of changes checked.
 ///
 /// # Errors
 ///
-/// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem, or has a different
-/// outcome than the advice predicts.
+/// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem, loses a record, weakens a
+/// safeguard without saying so, or has a different outcome than the advice predicts.
 pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
@@ -44,11 +44,18 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     for remedy in remedies {
         let set = remedy["set"].as_array().into_iter().flatten();
         let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
-        let mut changed = script.clone();
-        (changed.set_all(&pairs))
-            .map_err(|errors| format!("--set rejects {pairs:?}: {errors:?}"))?;
+        let changed = with_typed_settings(&script, &pairs)?;
+        let is_weaker = weakens_a_safeguard(script.settings(), changed.settings());
+        if remedy["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_stop)) {
+            return Err(format!(
+                "a weaker setting is not a trade against a stop: {pairs:?}, {harm:?}"
+            ));
+        }
         let after = SummarizedRun::new(sim::run(changed.scenario()));
-        if after.run.cut_off || harm.is_none_or(|harm| after.has_problem(harm)) {
+        if after.run.cut_off
+            || after.has_lost_record()
+            || harm.is_none_or(|harm| after.has_problem(harm))
+        {
             return Err(format!(
                 "a listed change leaves the harm: {pairs:?}, {harm:?}"
             ));
@@ -57,7 +64,53 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
             return Err(format!("a listed change has another answer: {pairs:?}"));
         }
     }
+    for remedy in prevention.iter().flat_map(|found| &found.remedies) {
+        if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
+            let pairs: Vec<_> = remedy.change.pairs().collect();
+            check_new_record_stays_hidden(&with_typed_settings(&script, &pairs)?)?;
+        }
+    }
     Ok(remedies.len() as u64)
+}
+
+/// Sends one more record after the script, and fails if it becomes readable.
+fn check_new_record_stays_hidden(script: &Script) -> Result<(), String> {
+    let probed = parse(&format!("{script}then produce\nafter 1m check\n"))
+        .map_err(|errors| format!("{errors:?}"))?;
+    let verdict = sim::verdict(&sim::run(&probed));
+    match verdict.records.last() {
+        Some(probe) if probe.visible.is_none() => Ok(()),
+        probe => Err(format!("a new record does not stay hidden: {probe:?}")),
+    }
+}
+
+/// Edits the script's text as a user would, without the code that applies a change of settings.
+fn with_typed_settings(script: &Script, pairs: &[(&str, &str)]) -> Result<Script, String> {
+    let is_replaced = |line: &str| {
+        let name = line
+            .strip_prefix("set ")
+            .and_then(|pair| pair.split('=').next());
+        name.is_some_and(|name| {
+            pairs
+                .iter()
+                .any(|pair| names::canonical(pair.0) == names::canonical(name))
+        })
+    };
+    let mut lines: Vec<String> = script.to_string().lines().map(str::to_owned).collect();
+    lines.retain(|line| !is_replaced(line));
+    let typed = pairs
+        .iter()
+        .map(|(name, value)| format!("set {name}={value}"));
+    let text = typed.chain(lines).collect::<Vec<_>>().join("\n");
+    Script::parse(&text).map_err(|errors| format!("the script rejects {pairs:?}: {errors:?}"))
+}
+
+fn weakens_a_safeguard(before: &Settings, after: &Settings) -> bool {
+    after.acks < before.acks
+        || after.effective_min_isr(after.min_insync_replicas)
+            < before.effective_min_isr(before.min_insync_replicas)
+        || (after.unclean_leader_election && !before.unclean_leader_election)
+        || (before.elr_enabled() && !after.elr_enabled())
 }
 
 impl SummarizedRun {
@@ -66,7 +119,8 @@ impl SummarizedRun {
             Harm::Loss(_) => self.has_lost_record(),
             Harm::LostMarker => self.has_hanging_transaction(),
             Harm::Duplicate(_) => self.has_duplicate(),
-            Harm::Skip(_) => self.verdict.records.iter().any(|record| record.skipped),
+            Harm::Skip(_) => (self.verdict.records.iter())
+                .any(|record| record.skipped && record.deleted.is_none()),
             Harm::Stall {
                 writes,
                 reads,

@@ -67,7 +67,7 @@ fn story_prints_the_scenes_and_the_answer_in_any_language() {
     ] {
         assert!(out.lines().any(|found| found == line), "{line} in {out}");
     }
-    assert!(out.contains("\nPrevented by: acks=all ("), "{out}");
+    assert!(out.contains("\nLoss prevented by: acks=all ("), "{out}");
     assert!(printed(&[&name, "--story", "--lang", "ko"]).contains("4. 브로커 1 비정상 종료"));
     assert!(printed(&[&name, "--lang", "zh"]).contains("读取：中断 9.6 s"));
 }
@@ -103,7 +103,7 @@ fn json_has_the_answer() {
     keys.remove("prevented_by_complete");
     assert_eq!(
         remedies[0],
-        serde_json::json!({ "set": ["eligible.leader.replicas=on"], "answer": fixed })
+        serde_json::json!({ "set": ["eligible.leader.replicas=on"], "trade": false, "answer": fixed })
     );
     assert!(answer(&["--set", "unclean=false"])["writes_stopped_ms"].is_null());
     assert!(answer(&["--set", "acks=0"])["fewest_copies"].is_null());

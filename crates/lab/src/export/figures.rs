@@ -151,14 +151,15 @@ fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, widt
     let prevented_by = (session.compared().is_none())
         .then(|| Prevention::of(&result.script, &result.verdict, result.answer()))
         .flatten()
-        .map_or_else(String::new, |found| {
-            prevention::prevented_by_line(text, &found)
+        .map_or_else(Vec::new, |found| {
+            prevention::format_remedy_lines(text, &found)
         });
-    let blocks = [
+    let mut blocks = vec![
         figure::draw_result_tiles(&parts, width),
         Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width),
-        Figure::paragraph(TextStyle::BODY, &prevented_by, width),
-        Figure::paragraph(TextStyle::BODY, &warnings, width),
     ];
+    for paragraph in prevented_by.iter().chain([&warnings]) {
+        blocks.push(Figure::paragraph(TextStyle::BODY, paragraph, width));
+    }
     Figure::column(6, blocks)
 }

@@ -205,7 +205,7 @@ fn a_picture_says_what_prevents_the_harm_unless_that_gives_a_question_away() {
         let link = format!("?scenario=empty-disk{query}");
         draws(
             &export_widget(&Text::english(), &link, WIDTH),
-            "Prevented by: ELR on",
+            "Loss prevented by: ELR on",
         )
     };
     assert!(has_line(""));

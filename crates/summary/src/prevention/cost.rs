@@ -3,13 +3,14 @@
 use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::kafka::settings::Settings;
+use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::harm::{Harm, has_unreadable_records};
-use crate::Records;
 use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
 use crate::trial::{AnswerDiff, RelativeOutcome};
+use crate::{Records, Severity};
 
 /// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +29,13 @@ pub enum ChangeCost {
     FailedSends(u64),
     /// Records are acknowledged with fewer copies: for example, the worst case drops from three copies to one.
     FewerCopies(Copies),
-    /// The new settings risk loss in other failures, as a lower `acks` does. Omitted if `Data` or `FewerCopies` shows the risk.
+    /// A send after the run would be acknowledged but stay unreadable, because the HW cannot advance.
+    NewRecordsHidden,
+    /// A lower min ISR or `acks=1` allows an ack with this many copies.
+    MayHaveCopies(u32),
+    /// Unclean election allows a leader that lacks committed records.
+    MayElectStaleReplica,
+    /// `acks=0` or turning ELR off risks a loss in other failures.
     WeakerDurability,
 }
 
@@ -147,25 +154,57 @@ impl Harm {
         if after.failed > explained {
             costs.push(ChangeCost::FailedSends(after.failed - explained));
         }
+        if self.leaves_hw_blocked(settings, verdicts[0]) && !has_unreadable_records(after) {
+            costs.push(ChangeCost::NewRecordsHidden);
+        }
+        let risks = risks(settings);
         // If the original run had no ack, two copies are the baseline, so that an ack with one copy counts as a cost.
         let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
         let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
-        costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
-        let shows_risk =
-            |cost: &ChangeCost| matches!(cost, ChangeCost::Data(_) | ChangeCost::FewerCopies(_));
-        if weakens_durability(settings) && !costs.iter().any(shows_risk) {
-            costs.push(ChangeCost::WeakerDurability);
+        if !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
+            costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
+        }
+        // A loss in this run says more than the risk of one.
+        if after.data.severity() < Severity::Loss {
+            costs.extend(risks);
         }
         costs
     }
+
+    /// Whether a stop of writes ends only because the producer no longer waits for the HW. Before Kafka 3.7, the HW
+    /// does advance below min ISR.
+    fn leaves_hw_blocked(&self, [before, after]: [&Settings; 2], original: &Verdict) -> bool {
+        let is_below_min_isr =
+            matches!(original.unavailable, Some(Unavailable::BelowMinIsr { .. }));
+        matches!(self, Harm::Stall { writes: true, .. })
+            && before.acks == Acks::All
+            && after.acks != Acks::All
+            && (after.rules.hw_gated_by_min_isr || !is_below_min_isr)
+    }
 }
 
-fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
+/// The risks of loss that a change of settings adds, whatever the run. Empty unless it weakens a safeguard.
+pub(super) fn risks([before, after]: [&Settings; 2]) -> Vec<ChangeCost> {
     let min_isr = |settings: &Settings| settings.effective_min_isr(settings.min_insync_replicas);
-    after.acks < before.acks
-        || min_isr(after) < min_isr(before)
-        || (after.unclean_leader_election && !before.unclean_leader_election)
-        || (before.elr_enabled() && !after.elr_enabled())
+    let mut risks = Vec::new();
+    if before.acks == Acks::All && after.acks == Acks::Leader {
+        risks.push(ChangeCost::MayHaveCopies(1));
+    } else if min_isr(after) < min_isr(before) {
+        let copies = if after.acks == Acks::All {
+            min_isr(after)
+        } else {
+            1
+        };
+        risks.push(ChangeCost::MayHaveCopies(copies));
+    }
+    if after.unclean_leader_election && !before.unclean_leader_election {
+        risks.push(ChangeCost::MayElectStaleReplica);
+    }
+    let stops_waiting = after.acks == Acks::None && before.acks != Acks::None;
+    if stops_waiting || (before.elr_enabled() && !after.elr_enabled()) {
+        risks.push(ChangeCost::WeakerDurability);
+    }
+    risks
 }
 
 /// Finds the `harmed` records that a change of settings saves only by failing their sends, as `(refused, unacknowledged)`.
@@ -196,9 +235,11 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
         ChangeCost::Data(data) => (7, data.lost_records().len() as u64),
         ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
-        ChangeCost::UnreadableRecords => (5, 0),
+        ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (5, 0),
         ChangeCost::Slower(_, Slowdown::Unfinished) => (1, u64::MAX),
         ChangeCost::WeakerDurability => (0, 0),
+        ChangeCost::MayHaveCopies(copies) => (2, u64::from(u32::MAX - copies)),
+        ChangeCost::MayElectStaleReplica => (3, 0),
         ChangeCost::Refused(records) | ChangeCost::Unacknowledged(records) => {
             (4, records.len() as u64)
         }

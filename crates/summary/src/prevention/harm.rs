@@ -1,5 +1,7 @@
 //! Classifies the damage that remains when a run ends.
 
+use highwater_core::sim::{RecordVerdict, Verdict};
+
 use crate::Records;
 use crate::answer::{Answer, Data};
 
@@ -12,7 +14,7 @@ pub enum Harm {
     LostMarker,
     /// These records are in the log more than once.
     Duplicate(Records),
-    /// The consumer passed these records without reading them.
+    /// The consumer passed these records without reading them, and retention has not deleted them.
     Skip(Records),
     /// Writes or reads do not resume. The fields are symptoms that usually share a cause, so a remedy must clear them all.
     Stall {
@@ -27,12 +29,13 @@ pub enum Harm {
 
 impl Harm {
     /// The worst damage that remains when a run ends, if any. Reordering is not a `Harm`, and a cut-off run has no `Stall`.
-    pub fn of(answer: &Answer) -> Option<Harm> {
+    pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Harm> {
+        let skipped = skipped_and_retained(verdict);
         match &answer.data {
             Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
             Data::MarkerLost { .. } => Some(Harm::LostMarker),
             Data::Duplicated(records, _) => Some(Harm::Duplicate(records.clone())),
-            Data::Skipped(records) => Some(Harm::Skip(records.clone())),
+            Data::Skipped(_) if !skipped.is_empty() => Some(Harm::Skip(skipped)),
             _ if answer.cut_off => None,
             _ => {
                 let (writes, reads) = (answer.writes.endless, answer.reads.endless);
@@ -46,6 +49,11 @@ impl Harm {
         }
     }
 
+    /// Whether writes or reads are stopped for good. Records that are merely hidden count as harm to records instead.
+    pub fn is_stop(&self) -> bool {
+        matches!(self, Harm::Stall { writes, reads, .. } if *writes || *reads)
+    }
+
     /// The numbers of the lost, duplicated or skipped records, such as 2 for m2. Records that predate the script have none.
     pub fn records(&self) -> &[u64] {
         match self {
@@ -56,7 +64,7 @@ impl Harm {
 
     /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`] reports only the worst
     /// problem, so a rerun that loses records, for example, does not prove that duplicates are gone.
-    pub fn is_absent_from(&self, other: &Answer) -> bool {
+    pub fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,
             (
@@ -73,11 +81,22 @@ impl Harm {
             }
             (_, Data::Lost { .. })
             | (Harm::LostMarker | Harm::Duplicate(_) | Harm::Skip(_), Data::MarkerLost { .. })
-            | (Harm::Duplicate(_) | Harm::Skip(_), Data::Duplicated(..))
-            | (Harm::Skip(_), Data::Reordered(_) | Data::Skipped(_)) => false,
+            | (Harm::Duplicate(_) | Harm::Skip(_), Data::Duplicated(..)) => false,
+            (Harm::Skip(_), _) => skipped_and_retained(verdict).is_empty(),
             _ => true,
         }
     }
+}
+
+/// The skipped records that a setting could have saved. No setting of a client or of replication stops retention.
+fn skipped_and_retained(verdict: &Verdict) -> Records {
+    let is_wanted = |record: &&RecordVerdict| record.skipped && record.deleted.is_none();
+    verdict
+        .records
+        .iter()
+        .filter(is_wanted)
+        .map(|record| record.record)
+        .collect()
 }
 
 /// Whether a record in the log is still unreadable when the run ends.

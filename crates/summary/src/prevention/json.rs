@@ -17,15 +17,19 @@ pub struct PreventionJson {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct RemedyJson {
     set: Vec<String>,
+    trade: bool,
     answer: AnswerJson,
 }
 
 impl PreventionJson {
     /// `prevention` is `None` for a run without lasting damage.
     pub fn new(answer: &Answer, prevention: Option<&Prevention>) -> PreventionJson {
-        let remedy = |Remedy { change, answer, .. }: &Remedy| RemedyJson {
-            set: Vec::from_iter(change.pairs().map(|(name, to)| format!("{name}={to}"))),
-            answer: AnswerJson::from(answer),
+        let remedy = |remedy: &Remedy| RemedyJson {
+            set: (remedy.change.pairs())
+                .map(|(name, to)| format!("{name}={to}"))
+                .collect(),
+            trade: remedy.is_trade,
+            answer: AnswerJson::from(&remedy.answer),
         };
         let remedies = prevention.into_iter().flat_map(|found| &found.remedies);
         PreventionJson {

@@ -1,130 +1,199 @@
-//! Lists the changes of settings to try in the search for a way to prevent a run's damage.
+//! The changes of settings that are tried against each [`Harm`].
+//!
+//! The list is short on purpose: a search over every setting finds changes that help one run by accident.
 
-use highwater_core::kafka::rules::Version;
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::rules::{ControllerKind, Rules};
 use highwater_core::kafka::settings::{Acks, OffsetReset, Settings};
-use highwater_core::scenario::names;
+use highwater_core::scenario::{Script, names};
 
 use super::Harm;
+use super::release::{ELR, newer_releases, upgrade};
 use crate::trial::SettingsChange;
 
-const IDEMPOTENCE_SETTING: &str = "enable.idempotence";
+/// The most replicas that a remedy adds.
+const MAX_ADDED_REPLICAS: usize = 3;
 
-/// A change of settings to rerun the script with.
-#[derive(Clone, Debug)]
-pub(super) struct Candidate {
-    /// The number of settings that the change combines. Idempotence and its prerequisites count as one.
-    pub size: usize,
-    pub change: SettingsChange,
-}
+/// One way to prevent a harm, as the changes that put it into effect, nearest to the current settings first. It is empty
+/// if the script already has it.
+pub(super) type Measure = Vec<SettingsChange>;
 
-/// The changes of settings to try, smallest first. For each setting, the values closest to the current one come first.
-///
-/// Every change is tried alone. To limit the number of reruns, combinations use only the newest Kafka release and the
-/// changes likely to help: mainly those for availability against a [`Harm::Stall`], and for durability against other harm.
-pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
-    let (mut helpful, mut opposite) =
-        (durability_changes(settings), availability_changes(settings));
-    if matches!(harm, Harm::Stall { .. }) {
-        std::mem::swap(&mut helpful, &mut opposite);
+/// Kafka's safeguards against `harm`. A newer release comes last.
+pub(super) fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
+    let settings = script.settings();
+    if matches!(harm, Harm::Duplicate(_)) {
+        return vec![idempotence(script)];
     }
-    if !settings.elr {
-        helpful.insert(0, single_setting_change("eligible.leader.replicas", "on"));
-    } else if settings.elr_enabled() {
-        opposite.push(single_setting_change("eligible.leader.replicas", "off"));
+    let mut measures = vec![elr(script)];
+    if !matches!(harm, Harm::Stall { hidden: false, .. }) {
+        let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
+        measures.extend([
+            change_if(settings.acks != Acks::All, "acks", "all"),
+            change_if(settings.unclean_leader_election, UNCLEAN, "false"),
+            higher.map(|min| SettingsChange::of(MIN_ISR, min)).collect(),
+        ]);
     }
-    if matches!(harm, Harm::Skip(_) | Harm::Stall { .. })
-        && settings.auto_offset_reset != OffsetReset::Earliest
-    {
-        helpful.push(single_setting_change("auto.offset.reset", "earliest"));
+    if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
+        let resets_late = settings.auto_offset_reset != OffsetReset::Earliest;
+        measures.push(change_if(resets_late, "auto.offset.reset", "earliest"));
     }
-    let newer = Version::ALL.into_iter().filter(|v| *v > settings.version);
-    let releases =
-        Vec::from_iter(newer.map(|version| single_setting_change("kafka.version", version)));
-
-    let mut combinations = vec![Candidate {
-        size: 0,
-        change: SettingsChange::default(),
-    }];
-    for addition in helpful.iter().chain(releases.last()) {
-        let extend = |base: &Candidate| {
-            let change = base.change.merge_disjoint(addition)?;
-            let size = base.size + 1;
-            Some(Candidate { size, change })
-        };
-        combinations.extend(Vec::from_iter(combinations.iter().filter_map(extend)));
+    if harm.is_stop() {
+        measures.push(more_replicas(script));
     }
-    combinations.retain(|candidate| candidate.size > 1);
-    combinations.sort_by_key(|candidate| candidate.size);
-    let singles = helpful.into_iter().chain(opposite).chain(releases);
-    let singles = singles.map(|change| Candidate { size: 1, change });
-    singles.chain(combinations).collect()
-}
-
-fn single_setting_change(name: &str, value: impl ToString) -> SettingsChange {
-    SettingsChange::from_iter([(name, value.to_string())])
-}
-
-/// The changes of settings that make records less likely to be lost or duplicated.
-fn durability_changes(settings: &Settings) -> Vec<SettingsChange> {
-    let mut changes = Vec::new();
-    if settings.acks != Acks::All {
-        changes.push(single_setting_change("acks", "all"));
-    }
-    if settings.unclean_leader_election {
-        changes.push(single_setting_change(
-            "unclean.leader.election.enable",
-            false,
-        ));
-    }
-    let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
-    changes.extend(higher.map(|min| single_setting_change("min.insync.replicas", min)));
-    if !settings.idempotence_in_force() {
-        changes.extend(idempotence_change(settings));
-    }
-    changes
-}
-
-/// The changes of settings that keep a partition writable. `acks=0` is not among them, because it only hides failures.
-fn availability_changes(settings: &Settings) -> Vec<SettingsChange> {
-    let min = (settings.min_insync_replicas as usize).min(settings.replicas.len() + 1);
-    let mut changes = Vec::from_iter(
-        (1..min)
-            .rev()
-            .map(|min| single_setting_change("min.insync.replicas", min)),
+    measures.push(
+        newer_releases(settings)
+            .map(|version| upgrade(script, version))
+            .collect(),
     );
-    if !settings.unclean_leader_election {
-        changes.push(single_setting_change(
-            "unclean.leader.election.enable",
-            true,
-        ));
+    measures
+}
+
+/// The weaker settings that can end a stop at the risk of a loss. `acks=0` is not one, because it only hides failures.
+pub(super) fn trades(settings: &Settings, harm: &Harm) -> Vec<Measure> {
+    if !harm.is_stop() {
+        return Vec::new();
     }
-    // A producer with explicit `enable.idempotence=true` refuses to start unless `acks=all`.
-    if settings.acks != Acks::Leader && (!settings.idempotence || settings.idempotence_by_default) {
-        changes.push(single_setting_change("acks", 1));
+    let min_isr = settings.effective_min_isr(settings.min_insync_replicas) as usize;
+    let lower = (1..min_isr.min(settings.replicas.len() + 1)).rev();
+    vec![
+        lower.map(|min| SettingsChange::of(MIN_ISR, min)).collect(),
+        change_if(!settings.unclean_leader_election, UNCLEAN, "true"),
+        change_if(settings.acks == Acks::All, "acks", "1"),
+    ]
+}
+
+const MIN_ISR: &str = "min.insync.replicas";
+const UNCLEAN: &str = "unclean.leader.election.enable";
+
+fn change_if(is_lacking: bool, name: &str, value: &str) -> Measure {
+    let change = is_lacking.then(|| SettingsChange::of(name, value));
+    change.into_iter().collect()
+}
+
+/// Returns the upgrade that a feature needs, which is empty if the script's release has it. `None` if no newer one has it.
+fn upgrade_for(script: &Script, has_feature: fn(&Rules) -> bool) -> Option<SettingsChange> {
+    if has_feature(&script.settings().rules) {
+        return Some(SettingsChange::default());
+    }
+    let first =
+        newer_releases(script.settings()).find(|version| has_feature(&Rules::of(*version)))?;
+    Some(upgrade(script, first))
+}
+
+/// ELR, with KRaft and the release that it needs.
+fn elr(script: &Script) -> Measure {
+    let settings = script.settings();
+    let mut change = SettingsChange::of(ELR, "on");
+    if settings.rules.controller == ControllerKind::ZooKeeper {
+        change.set("rule.controller", "kraft");
+    }
+    match upgrade_for(script, |rules| rules.elr_available) {
+        Some(upgrade) if !settings.elr_enabled() => vec![change.with(&upgrade)],
+        _ => Vec::new(),
+    }
+}
+
+/// Idempotence, with the `acks`, `retries`, in-flight limit and release that it needs.
+fn idempotence(script: &Script) -> Measure {
+    let settings = script.settings();
+    let upgrade = upgrade_for(script, |rules| rules.idempotence);
+    let Some(upgrade) = upgrade.filter(|_| !settings.idempotence_in_force()) else {
+        return Vec::new();
+    };
+    let upgraded = upgrade.apply(script);
+    let limit = upgraded
+        .as_ref()
+        .map_or(settings, Script::settings)
+        .idempotent_in_flight_limit();
+    let mut change = SettingsChange::of("enable.idempotence", "true");
+    if settings.acks != Acks::All {
+        change.set("acks", "all");
+    }
+    if settings.retries == 0 {
+        change.set("retries", 1);
+    }
+    if settings.max_in_flight > limit {
+        change.set("max.in.flight.requests.per.connection", limit);
+    }
+    vec![change.with(&upgrade)]
+}
+
+/// One more replica, then two and so on. Each goes to a spare broker, or else to a new one, in the emptiest zone.
+fn more_replicas(script: &Script) -> Measure {
+    let before = script.settings();
+    let names_brokers = script
+        .named_settings()
+        .iter()
+        .any(|(name, _)| *name == "brokers");
+    let mut after = before.clone();
+    let mut changes = Vec::new();
+    while changes.len() < MAX_ADDED_REPLICAS && after.replicas.len() < names::MAX_REPLICAS {
+        add_replica(&mut after);
+        let is_numbered = after
+            .replicas
+            .iter()
+            .zip(1..)
+            .all(|(id, number)| id.0 == number);
+        let needed = [
+            (
+                true,
+                if is_numbered {
+                    "replication.factor"
+                } else {
+                    "replicas"
+                },
+            ),
+            (names_brokers && after.brokers != before.brokers, "brokers"),
+            (after.broker_racks != before.broker_racks, "broker.rack"),
+        ];
+        let pairs = needed.into_iter().filter(|(is_needed, _)| *is_needed);
+        changes.push(
+            pairs
+                .filter_map(|(_, name)| Some((name, names::get(&after, name)?)))
+                .collect(),
+        );
     }
     changes
 }
 
-/// The settings still missing for idempotence to take effect, such as `enable.idempotence=true` and `acks=all`. `None` if
-/// nothing is missing, or if `enable.idempotence=true` is rejected.
-fn idempotence_change(settings: &Settings) -> Option<SettingsChange> {
-    let mut enabled = settings.clone();
-    if !settings.idempotence {
-        // Try the setting on a copy first, because under Kafka's defaults it also changes some of the prerequisites below.
-        names::set(&mut enabled, IDEMPOTENCE_SETTING, "true").ok()?;
-    }
-    let limit = settings.idempotent_in_flight_limit();
-    let needs = [
-        (!settings.idempotence, IDEMPOTENCE_SETTING, "true"),
-        (enabled.acks != Acks::All, "acks", "all"),
-        (enabled.retries == 0, "retries", "1"),
-        (
-            settings.rules.idempotence && enabled.max_in_flight > limit,
-            "max.in.flight.requests.per.connection",
-            &limit.to_string(),
-        ),
-    ];
-    let lacking = needs.into_iter().filter(|(is_lacking, ..)| *is_lacking);
-    let change = SettingsChange::from_iter(lacking.map(|(_, name, value)| (name, value)));
-    (change != SettingsChange::default()).then_some(change)
+fn add_replica(settings: &mut Settings) {
+    let racks = &settings.broker_racks;
+    let rack_of = |broker: &BrokerId| {
+        racks
+            .iter()
+            .find(|(id, _)| id == broker)
+            .map(|(_, rack)| rack)
+    };
+    let replicas_in = |rack| {
+        settings
+            .replicas
+            .iter()
+            .filter(|id| rack_of(id) == rack)
+            .count()
+    };
+    let spare = settings
+        .brokers
+        .iter()
+        .filter(|id| !settings.replicas.contains(id));
+    let broker = match spare.min_by_key(|id| replicas_in(rack_of(id))) {
+        Some(spare) => *spare,
+        None => {
+            let new = BrokerId(
+                settings
+                    .brokers
+                    .last()
+                    .map_or(1, |last| last.0.saturating_add(1)),
+            );
+            // A broker without a rack would escape every failure of a zone.
+            let emptiest = racks
+                .iter()
+                .map(|(_, rack)| rack)
+                .min_by_key(|rack| replicas_in(Some(*rack)));
+            let placed = emptiest.map(|rack| (new, rack.clone()));
+            settings.broker_racks.extend(placed);
+            settings.brokers.push(new);
+            new
+        }
+    };
+    settings.replicas.push(broker);
 }
