@@ -48,7 +48,7 @@ pub struct Args {
     ignore_topic: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
-    /// Like --set, but topics that have their own value keep it
+    /// Like --set, but topics that have their own value keep it. `broker.rack=101:a,102:b` gives nodes their zones
     #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
     assume: Vec<(String, String)>,
     /// Add links that open the findings in the lab

@@ -30,6 +30,9 @@ pub fn analyze(
     ignore: &[String],
 ) -> Result<ImportReport, InputLimit> {
     let mut config = Config::resolve(&mut reading, edits);
+    // Ignored topics still show which nodes are in trouble.
+    let troubles = std::mem::take(&mut reading.nodes)
+        .resolve(&mut reading.partitions, &mut reading.transcript);
     let examples = invent_unlisted_partitions(&reading, &config).into_iter();
     let examples = examples.map(|partition| (None, partition));
     let read = std::mem::take(&mut reading.partitions).into_iter();
@@ -54,7 +57,7 @@ pub fn analyze(
     if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
         config.mark_min_isr_unknown();
     }
-    let cluster = Cluster::inspect(&mut reading, &config, &findings);
+    let cluster = Cluster::inspect(&mut reading, &config, &findings, troubles);
     warn_about_partitions_and_checkpoints(&findings, &mut reading);
 
     let mut simulator = Simulator::new(&profiles);
@@ -201,7 +204,7 @@ fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
             Status::NotSimulated
         }
         (_, Some(_)) => Status::OneFailureAway,
-        _ if partition.isr.len() < partition.replicas.len() => Status::UnderReplicated,
+        _ if !partition.is_fully_replicated() => Status::UnderReplicated,
         _ => Status::Healthy,
     };
     let risks = (0..now.len()).map(|variant| status(variant).is_risk());

@@ -55,6 +55,16 @@ pub enum Reason {
     Damaged,
     /// The command on this line lists only some topics or partitions.
     Filtered(Location),
+    /// A filter may have removed signs of trouble from the output at this line.
+    Piped(Location),
+    /// The command on this line has no output in the input.
+    NoOutput(Location),
+    /// The command on this line may have changed the cluster in a way that the output does not show.
+    Changed(Location),
+    /// This line shows that a server is down, but not its node id.
+    UnnamedOutage(Location),
+    /// A voter is behind, the input does not say which, and it may be a broker that an ISR still lists.
+    UnnamedLag,
     /// Some partitions are known only from log lines.
     OnlyLogs,
     /// The answer needs the state of the partitions, but the input describes none.

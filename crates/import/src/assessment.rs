@@ -44,6 +44,9 @@ impl Assessment {
         if problems(report).any(Problem::is_incomplete_input) {
             self.add(Reason::Damaged);
         }
+        for doubt in &report.cluster.doubts {
+            self.add(doubt.clone());
+        }
         if report.findings.iter().any(|it| it.partition.from_log) {
             self.add(Reason::OnlyLogs);
         }
@@ -184,8 +187,11 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     }
 
     assessment.add_incomplete_input_reasons(report);
-    if let Some(at) = report.cluster.filtered {
-        assessment.add(Reason::Filtered(at));
+    for doubt in &report.cluster.doubts_about_stop {
+        assessment.add(doubt.clone());
+    }
+    if report.cluster.has_suspect_host && majority == Majority::Kept {
+        assessment.add(Reason::UnnamedLag);
     }
     if !report.has_partitions() {
         assessment.add(no_partitions_reason(report));

@@ -4,13 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use crate::answer::Reason;
 use crate::config::Config;
 use crate::finding::{PartitionHealth, described_partitions};
-use crate::keys::{self, CONTROLLED_SHUTDOWN, VOTERS};
+use crate::keys::{self, CONTROLLED_SHUTDOWN, RACK, VOTERS};
 use crate::location::Location;
+use crate::nodes::NodeTrouble;
 use crate::problem::Problem;
 use crate::quorum::{MIN_VOTERS, Quorum};
-use crate::reading::{DeploymentId, Pool, Reading};
+use crate::reading::{ConfigVisibility, DeploymentId, Pool, Reading};
 use crate::scenario::Outage;
 use crate::setting::Origin;
 
@@ -28,8 +30,14 @@ pub struct Cluster {
     pub unverified_rack: Option<Location>,
     /// Whether controlled shutdown is disabled.
     pub stops_abruptly: bool,
-    /// A line which shows that only some topics or partitions were requested.
-    pub filtered: Option<Location>,
+    /// The nodes that cannot be relied on.
+    pub troubles: BTreeMap<u32, NodeTrouble>,
+    /// Whether one of [`Quorum::suspects`] holds a replica, so that an ISR may list a broker that is down.
+    pub(crate) has_suspect_host: bool,
+    /// Why the tools' output may not show the cluster as it is.
+    pub(crate) doubts: Vec<Reason>,
+    /// The further doubts that matter only for a stop.
+    pub(crate) doubts_about_stop: Vec<Reason>,
 }
 
 impl Cluster {
@@ -39,6 +47,7 @@ impl Cluster {
         reading: &mut Reading,
         config: &Config,
         findings: &[PartitionHealth],
+        troubles: BTreeMap<u32, NodeTrouble>,
     ) -> Cluster {
         let examples = findings.iter().filter(|finding| finding.is_example());
         let factors = examples.filter_map(|example| {
@@ -51,7 +60,7 @@ impl Cluster {
             check_deployment(&id, &Vec::from_iter(pools.into_values()), largest, reading);
         }
 
-        let quorum = Quorum::inspect(reading, config, findings);
+        let quorum = Quorum::inspect(&reading.quorum, config, &troubles);
         if let Some(count) = quorum.voter_count_if_too_few()
             && let Some(Origin::Read(at) | Origin::Inferred(at)) =
                 config.row(VOTERS).map(|row| row.origin)
@@ -66,24 +75,44 @@ impl Cluster {
             reading.warn(at, Problem::NoControlledShutdown);
         }
 
-        let racks = std::mem::take(&mut reading.racks).resolve();
+        let mut racks = std::mem::take(&mut reading.racks).resolve();
+        let given = config
+            .row(RACK)
+            .and_then(|row| keys::parse_racks(&row.value));
+        racks.extend(
+            given
+                .into_iter()
+                .flatten()
+                .map(|(id, rack)| (id, Some(rack.to_owned()))),
+        );
         reading
             .brokers
             .extend(quorum.voters.iter().chain(racks.keys()));
         let racks = racks.into_iter().filter_map(|(id, rack)| Some((id, rack?)));
         let racks: BTreeMap<u32, String> = racks.collect();
-        let replicas =
-            described_partitions(findings).flat_map(|(_, finding)| &finding.partition.replicas);
-        let mut without_rack = BTreeSet::new();
-        without_rack.extend((replicas.chain(&quorum.voters)).filter(|id| !racks.contains_key(id)));
+        let partitions = || described_partitions(findings).map(|(_, finding)| &finding.partition);
+        let mut hosts = BTreeSet::new();
+        hosts.extend(partitions().flat_map(|partition| partition.replicas.iter().copied()));
+        let mut without_rack = hosts.clone();
+        without_rack.extend(&quorum.voters);
+        without_rack.retain(|id| !racks.contains_key(id));
+        let shows_configs = partitions().all(|partition| {
+            let topic = reading.topics.get(partition.topic.as_str());
+            topic.is_some_and(|topic| topic.configs != ConfigVisibility::Hidden)
+        });
+        let mut doubts = reading.transcript.doubts(shows_configs);
+        doubts.retain(|_| !hosts.is_empty());
         Cluster {
             racks,
             without_rack: without_rack.into_iter().collect(),
             unverified_rack: reading.unverified_rack,
             nodes: reading.brokers.iter().copied().collect(),
+            has_suspect_host: quorum.suspects.iter().any(|id| hosts.contains(id)),
             quorum,
             stops_abruptly: disabled.is_some(),
-            filtered: reading.filtered,
+            troubles,
+            doubts,
+            doubts_about_stop: reading.transcript.doubts_about_stop(),
         }
     }
 

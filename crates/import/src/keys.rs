@@ -218,7 +218,8 @@ fn prefix_keeps_meaning(prefix: &str, name: &str, owner: Owner) -> bool {
 
 /// Whether the import evaluates a setting itself, instead of passing it to the simulator.
 pub fn is_outside_model(name: &str) -> bool {
-    matches!(name, CLIENT | CONTROLLED_SHUTDOWN | VOTERS) || INTERNAL_TOPIC_SETTINGS.contains(&name)
+    matches!(name, CLIENT | CONTROLLED_SHUTDOWN | RACK | VOTERS)
+        || INTERNAL_TOPIC_SETTINGS.contains(&name)
 }
 
 /// Whether a setting's value can turn "safe" into "at risk".
@@ -243,8 +244,11 @@ pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Lower-cases a value. Also replaces a client's `acks` constant with 0, 1 or `all`, and reduces voters to their ids.
+/// Lower-cases a value other than a rack. Also replaces a client's `acks` constant with 0, 1 or `all`, and reduces voters to their ids.
 pub fn canonical_value(name: &str, value: &str) -> String {
+    if name == RACK {
+        return value.to_owned();
+    }
     let value = value.to_ascii_lowercase();
     match name {
         // The constants of Sarama, kafka-go and the .NET client.
@@ -277,6 +281,17 @@ pub fn model_value(name: &str, value: &str) -> String {
     }
 }
 
+/// Parses the user's `broker.rack`, such as `101:a,102:b`, into each node and its rack.
+pub fn parse_racks(list: &str) -> Option<Vec<(u32, &str)>> {
+    list.split(',')
+        .map(|item| {
+            let (node, rack) = item.split_once(':')?;
+            let rack = Some(rack.trim()).filter(|rack| !rack.is_empty());
+            node.trim().parse().ok().zip(rack)
+        })
+        .collect()
+}
+
 /// Checks a value. The replication factor may exceed what the model can simulate.
 pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
     let canonical = canonical_value(name, value);
@@ -298,6 +313,10 @@ pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
         VOTERS => (
             canonical.split(',').all(|id| id.parse::<u32>().is_ok()),
             Expected::OneOf(&["1,2,3", "1@host:9093,…"]),
+        ),
+        RACK => (
+            parse_racks(value).is_some(),
+            Expected::OneOf(&["1:a,2:b,3:c"]),
         ),
         CLIENT => (
             Client::from_id(value).is_some(),

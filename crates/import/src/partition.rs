@@ -19,8 +19,10 @@ pub struct Partition {
     pub elr: Vec<u32>,
     /// The last known ELR.
     pub last_known_elr: Vec<u32>,
-    /// The replicas that are known to be down.
+    /// The replicas that count as down. The ISR may still list them.
     pub offline: Vec<u32>,
+    /// Confluent's observers, which stay out of the ISR by design.
+    pub observers: Box<[u32]>,
     pub reassigning: bool,
     /// Whether the state comes from broker logs. Logs may not mention every replica, so `replicas` may be incomplete.
     pub from_log: bool,
@@ -68,6 +70,40 @@ impl Partition {
         } else {
             ReplicaRole::Lagging
         }
+    }
+
+    pub(crate) fn is_observer(&self, broker: u32) -> bool {
+        self.observers.contains(&broker) && !self.isr.contains(&broker)
+    }
+
+    /// Whether every replica that should be in sync is.
+    pub(crate) fn is_fully_replicated(&self) -> bool {
+        let is_in_sync = |id: &u32| self.isr.contains(id) && !self.offline.contains(id);
+        self.replicas
+            .iter()
+            .all(|id| is_in_sync(id) || self.is_observer(*id))
+    }
+
+    /// The members of a working partition's ISR that count as down.
+    pub(crate) fn stale_members(&self) -> impl Iterator<Item = u32> {
+        let offline = self.offline.iter().copied();
+        offline.filter(|id| self.leader.is_some() && self.isr.contains(id))
+    }
+
+    /// The state after the controller has removed the [stale members](Self::stale_members). `None` if there are none.
+    pub(crate) fn after_fencing(&self) -> Option<Partition> {
+        self.stale_members().next()?;
+        let is_live = |id: &u32| self.isr.contains(id) && !self.offline.contains(id);
+        let mut candidates = self.leader.iter().chain(&self.replicas).copied();
+        let leader = candidates.find(is_live);
+        let mut isr = self.isr.clone();
+        // The last member stays listed.
+        isr.retain(|id| is_live(id) || (leader.is_none() && self.leader == Some(*id)));
+        Some(Partition {
+            leader,
+            isr,
+            ..self.clone()
+        })
     }
 
     /// Whether the leader, the replicas and the members of the ISR are the same.

@@ -21,6 +21,8 @@ pub enum UncertainConfig {
     UnseenConfiguration,
     /// The image may ignore `controller.quorum.voters`, so that each node forms its own quorum. Debezium's does from 3.4.
     OwnQuorum,
+    /// Bitnami's image runs a controller of a dynamic quorum without `KAFKA_INITIAL_CONTROLLERS`.
+    NoInitialControllers,
 }
 
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line, which may hold secrets.

@@ -5,12 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::finding::{PartitionHealth, described_partitions};
+use crate::entry::Section;
 use crate::keys::VOTERS;
 use crate::location::Location;
 use crate::node_values::NodeValues;
-use crate::problem::Problem;
-use crate::reading::Reading;
+use crate::nodes::NodeTrouble;
 
 /// The fewest voters with which a quorum keeps its majority after losing one.
 pub const MIN_VOTERS: usize = 3;
@@ -33,9 +32,8 @@ pub enum Majority {
 pub struct ParsedQuorum {
     /// Whether the output of `kafka-metadata-quorum.sh` in the input lists the voters.
     pub is_described: bool,
-    /// The voters that `kafka-metadata-quorum.sh describe --replication` shows as behind.
-    pub lagging: BTreeSet<u32>,
-    pub fenced: BTreeSet<u32>,
+    /// Whether `kafka-metadata-quorum.sh describe --replication` shows a voter as behind.
+    pub names_lagging_voter: bool,
     /// The quorum leaders that have a lagging follower, according to `kafka-metadata-quorum.sh describe --status`, which does
     /// not name the follower. `None` stands for a leader whose id is missing from the output.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
@@ -48,6 +46,17 @@ pub struct ParsedQuorum {
     pub has_combined_nodes: bool,
     /// Whether a deployment's controller count or a dynamic quorum's settings suggest fewer than [`MIN_VOTERS`] voters.
     pub may_be_small: bool,
+    pub bitnami_nodes: BTreeMap<Section, BitnamiNode>,
+}
+
+/// The quorum's variables in one container of Bitnami's image.
+#[derive(Default)]
+pub struct BitnamiNode {
+    pub is_controller: bool,
+    /// The line that sets `controller.quorum.bootstrap.servers`.
+    pub bootstrap: Option<Location>,
+    /// Whether it lists static voters or `KAFKA_INITIAL_CONTROLLERS`.
+    pub has_voters: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,8 +64,7 @@ pub struct Quorum {
     /// The voters' node ids. Empty if the input does not name them.
     pub voters: Vec<u32>,
     pub down: Vec<u32>,
-    /// The voters that are not known to be down but may be. Each lags behind the quorum's leader, is fenced, or is missing
-    /// from the ISRs of its partitions.
+    /// The voters that are not known to be down but may be, because they have some other [`NodeTrouble`].
     pub behind: Vec<u32>,
     /// The followers of a leader that reports lag without naming the lagging voter. At least one of them is behind.
     pub suspects: Vec<u32>,
@@ -70,11 +78,10 @@ pub struct Quorum {
 
 impl Quorum {
     pub(crate) fn inspect(
-        reading: &Reading,
+        facts: &ParsedQuorum,
         config: &Config,
-        findings: &[PartitionHealth],
+        troubles: &BTreeMap<u32, NodeTrouble>,
     ) -> Quorum {
-        let facts = &reading.quorum;
         let ids = config.row(VOTERS).into_iter();
         let ids = ids.flat_map(|row| row.value.split(','));
         let voters = BTreeSet::from_iter(ids.filter_map(|id| id.parse::<u32>().ok()));
@@ -87,25 +94,24 @@ impl Quorum {
         if voters.is_empty() && !facts.has_combined_nodes {
             return quorum;
         }
-        let (down, mut behind) = offline_and_lagging_brokers(reading, findings);
-        behind.extend(facts.lagging.union(&facts.fenced));
         if voters.is_empty() {
-            quorum.absent_brokers = Some(down.union(&behind).copied().collect());
+            quorum.absent_brokers = Some(troubles.keys().copied().collect());
             return quorum;
         }
         // `describe --status` reports lag without naming the voter. Suspect every follower, unless `--replication` named one.
-        let is_explained = !facts.lagging.is_empty();
         let follows = |id: &u32| {
             let mut leaders = facts.leaders_with_lag.iter();
-            !is_explained && leaders.any(|leader| *leader != Some(*id))
+            !facts.names_lagging_voter && leaders.any(|leader| *leader != Some(*id))
         };
-        let mut suspects = BTreeSet::from_iter(voters.iter().copied().filter(follows));
-        if suspects.len() == 1 {
-            behind.append(&mut suspects);
+        quorum.suspects = voters.iter().copied().filter(follows).collect();
+        for id in voters {
+            match troubles.get(&id) {
+                Some(NodeTrouble::Down) => quorum.down.push(id),
+                Some(_) => quorum.behind.push(id),
+                None if quorum.suspects == [id] => quorum.behind.push(id),
+                None => {}
+            }
         }
-        quorum.down = voters.intersection(&down).copied().collect();
-        quorum.behind = (&voters - &down).intersection(&behind).copied().collect();
-        quorum.suspects = suspects.into_iter().collect();
         quorum
     }
 
@@ -160,32 +166,4 @@ impl Quorum {
     pub(crate) fn voter_count_if_too_few(&self) -> Option<usize> {
         Some(self.voters.len()).filter(|count| (1..MIN_VOTERS).contains(count))
     }
-}
-
-/// Returns the brokers that are listed as offline, and the brokers that host replicas but have dropped out of the ISRs.
-/// A leaderless partition's ISR counts as empty.
-fn offline_and_lagging_brokers(
-    reading: &Reading,
-    findings: &[PartitionHealth],
-) -> (BTreeSet<u32>, BTreeSet<u32>) {
-    // Being in one ISR normally shows that a broker is in sync. If a partition was described twice, some ISRs may be stale,
-    // so the broker must be in the ISR of every partition that it hosts.
-    let mut problems = reading.problems.iter();
-    let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
-    let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());
-    for (_, finding) in described_partitions(findings) {
-        let partition = &finding.partition;
-        down.extend(&partition.offline);
-        for id in &partition.replicas {
-            let is_in_isr = partition.leader.is_some() && partition.isr.contains(id);
-            let known = in_sync.entry(*id).or_insert(is_in_isr);
-            *known = if is_repeated {
-                *known && is_in_isr
-            } else {
-                *known || is_in_isr
-            };
-        }
-    }
-    in_sync.retain(|_, is_in_sync| !*is_in_sync);
-    (down, in_sync.into_keys().collect())
 }

@@ -24,13 +24,17 @@ mod isr_log;
 mod kcat;
 mod line;
 mod mention;
+mod outage;
 mod pair;
 mod producer;
 mod properties;
 mod quorum;
 mod racks;
+mod reflow;
 mod release;
 mod sections;
+mod session;
+mod shell;
 mod table;
 mod tree;
 mod uncertain_config;
@@ -41,29 +45,31 @@ use std::mem::take;
 use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::Reading;
+use crate::reading::{Format, Reading};
 use crate::source::Source;
 use context::Context;
 
 pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     let mut reading = Reading::default();
+    let module = hcl::Module::parse(sources, &mut reading);
+    let mut unread = Vec::new();
     for (index, source) in sources.iter().enumerate() {
         let earlier_formats = take(&mut reading.formats);
         let earlier_entries = reading.entries.len();
-        read_source(index, source, &mut reading);
+        read_source(index, source, &module, &mut reading);
         if let Some(limit) = reading.exceeded {
             return Err(limit);
         }
         if reading.formats.is_empty() && reading.entries.len() == earlier_entries {
-            reading.warn(
-                Location {
-                    source: index,
-                    line: 1,
-                },
-                Problem::NothingRead,
-            );
+            unread.push(index);
         }
         reading.formats.extend(earlier_formats);
+    }
+    let is_terraform = reading.formats.contains(&Format::Terraform);
+    for source in unread {
+        if !(is_terraform && module.includes(source)) {
+            reading.warn(Location { source, line: 1 }, Problem::NothingRead);
+        }
     }
     reading.index.clear();
     reading.partitions.sort_by_key(|(at, _)| *at);
@@ -76,17 +82,21 @@ pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     Ok(reading)
 }
 
-fn read_source(index: usize, source: &Source, reading: &mut Reading) {
+fn read_source(index: usize, source: &Source, module: &hcl::Module, reading: &mut Reading) {
     let text = line::clean(&source.text);
     let locate = |line| Location {
         source: index,
         line: line + 1,
     };
+    let mut joined = Vec::new();
     let mut lines = line::split(&text, reading.new_section(), locate, reading);
+    let width = lines.iter().map(|line| line.text.len()).max();
+    reflow::apply(&mut lines, &mut joined, reading);
     completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), reading);
+    outage::read(&lines, reading);
+    completeness::read(&mut lines, reading);
+    session::read(&mut lines, width.unwrap_or_default(), reading);
     for reader in [
-        completeness::read_filters,
-        completeness::read,
         quorum::read,
         racks::read,
         checkpoint::read,
@@ -101,7 +111,7 @@ fn read_source(index: usize, source: &Source, reading: &mut Reading) {
     }
     let mut context = Context::new(&text);
     context.layer.profile = client::profile_of_file(&source.name);
-    hcl::read(&mut lines, &context, reading);
+    hcl::read(&mut lines, module, &context, reading);
     client::add_mirror_maker_defaults(&text, &lines, reading);
     client::read_libraries(&mut lines, reading);
     producer::read(&mut lines, reading);

@@ -12,10 +12,12 @@ use crate::keys;
 use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::node_values::NodeValues;
+use crate::nodes::NodeSigns;
 use crate::partition::Partition;
 use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::ParsedQuorum;
 use crate::software::Software;
+use crate::transcript::Transcript;
 
 /// The most warnings of one [`Problem`] variant that [`Reading::warn`] keeps.
 const MAX_WARNINGS: usize = 1_000;
@@ -185,7 +187,7 @@ pub struct Reading {
     pub has_broker_file: bool,
     /// Whether a setting that can change the assessment comes from a config file rather than from a tool's output.
     pub has_file_settings: bool,
-    /// The lowest `inter.broker.protocol.version`. The brokers' release is at least this.
+    /// The lowest `inter.broker.protocol.version` or finalized `metadata.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
     pub racks: NodeValues,
     /// The first `broker.rack` that may have no effect, because the import cannot tell whether it reaches the broker.
@@ -194,8 +196,8 @@ pub struct Reading {
     /// The node pools that each deployment declares, by their names.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
     pub quorum: ParsedQuorum,
-    /// A line which shows that only some topics or partitions were requested.
-    pub filtered: Option<Location>,
+    pub nodes: NodeSigns,
+    pub transcript: Transcript,
     pub has_client: bool,
     /// Whether a key shows that a client is Java's or librdkafka, which have the same default `acks`.
     pub has_standard_client: bool,
@@ -350,6 +352,9 @@ impl Reading {
             .replicas
             .iter()
             .for_each(|id| self.add_broker(*id));
+        if partition.from_log {
+            self.nodes.add_logged_change(&partition);
+        }
         let key = (partition.topic.clone(), partition.number);
         if let Some(&index) = self.index.get(&key).filter(|_| !partition.topic.is_empty()) {
             let (known_at, known) = &mut self.partitions[index];
@@ -366,9 +371,11 @@ impl Reading {
                 known.offline = union(&known.offline, &partition.offline);
                 known.elr = union(&known.elr, &partition.elr);
                 known.last_known_elr = union(&known.last_known_elr, &partition.last_known_elr);
+                known.observers = union(&known.observers, &partition.observers).into();
                 known.reassigning |= partition.reassigning;
                 return;
             }
+            self.nodes.add_isr_difference(known, &partition);
             self.warn(at, Problem::RepeatedPartition(partition.name()));
         }
         self.index.insert(key, self.partitions.len());

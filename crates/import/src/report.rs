@@ -132,8 +132,9 @@ impl ImportReport {
             .filter(|_| self.findings.len() == 1)
             .map_or(&[][..], |(_, epochs)| epochs);
         let outage = self.cluster.effective_outage(outage);
-        let build =
-            |epochs| scenario::build(&finding.partition, &settings, epochs, outage, brokers);
+        let fenced = finding.partition.after_fencing();
+        let partition = fenced.as_ref().unwrap_or(&finding.partition);
+        let build = |epochs| scenario::build(partition, &settings, epochs, outage, brokers);
         Some(print(&build(epochs).or_else(|| build(&[]))?))
     }
 }

@@ -64,6 +64,28 @@ impl<'a> Simulator<'a> {
         outage: Outage,
         brokers: &[u32],
     ) -> Rc<[OutageEffect]> {
+        let Some(fenced) = partition.after_fencing() else {
+            return self.run_cached(profile, partition, outage, brokers);
+        };
+        // A broker that counts as down may still run and lead, so the worse of the two states decides.
+        let mut listed = partition.clone();
+        listed.offline.retain(|id| !partition.isr.contains(id));
+        let [fenced, listed] =
+            [fenced, listed].map(|state| self.run_cached(profile, &state, outage, brokers));
+        fenced
+            .iter()
+            .zip(&*listed)
+            .map(|(a, b)| *a.min(b))
+            .collect()
+    }
+
+    fn run_cached(
+        &mut self,
+        profile: usize,
+        partition: &Partition,
+        outage: Outage,
+        brokers: &[u32],
+    ) -> Rc<[OutageEffect]> {
         let variants = &self.settings[profile];
         if variants[0].is_none() || !partition.is_consistent() {
             return vec![OutageEffect::NotSimulated; variants.len()].into();

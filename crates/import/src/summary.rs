@@ -7,6 +7,7 @@ use crate::answer::Reason;
 use crate::assessment::ShutdownReport;
 use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
+use crate::nodes::NodeTrouble;
 use crate::partition::Partition;
 use crate::report::ImportReport;
 use crate::setting::Origin;
@@ -18,12 +19,16 @@ const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommonCause {
+    /// A broker that counts as down, the reason, and the number of ISRs that still list it.
+    StillListed(u32, NodeTrouble, usize),
     /// A broker that is down, and the number of partitions in which it is offline or outside the ISR.
     Down(u32, usize),
     /// A broker that is not known to be down, and the number of ISRs that it is missing from.
     Behind(u32, usize),
     /// Down or out-of-sync brokers that are too many to report separately. Those in the most at-risk partitions come first.
     ManyBehind(Vec<u32>),
+    /// The brokers that hold Confluent's observers. Given only if no partition is at risk, to explain their short ISRs.
+    Observers(Vec<u32>),
     /// The at-risk topics that have one replica, sorted. An empty name means topics that are yet to be created.
     SingleReplica(Vec<String>),
     /// The at-risk topics, sorted, whose min ISR requires every replica, such as min ISR 3 with replication factor 3.
@@ -50,8 +55,10 @@ impl ImportSummary {
     pub fn new(report: &ImportReport, stop: Option<&ShutdownReport>) -> ImportSummary {
         let affected = at_risk_partition_indexes(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
-        let mut causes = down_or_lagging_causes(report, &findings);
+        let mut causes = still_listed_causes(report);
+        causes.extend(down_or_lagging_causes(report, &findings));
         causes.extend(replication_causes(report, &findings));
+        causes.extend(observers_note(report).filter(|_| findings.is_empty()));
         match stop {
             Some(stop) => {
                 causes.extend(shutdown_causes(stop, &findings));
@@ -111,14 +118,46 @@ fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&ShutdownReport
         .collect()
 }
 
-/// The ids of the replicas that are down or outside the ISR, each with `true` if it is known to be down.
+fn observers_note(report: &ImportReport) -> Option<CommonCause> {
+    let mut brokers = BTreeSet::new();
+    for PartitionHealth { partition, .. } in &report.findings {
+        brokers.extend(
+            partition
+                .observers
+                .iter()
+                .filter(|id| partition.is_observer(**id)),
+        );
+    }
+    (!brokers.is_empty()).then(|| CommonCause::Observers(brokers.into_iter().collect()))
+}
+
+fn still_listed_causes(report: &ImportReport) -> Vec<CommonCause> {
+    let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
+    for id in report
+        .findings
+        .iter()
+        .flat_map(|it| it.partition.stale_members())
+    {
+        *counts.entry(id).or_default() += 1;
+    }
+    let causes = counts.into_iter().filter_map(|(id, count)| {
+        Some(CommonCause::StillListed(
+            id,
+            *report.cluster.troubles.get(&id)?,
+            count,
+        ))
+    });
+    causes.take(MAX_EXAMPLES).collect()
+}
+
+/// The ids of the replicas that the partition itself shows as missing, each with `true` if it is known to be down.
 fn down_or_lagging_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
-        let is_in_sync = partition.isr.contains(id);
+        let is_in_isr = partition.isr.contains(id);
         // Without a leader, a member of the ISR or the ELR must be down, or it would have been elected.
-        let is_down = partition.offline.contains(id)
-            || (partition.leader.is_none() && (is_in_sync || partition.elr.contains(id)));
-        (is_down || !is_in_sync).then_some((*id, is_down))
+        let is_down = (partition.offline.contains(id) && !is_in_isr)
+            || (partition.leader.is_none() && (is_in_isr || partition.elr.contains(id)));
+        (is_down || !(is_in_isr || partition.is_observer(*id))).then_some((*id, is_down))
     })
 }
 

@@ -1,6 +1,6 @@
 //! The default output of `highwater import`. Each section is shortened, so that the output has at most 30 lines.
 
-use highwater_checker::{Outcome, text as ladder_words};
+use highwater_checker::{Failure, Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
 use highwater_import::{
     ImportAnswer, ImportReport, ImportSummary, Outage, Reason, ShutdownReport, text as words,
@@ -32,6 +32,17 @@ fn advice_for_reason(report: &ImportReport, reason: &Reason) -> Option<String> {
             "Give it with --assume {name}=VALUE. {}",
             words::how_to_find(text, name)
         )),
+        Reason::UnknownRacks(nodes) => {
+            let racks = Vec::from_iter(nodes.iter().map(|id| format!("{id}:ZONE"))).join(",");
+            let assume = format!("Give their zones with --assume broker.rack={racks}.");
+            Some(
+                text.sentences(
+                    [assume]
+                        .into_iter()
+                        .chain(words::advice_for_reason(text, report, reason)),
+                ),
+            )
+        }
         Reason::NotSimulated(..) => Some("Use --ignore-topic to leave it out.".to_owned()),
         _ => words::advice_for_reason(text, report, reason),
     }
@@ -167,7 +178,12 @@ pub fn stopped_brokers_heading(text: &Text, stop: &ShutdownReport) -> String {
 }
 
 pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
+    let cluster = &results.report.cluster;
+    let mut voters = cluster.quorum.voters.iter();
+    let may_stop_others = !results.stop.as_ref()?.zones.is_empty()
+        && voters.any(|id| cluster.without_rack.contains(id));
     Some(match &results.stopped_voters()?[..] {
+        [] if may_stop_others => return None,
         [] => "No voter of the controller quorum stops.".to_owned(),
         stopped => format!("Voters that stop: {}.", words::ids(stopped)),
     })
@@ -219,7 +235,19 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
         Some(ladder_words::headline(text, ladder)),
         ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
     ];
+    // Without these, the headline would suggest that every milder failure is harmless.
+    let milder = Failure::ALL.into_iter().take_while(|it| *it != failure);
+    let undecided = milder.filter_map(|milder| {
+        let outcome = ladder.search_report(milder).outcome.as_ref();
+        let (name, result) = (
+            ladder_words::failure(text, milder),
+            ladder_words::outcome(text, outcome),
+        );
+        let is_decided = matches!(outcome, Some(Outcome::Safe | Outcome::NothingAcknowledged));
+        (!is_decided).then(|| format!("{name}: {result}"))
+    });
     writer.print_line(0, text.sentences(sentences.into_iter().flatten()));
+    writer.print_line(1, Vec::from_iter(undecided).join("; "));
     if let Some(Outcome::Violated { script, .. }) = &ladder.search_report(failure).outcome {
         writer.print_link(|| script.clone());
     }

@@ -254,3 +254,35 @@ fn ignored_topics_are_listed() {
     ];
     assert!(success(highwater("import", &arguments, "")).contains("Ignored topics: scratch\n"));
 }
+
+#[test]
+fn the_zones_of_controllers_can_be_given_as_the_next_step_says() {
+    let file = "crates/import/tests/cases/zone-dedicated-controllers.txt";
+    let mut arguments = vec![file, "--stop=zone:a", "--no-ladders"];
+    let output = success(highwater("import", &arguments, ""));
+    assert!(
+        output.contains("--assume broker.rack=101:ZONE,102:ZONE,103:ZONE")
+            && !output.contains("list-endpoints")
+            && !output.contains("No voter"),
+        "{output}"
+    );
+    arguments.extend(["--assume", "broker.rack=101:a,102:b,103:c"]);
+    let output = success(highwater("import", &arguments, ""));
+    assert!(
+        output.starts_with("Safe") && output.contains("Voters that stop: 101."),
+        "{output}"
+    );
+}
+
+#[test]
+fn the_summary_names_a_milder_failure_whose_result_is_unknown() {
+    let output = success(highwater(
+        "import",
+        &["crates/import/tests/cases/msk.tf"],
+        "",
+    ));
+    assert!(
+        output.contains("Power loss on one broker: Unknown"),
+        "{output}"
+    );
+}

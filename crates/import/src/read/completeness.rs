@@ -1,4 +1,4 @@
-//! Finds signs that a tool's output is filtered, cut off or followed by an error.
+//! Finds signs that a tool's output is cut off or followed by an error.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,67 +33,6 @@ const ERROR_PHRASES: [&str; 9] = [
     "Broken pipe",
     "closed by remote host",
 ];
-/// If a `kafka-topics.sh --describe` command contains one of these, its output may omit topics.
-const TOPIC_FILTER_MARKERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
-/// The programs that `kafka-topics.sh` output can be piped to without losing lines. Any other program may be a filter.
-const PASS_THROUGH_PROGRAMS: [&str; 7] =
-    ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
-
-/// Finds the `--describe` commands that list only part of a cluster.
-pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
-    // The latest `--describe` command, if it has an option such as `--under-replicated-partitions`. It may print nothing,
-    // so it marks the input as filtered only once a partition line follows.
-    let mut state_filter = None;
-    let mut lines = lines.iter().peekable();
-    while let Some(line) = lines.next() {
-        if has_isr_column(line.text) {
-            reading.filtered = state_filter.or(reading.filtered);
-        }
-        if !line.text.contains("kafka-topics") {
-            continue;
-        }
-        let mut command = line.text.trim().to_owned();
-        while let Some(next) = lines.next_if(|next| continues_command(&command, next.text.trim())) {
-            command.truncate(command.trim_end_matches(['\\', '`', '^']).len());
-            command.push(' ');
-            command += next.text.trim();
-        }
-        if command.contains("--describe") {
-            let is_by_state = command
-                .split_whitespace()
-                .any(|word| word.starts_with("--") && word.ends_with("-partitions"));
-            state_filter = is_by_state.then_some(line.at);
-            if !is_by_state && has_filter(&command) {
-                reading.filtered = Some(line.at);
-            }
-        }
-    }
-}
-
-/// Whether a line continues a command in a Unix shell, PowerShell or `cmd`.
-fn continues_command(command: &str, next: &str) -> bool {
-    let is_open = ["\\", "|", " `", " ^"]
-        .iter()
-        .any(|end| command.ends_with(end));
-    (is_open || next.starts_with("--") || next.starts_with('|')) && !has_isr_column(next)
-}
-
-fn has_filter(command: &str) -> bool {
-    let (_, arguments) = command.split_once("kafka-topics").unwrap_or_default();
-    let keeps_lines = |stage: &str| {
-        let path = stage.trim_start_matches('&').split_whitespace().next();
-        path.and_then(|path| path.rsplit('/').next())
-            .is_some_and(|program| PASS_THROUGH_PROGRAMS.contains(&program))
-    };
-    TOPIC_FILTER_MARKERS
-        .iter()
-        .any(|filter| command.contains(filter))
-        || !arguments
-            .replace("||", ";")
-            .split('|')
-            .skip(1)
-            .all(keeps_lines)
-}
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut follows_partition = false;
@@ -144,7 +83,8 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, reading: 
     let has_last_column = |line: &Line| line.text.contains("LastKnownElr:");
     let has_elr_columns =
         text.contains("\tE") || earlier.iter().chain([previous]).any(has_last_column);
-    let lacks_column = !has_line_end && has_elr_columns && !has_last_column(last);
+    let lacks_column =
+        !has_line_end && text.contains("Isr:") && has_elr_columns && !has_last_column(last);
     let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
     let in_header = has_isr_column(previous.text) && "Topic".starts_with(text);
     if in_partition || in_header {

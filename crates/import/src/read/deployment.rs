@@ -157,7 +157,8 @@ impl Deployment<'_> {
             release::record_kraft_mode((self.locate)(kraft), self.reading);
         }
         let annotations = node.get("metadata/annotations");
-        if !annotations.is_some_and(|annotations| annotations.has_any(&["strimzi.io/node-pools"])) {
+        let pools = annotations.and_then(|it| it.child("strimzi.io/node-pools")?.scalar());
+        if !pools.is_some_and(|value| value.eq_ignore_ascii_case("enabled")) {
             let count = node
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));

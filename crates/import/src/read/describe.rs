@@ -21,15 +21,10 @@ const MAX_WRAPPED_LINES: usize = 60;
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut topic = String::new();
     let mut index = 0;
-    // With `--zookeeper`, the tool omits the values that a topic inherits from the brokers.
-    let mut uses_bootstrap_server = false;
     let mut has_header = false;
     let mut placeholders = BTreeMap::new();
     while let Some(&Line { at, text, .. }) = lines.get(index) {
         if !starts_describe_entry(text) {
-            if text.contains("kafka-topics") {
-                uses_bootstrap_server = text.contains("--bootstrap-server");
-            }
             index += 1;
             continue;
         }
@@ -57,7 +52,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 record
                     .0
                     .extend(unlabelled_number(&joined).map(|number| (Field::Partition, number)));
-                read_partition(&record, &topic, at, uses_bootstrap_server, reading);
+                read_partition(&record, &topic, at, reading);
             } else if let Some(count) = record
                 .get(Field::PartitionCount)
                 .and_then(|count| count.parse().ok())
@@ -183,13 +178,7 @@ fn unlabelled_number(line: &str) -> Option<&str> {
     words.next().filter(|number| id(number).is_some())
 }
 
-fn read_partition(
-    record: &Fields,
-    topic: &str,
-    at: Location,
-    uses_bootstrap_server: bool,
-    reading: &mut Reading,
-) {
+fn read_partition(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
     // An entry without a partition number counts as partition 0, so it must not replace a partition 0 that was already
     // read.
     if record.get(Field::Partition).is_none()
@@ -205,7 +194,8 @@ fn read_partition(
     // that option, because its alternative, `--zookeeper`, was removed before ELR was added.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ConfigVisibility::Overrides
-        && (uses_bootstrap_server || record.get(Field::Elr).is_some())
+        && (record.get(Field::Elr).is_some()
+            || reading.transcript.command_above(at).uses_bootstrap_server)
     {
         topic.configs = ConfigVisibility::Effective;
     }

@@ -19,6 +19,7 @@ pub enum Field {
     Elr,
     LastKnownElr,
     Offline,
+    Observers,
     Adding,
     Removing,
     Other,
@@ -50,7 +51,7 @@ pub const LABELS: [(&str, Field); 25] = [
     ("Configs", Field::Configs),
     ("TopicId", Field::Other),
     ("LiveObservers", Field::Other),
-    ("Observers", Field::Other),
+    ("Observers", Field::Observers),
     ("MarkedForDeletion", Field::Other),
 ];
 
@@ -97,6 +98,7 @@ impl<'a> Fields<'a> {
             elr: optional(Field::Elr)?,
             last_known_elr: optional(Field::LastKnownElr)?,
             offline: optional(Field::Offline)?,
+            observers: optional(Field::Observers)?.into(),
             reassigning: !optional(Field::Adding)?.is_empty()
                 || !optional(Field::Removing)?.is_empty(),
             from_log: false,

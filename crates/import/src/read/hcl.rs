@@ -1,7 +1,7 @@
-//! Parses Terraform into a document tree. It evaluates only literals and references to the same file's locals and
+//! Parses Terraform into a document tree. It evaluates only literals and references to locals and
 //! variable defaults.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use hcl_edit::Span;
@@ -11,11 +11,12 @@ use hcl_edit::structure::{Body, Structure};
 use super::context::Context;
 use super::deployment::MSK_CONFIGURATION_PREFIX;
 use super::document;
-use super::line::{Line, mark_used};
+use super::line::{self, Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
 use crate::limit::InputLimit;
 use crate::problem::Problem;
 use crate::reading::{BYTES_PER_VALUE, Format, Reading};
+use crate::source::Source;
 
 const TERRAFORM_BLOCK_STARTS: [&str; 7] = [
     "resource \"",
@@ -27,7 +28,65 @@ const TERRAFORM_BLOCK_STARTS: [&str; 7] = [
     "terraform {",
 ];
 
-pub fn read(lines: &mut [Line], context: &Context, reading: &mut Reading) {
+/// The value of each `var.NAME` and `local.NAME`, and how much each reference to it counts toward [`InputLimit::Values`].
+type Variables = BTreeMap<String, (Node, usize)>;
+
+/// The sources that are Terraform files, which share their variables and locals.
+#[derive(Default)]
+pub struct Module {
+    sources: BTreeSet<usize>,
+    variables: Variables,
+}
+
+impl Module {
+    pub fn parse(sources: &[Source], reading: &mut Reading) -> Module {
+        let mut module = Module::default();
+        let is_candidate = |source: &Source| {
+            let has_block = |block| source.text.contains(block);
+            sources.len() > 1
+                && source.text.len() <= InputLimit::ItemLength.max()
+                && TERRAFORM_BLOCK_STARTS
+                    .into_iter()
+                    .chain(["output \""])
+                    .any(has_block)
+        };
+        // Locals may refer to the variables of any file, so the files with locals go last.
+        let mut files = Vec::from_iter(
+            sources
+                .iter()
+                .enumerate()
+                .filter(|(_, it)| is_candidate(it)),
+        );
+        files.sort_by_key(|(_, source)| source.text.contains("locals {"));
+        for (index, source) in files {
+            let text = line::clean(&source.text);
+            let Ok(body) = hcl_edit::parser::parse_body(&text) else {
+                continue;
+            };
+            let mut converter = Converter::new(&text, &module, reading);
+            converter.define_variables(&body);
+            for (name, value) in converter.variables {
+                // A name with two definitions belongs to two modules, and neither can be chosen.
+                let unknown = Node {
+                    line: 0,
+                    value: Value::Scalar(EXPRESSION.into()),
+                };
+                let entry = module.variables.entry(name);
+                entry
+                    .and_modify(|known| *known = (unknown, 1))
+                    .or_insert(value);
+            }
+            module.sources.insert(index);
+        }
+        module
+    }
+
+    pub fn includes(&self, source: usize) -> bool {
+        self.sources.contains(&source)
+    }
+}
+
+pub fn read(lines: &mut [Line], module: &Module, context: &Context, reading: &mut Reading) {
     let opens = |line: &Line| {
         TERRAFORM_BLOCK_STARTS
             .iter()
@@ -48,24 +107,18 @@ pub fn read(lines: &mut [Line], context: &Context, reading: &mut Reading) {
             .iter()
             .rposition(closes)
             .map_or(lines.len(), |index| last + index + 1);
-        read_file(&mut lines[start..end], context, reading);
+        read_file(&mut lines[start..end], module, context, reading);
     }
 }
 
-fn read_file(lines: &mut [Line], context: &Context, reading: &mut Reading) {
+fn read_file(lines: &mut [Line], module: &Module, context: &Context, reading: &mut Reading) {
     let text: String = lines.iter().flat_map(|line| [line.text, "\n"]).collect();
     if !reading.check_limit(InputLimit::ItemLength, text.len()) {
         return;
     }
     match hcl_edit::parser::parse_body(&text) {
         Ok(body) => {
-            let line_ends = text.match_indices('\n').map(|(offset, _)| offset).collect();
-            let mut converter = Converter {
-                text: &text,
-                line_ends,
-                variables: BTreeMap::new(),
-                reading,
-            };
+            let mut converter = Converter::new(&text, module, reading);
             converter.define_variables(&body);
             let root = converter.body(&body, 0);
             document::read(&root, lines, Format::Terraform, context, reading);
@@ -82,12 +135,34 @@ fn read_file(lines: &mut [Line], context: &Context, reading: &mut Reading) {
 struct Converter<'a> {
     text: &'a str,
     line_ends: Vec<usize>,
-    /// The value of each `var.NAME` and `local.NAME`, and how much each reference to it counts toward [`InputLimit::Values`].
-    variables: BTreeMap<String, (Node, usize)>,
+    /// The file's own definitions, which take precedence over the module's.
+    variables: Variables,
+    module: &'a Module,
     reading: &'a mut Reading,
 }
 
-impl Converter<'_> {
+impl<'a> Converter<'a> {
+    fn new(text: &'a str, module: &'a Module, reading: &'a mut Reading) -> Self {
+        Converter {
+            text,
+            line_ends: text.match_indices('\n').map(|(offset, _)| offset).collect(),
+            variables: Variables::new(),
+            module,
+            reading,
+        }
+    }
+
+    /// The value of a reference on `line`. A value from another file takes that line as its position.
+    fn resolve(&mut self, name: &str, line: usize) -> Option<Node> {
+        let own = self.variables.get(name);
+        let (node, size) = own.or(self.module.variables.get(name))?;
+        self.reading.values += size;
+        let is_allowed = self
+            .reading
+            .check_limit(InputLimit::Values, self.reading.values);
+        is_allowed.then(|| own.map_or_else(|| node.moved_to(line), |_| node.clone()))
+    }
+
     fn define_variables(&mut self, body: &Body) {
         for block in body.get_blocks("variable").chain(body.get_blocks("locals")) {
             for attribute in block.body.attributes() {
@@ -172,19 +247,9 @@ impl Converter<'_> {
             _ if source.contains(MSK_CONFIGURATION_PREFIX) && source.contains(".arn") => {
                 Value::Scalar(format!("${{{source}}}").into())
             }
-            _ => match self
-                .variables
-                .get(source.trim_matches(['"', '$', '{', '}']))
-            {
-                Some((node, size))
-                    if self
-                        .reading
-                        .check_limit(InputLimit::Values, self.reading.values + size) =>
-                {
-                    self.reading.values += size;
-                    return node.clone();
-                }
-                _ => Value::Scalar(EXPRESSION.into()),
+            _ => match self.resolve(source.trim_matches(['"', '$', '{', '}']), line) {
+                Some(node) => return node,
+                None => Value::Scalar(EXPRESSION.into()),
             },
         };
         Node { line, value }

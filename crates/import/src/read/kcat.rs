@@ -8,10 +8,13 @@ use super::tree::Node;
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading};
+use crate::transcript::{Filter, Subject};
 
 /// The output of one run of kcat.
 #[derive(Default)]
 struct Listing<'a> {
+    /// The line that counts the brokers.
+    start: Option<Location>,
     live: BTreeSet<u32>,
     broker_count: Option<usize>,
     topic_count: Option<(Location, usize)>,
@@ -73,6 +76,12 @@ impl<'a> Listing<'a> {
         if let Some((at, count)) = self.topic_count.filter(|(_, count)| self.topics < *count) {
             reading.warn(at, Problem::MissingTopics(self.topics, count));
         }
+        if let Some(at) = self
+            .start
+            .filter(|_| self.broker_count == Some(self.live.len()))
+        {
+            reading.nodes.add_roster(at, self.live);
+        }
     }
 }
 
@@ -82,9 +91,14 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let mut words = line.text.split_whitespace();
         match [(); 3].map(|()| words.next().unwrap_or_default()) {
             ["Metadata", "for", "all"] => {}
-            ["Metadata", "for", _] => reading.filtered = Some(line.at),
+            ["Metadata", "for", _] => {
+                reading
+                    .transcript
+                    .add_filter(line.at, Subject::Partitions, Filter::Topics)
+            }
             [count, "brokers:", ""] if id(count).is_some() => {
                 std::mem::take(&mut listing).finish(reading);
+                listing.start = Some(line.at);
                 listing.broker_count = count.parse().ok();
             }
             [count, "topics:", ""] if id(count).is_some() => {
@@ -126,7 +140,9 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, reading: &mut 
         listing.broker_count = Some(root.items("brokers").len());
     }
     if root.text("query/topic").is_some_and(|topic| topic != "*") {
-        reading.filtered = Some(locate(root));
+        reading
+            .transcript
+            .add_filter(locate(root), Subject::Partitions, Filter::Topics);
     }
     for topic in root.items("topics") {
         let (name, partitions) = (

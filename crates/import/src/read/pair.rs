@@ -9,8 +9,8 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{ConfigVisibility, Format, Reading};
 use crate::software::{
-    CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage, STRIMZI_CONNECT, WURSTMEISTER_IMAGE,
-    is_env_variable, join_dotted,
+    BITNAMI_IMAGE_3, BITNAMI_IMAGE_4, CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage,
+    STRIMZI_CONNECT, WURSTMEISTER_IMAGE, is_env_variable, join_dotted,
 };
 
 /// Keys that identify a broker's config even if it leaves every imported setting at its default.
@@ -115,6 +115,9 @@ pub fn read(
     let path = if is_env_variable { &own_key } else { path };
     let mut layer = context.layer.clone();
     release::read_setting(&own_key, value, at, reading);
+    if context.is_software(&BITNAMI_IMAGE_3) || context.is_software(&BITNAMI_IMAGE_4) {
+        quorum::read_bitnami_variable(&own_key, value, at, context, reading);
+    }
     if quorum::read_bootstrap_controllers(&own_key, value, at, reading) {
         return None;
     }

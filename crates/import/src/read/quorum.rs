@@ -3,25 +3,28 @@
 
 use std::collections::BTreeSet;
 
+use super::context::Context;
 use super::fields::id;
 use super::line::{Line, mark_used};
 use super::release;
 use crate::entry::Scope;
 use crate::keys::{CONTROLLER_BOOTSTRAP_SERVERS, MAX_LISTED_REPLICAS, VOTERS};
 use crate::location::Location;
+use crate::nodes::NodeTrouble;
 use crate::partition::ids;
-use crate::problem::Problem;
+use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::MIN_VOTERS;
 use crate::reading::{Format, Reading};
 
 /// The default of `controller.quorum.fetch.timeout.ms`.
 const QUORUM_FETCH_TIMEOUT_MS: i64 = 2_000;
+const MIN_COLUMNS: usize = 6;
 const MAX_COLUMNS: usize = 20;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     read_status_lag(lines, reading);
     read_status(lines, reading);
-    let mut rest = lines;
+    let mut rest = &mut *lines;
     while let Some(start) = rest.iter().position(is_table_header) {
         let rows = rest[start + 1..]
             .iter()
@@ -31,6 +34,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         read_replication(&table[0], &table[1..], reading);
         mark_used(table);
         rest = after;
+    }
+    if let Some(row) = lines.iter().find(|line| is_table_row(line)) {
+        reading.warn(row.at, Problem::MissingHeader);
     }
 }
 
@@ -62,30 +68,56 @@ fn read_status_lag(lines: &[Line], reading: &mut Reading) {
 
 fn read_status(lines: &mut [Line], reading: &mut Reading) {
     let mut without_voters = None;
+    let mut voters = None;
     for line in lines {
-        if let Some(leader) = line.text.trim().strip_prefix("LeaderId:") {
+        let text = line.text.trim();
+        if let Some(leader) = text.strip_prefix("LeaderId:") {
             if leader.trim() == "-1" {
                 reading.warn(line.at, Problem::NoQuorumLeader);
             }
             without_voters = Some(line.at);
         }
-        let Some(list) = line.text.trim().strip_prefix("CurrentVoters:") else {
+        let Some((label @ ("CurrentVoters" | "CurrentObservers"), list)) = text.split_once(':')
+        else {
             continue;
         };
-        without_voters = None;
-        // Older releases print `[1,2,3]`, newer ones `[{"id": 1, …}, …]`.
-        let objects = list.split("\"id\":").skip(1).take(MAX_LISTED_REPLICAS);
-        let ids =
-            Vec::from_iter(objects.filter_map(|rest| rest.split([',', '}']).next())).join(",");
-        if list.ends_with(']') {
-            add_voters(line.at, if ids.is_empty() { list } else { &ids }, reading);
-        } else {
-            reading.warn(line.at, Problem::Truncated);
-        }
         line.text = "";
+        let is_voters = label == "CurrentVoters";
+        without_voters = without_voters.filter(|_| !is_voters);
+        let Some(nodes) = parse_node_list(list) else {
+            reading.warn(line.at, Problem::Truncated);
+            continue;
+        };
+        if is_voters {
+            add_voters(line.at, &ids(&nodes), reading);
+            voters = Some(nodes);
+        } else if let Some(voters) = voters.take() {
+            reading
+                .nodes
+                .add_roster(line.at, voters.into_iter().chain(nodes).collect());
+        }
     }
     if let Some(at) = without_voters {
         reading.warn(at, Problem::Truncated);
+    }
+}
+
+/// Older releases print `[1,2,3]`, newer ones `[{"id": 1, …}, …]`. `None` if the list is cut off or invalid.
+fn parse_node_list(list: &str) -> Option<Vec<u32>> {
+    let is_closed = list.matches('[').count() == list.matches(']').count();
+    let (inner, _) = list
+        .trim()
+        .strip_prefix('[')?
+        .rsplit_once(']')
+        .filter(|_| is_closed)?;
+    if inner.contains('{') {
+        let objects = inner.split("\"id\":").skip(1);
+        objects
+            .map(|rest| id(rest.split([',', '}']).next()?.trim()))
+            .collect()
+    } else {
+        let items = inner.split(',').map(str::trim);
+        items.filter(|item| !item.is_empty()).map(id).collect()
     }
 }
 
@@ -97,44 +129,66 @@ fn node_id(line: &Line) -> Option<u32> {
     line.text.split_whitespace().next().and_then(id)
 }
 
-/// Reads the voters, and which of them lag, from the table of `kafka-metadata-quorum.sh describe --replication`.
+fn status<'a>(row: &Line<'a>) -> Option<&'a str> {
+    row.text.split_whitespace().next_back()
+}
+
+fn is_table_row(line: &Line) -> bool {
+    matches!(status(line), Some("Leader" | "Follower" | "Observer"))
+        && node_id(line).is_some()
+        && line.text.split_whitespace().count() >= MIN_COLUMNS
+}
+
+/// Reads the voters, and the nodes that lag, from the table of `kafka-metadata-quorum.sh describe --replication`.
 fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");
     let mut voters = Vec::new();
-    let is_leader = |row: &&Line| row.text.split_whitespace().next_back() == Some("Leader");
-    let leader = rows.iter().find(is_leader);
-    let now = leader.and_then(last_caught_up_ms);
+    let leader = rows.iter().find(|row| status(row) == Some("Leader"));
+    let [_, now] = leader.map(timestamps).unwrap_or_default();
     for row in rows {
-        match (node_id(row), row.text.split_whitespace().next_back()) {
-            (Some(id), Some("Leader")) => voters.push(id),
-            (Some(id), Some("Follower")) => {
-                let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
-                let times = now.zip(last_caught_up_ms(row));
-                if is_follower_behind(lag, times.map(|(now, then)| now.saturating_sub(then))) {
-                    reading.quorum.lagging.insert(id);
-                }
-                voters.push(id);
-            }
-            (_, Some("Observer")) => {}
-            _ => reading.warn(row.at, Problem::Truncated),
+        let (Some(id), Some(role @ ("Leader" | "Follower" | "Observer"))) =
+            (node_id(row), status(row))
+        else {
+            reading.warn(row.at, Problem::Truncated);
+            continue;
+        };
+        if role != "Observer" {
+            voters.push(id);
         }
+        let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
+        let [silence, delay] = timestamps(row).map(|time| Some(now?.saturating_sub(time?)));
+        let trouble = match silence {
+            Some(ms) if ms > QUORUM_FETCH_TIMEOUT_MS => {
+                NodeTrouble::Silent(ms.unsigned_abs() / 1_000)
+            }
+            _ if role != "Leader" && is_follower_behind(lag, delay) => NodeTrouble::Lagging,
+            _ => continue,
+        };
+        reading.nodes.add(id, trouble);
+        reading.quorum.names_lagging_voter |= role == "Follower";
     }
     if leader.is_some() {
         voters.sort_unstable();
         add_voters(header.at, &ids(&voters), reading);
+        reading
+            .nodes
+            .add_roster(header.at, rows.iter().filter_map(node_id).collect());
     } else {
         reading.warn(header.at, Problem::Truncated);
     }
 }
 
-/// When a node was last caught up, in milliseconds since 1970. For `--human-readable` output, `5 ms ago` gives -5.
-fn last_caught_up_ms(row: &Line) -> Option<i64> {
+/// When a node last fetched and when it was last caught up, in milliseconds since 1970. For `--human-readable` output,
+/// `5 ms ago` gives -5.
+fn timestamps(row: &Line) -> [Option<i64>; 2] {
     let mut cells = row.text.split_whitespace().rev().skip(1);
-    match cells.next()? {
+    let mut previous = || match cells.next()? {
         "ago" => cells.nth(1)?.parse::<i64>().ok()?.checked_neg(),
         time => time.parse().ok().filter(|time| *time >= 0),
-    }
+    };
+    let caught_up = previous();
+    [previous(), caught_up]
 }
 
 fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
@@ -188,10 +242,52 @@ pub fn infer_dynamic_voters(reading: &mut Reading) {
     let controllers = Vec::from_iter(controllers);
     // An input with fewer than `MIN_VOTERS` nodes may be just one host's part of the cluster.
     let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
+    if let Some(at) = controller_without_voters(reading) {
+        reading.add_uncertain_config(at, UncertainConfig::NoInitialControllers);
+        // The warning does not count against a running cluster, whose voters are then unknown instead.
+        reading.quorum.may_be_small = !reading.partitions.is_empty();
+        if controllers.len() >= MIN_VOTERS {
+            return;
+        }
+    }
     if seems_whole && controllers.len() >= addresses {
         reading.add_implied_setting(at, Scope::Inferred, VOTERS, &ids(&controllers));
     } else {
-        reading.quorum.may_be_small =
+        reading.quorum.may_be_small |=
             (1..MIN_VOTERS).contains(&addresses) || (seems_whole && controllers.len() < MIN_VOTERS);
     }
+}
+
+/// Reads the variables that decide the voters in Bitnami's image. `key` is normalized by `keys::dotted`.
+pub fn read_bitnami_variable(
+    key: &str,
+    value: &str,
+    at: Location,
+    context: &Context,
+    reading: &mut Reading,
+) {
+    let node = reading
+        .quorum
+        .bitnami_nodes
+        .entry(context.layer.section)
+        .or_default();
+    if key.ends_with(CONTROLLER_BOOTSTRAP_SERVERS) {
+        node.bootstrap = Some(at);
+    } else if key.ends_with("process.roles") {
+        node.is_controller = value.contains("controller");
+    } else if key.ends_with(VOTERS) {
+        node.has_voters |= !value.is_empty();
+    } else if key == "kafka.initial.controllers" && !value.is_empty() {
+        node.has_voters = true;
+        reading.add_setting(context.format, at, context.layer.clone(), VOTERS, value);
+    }
+}
+
+/// A controller that Bitnami's image formats as a quorum of its own, or without voters. A running quorum settles the doubt.
+fn controller_without_voters(reading: &Reading) -> Option<Location> {
+    let nodes = reading.quorum.bitnami_nodes.values();
+    let mut nodes = nodes.filter(|node| node.is_controller && !node.has_voters);
+    nodes
+        .find_map(|node| node.bootstrap)
+        .filter(|_| !reading.quorum.is_described)
 }

@@ -1,41 +1,94 @@
-//! Reads each node's rack and fenced state from `kafka-cluster.sh list-endpoints` and `kafka-broker-api-versions.sh`.
+//! Reads each node's rack and state from `kafka-cluster.sh list-endpoints` and `kafka-broker-api-versions.sh`.
+
+use std::collections::BTreeSet;
 
 use super::fields::id;
 use super::line::Line;
+use super::shell::strip_prompt;
+use crate::location::Location;
+use crate::nodes::NodeTrouble;
 use crate::reading::{Format, Reading};
 
 const MAX_WORDS_PER_LINE: usize = 20;
+
+/// The brokers that one run of a tool has listed so far.
+#[derive(Default)]
+struct Roster(Option<(Location, BTreeSet<u32>)>);
+
+impl Roster {
+    fn add(&mut self, at: Location, node: u32, reading: &mut Reading) {
+        if self.0.as_ref().is_some_and(|(_, ids)| ids.contains(&node)) {
+            self.finish(reading);
+        }
+        self.0.get_or_insert((at, BTreeSet::new())).1.insert(node);
+    }
+
+    fn finish(&mut self, reading: &mut Reading) {
+        if let Some((at, nodes)) = self.0.take() {
+            reading.nodes.add_roster(at, nodes);
+        }
+    }
+}
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     // The number of columns after `RACK` in the `list-endpoints` table, or `None` outside that table.
     let mut trailing_columns = None;
     let mut in_api_list = false;
+    let mut roster = Roster::default();
     for line in lines {
         let text = line.text.trim();
         let words = || Vec::from_iter(text.split_whitespace().take(MAX_WORDS_PER_LINE));
+        // A row with a state can be read without the header, which `grep` removes.
+        let columns = trailing_columns.or(text.contains("fenced ").then_some(2));
         if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
+            roster.finish(reading);
             trailing_columns = Some(words().len() - 4);
-        } else if let Some((node, rack)) =
-            trailing_columns.and_then(|n| parse_endpoint(&words(), n))
-        {
-            add_listed_node(node, &rack, words().contains(&"fenced"), reading);
+        } else if let Some((node, rack)) = columns.and_then(|n| parse_endpoint(&words(), n)) {
+            let is_fenced = words().contains(&"fenced");
+            let is_controller = text.ends_with("controller");
+            if !is_controller && (trailing_columns.is_some() || !is_fenced) {
+                roster.add(line.at, node, reading);
+            }
+            // The list of controllers has no rack even for a node that has one as a broker.
+            let rack = Some(&*rack).filter(|rack| !is_controller || *rack != "null");
+            add_node(
+                node,
+                rack,
+                is_fenced.then_some(NodeTrouble::Fenced),
+                reading,
+            );
         } else if let Some((node, rack)) = parse_api_heading(text) {
-            add_listed_node(node, rack, text.contains("isFenced: true"), reading);
-            in_api_list = text.contains("->");
+            let fenced = text
+                .contains("isFenced: true")
+                .then_some(NodeTrouble::Fenced);
+            let failed = text
+                .contains("-> ERROR")
+                .then_some(NodeTrouble::Unreachable);
+            roster.add(line.at, node, reading);
+            add_node(node, Some(rack), fenced.or(failed), reading);
+            in_api_list = text.contains("-> (");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
         } else {
+            if text.is_empty() || trailing_columns.is_some() || strip_prompt(text).is_some() {
+                roster.finish(reading);
+            }
             (trailing_columns, in_api_list) = (None, false);
             continue;
         }
         line.text = "";
     }
+    roster.finish(reading);
 }
 
-fn add_listed_node(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
-    reading.quorum.fenced.extend(is_fenced.then_some(node));
+fn add_node(node: u32, rack: Option<&str>, trouble: Option<NodeTrouble>, reading: &mut Reading) {
     reading.formats.insert(Format::Nodes);
-    reading.add_listed_rack(node, rack);
+    if let Some(rack) = rack {
+        reading.add_listed_rack(node, rack);
+    }
+    if let Some(trouble) = trouble {
+        reading.nodes.add(node, trouble);
+    }
 }
 
 /// Parses a row such as `1  host  9092  az1  unfenced  broker` into the node and its rack. A rack may contain spaces.

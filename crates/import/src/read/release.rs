@@ -27,11 +27,6 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
-        // `kafka-topics.sh` lost `--zookeeper` in 3.0, so the flag implies 2.8 or older. Check this before skipping comments,
-        // because a leading `#` may be a root prompt.
-        if text.contains("--zookeeper") && text.contains("kafka-topics") {
-            reading.add_implied_setting(at, Scope::Inferred, VERSION, "2.8");
-        }
         if line.is_comment() {
             continue;
         }
@@ -70,10 +65,25 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             if text.contains("eligible.leader.replicas.version") {
                 read_elr(level, at, reading);
             } else if text.contains("metadata.version") {
-                reading.add_implied_setting(at, Scope::Static, VERSION, level);
-                record_kraft_mode(at, reading);
+                let supported = after("SupportedMaxVersion:").unwrap_or_default();
+                read_metadata_version(leading_version(supported.trim()), level, at, reading);
             }
             line.text = "";
+        }
+    }
+}
+
+/// The release is the newest level that the binaries support. The finalized level stays older until an operator raises it,
+/// and only decides which features are on.
+fn read_metadata_version(supported: &str, finalized: &str, at: Location, reading: &mut Reading) {
+    record_kraft_mode(at, reading);
+    if supported.contains('.') {
+        reading.add_implied_setting(at, Scope::Static, VERSION, supported);
+    }
+    if let Some(level) = Version::of_release(finalized).filter(|_| finalized.contains('.')) {
+        reading.protocol_version = reading.protocol_version.into_iter().chain([level]).min();
+        if level < Version::V4_0 {
+            read_elr("0", at, reading);
         }
     }
 }

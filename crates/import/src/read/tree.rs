@@ -27,6 +27,17 @@ impl Node {
         }
     }
 
+    /// A copy in which every descendant is on `line`.
+    pub fn moved_to(&self, line: usize) -> Node {
+        let entry = |(key, node): &(Rc<str>, Node)| (key.clone(), node.moved_to(line));
+        let value = match &self.value {
+            Value::Scalar(text) => Value::Scalar(text.clone()),
+            Value::List(items) => Value::List(items.iter().map(|it| it.moved_to(line)).collect()),
+            Value::Map(entries) => Value::Map(entries.iter().map(entry).collect()),
+        };
+        Node { line, value }
+    }
+
     /// The entries of a map. Other nodes have none.
     pub fn entries(&self) -> &[(Rc<str>, Node)] {
         match &self.value {

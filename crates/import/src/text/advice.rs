@@ -10,7 +10,8 @@ use super::summary::weak_acks;
 use crate::answer::{Assessment, Reason};
 use crate::finding::PartitionHealth;
 use crate::keys::{self, ACKS, DEFAULT_REPLICATION_FACTOR, MIN_ISR, UNCLEAN};
-use crate::problem::Problem;
+use crate::problem::{Problem, UncertainConfig};
+use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::summary::{CommonCause, has_unclean_election};
 
@@ -51,6 +52,7 @@ pub fn collect_advice(
 
 fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
     Some(match cause {
+        CommonCause::StillListed(broker, ..) => say!(text, ImportNextRecheck, broker),
         CommonCause::Down(broker, _) => say!(text, ImportNextStart, broker),
         CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
         CommonCause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
@@ -59,6 +61,7 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
             let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
             return replication_advice(text, report, weak);
         }
+        CommonCause::Observers(_) => return None,
         CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
         CommonCause::NoControlledShutdown => say!(text, ImportNextControlled),
         CommonCause::UncleanElection | CommonCause::UncleanByDefault => {
@@ -86,6 +89,9 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         }
         Reason::Hazard(Problem::NoQuorumLeader) => say!(text, ImportNextMajority),
         Reason::Hazard(_) => say!(text, ImportNextVoters),
+        Reason::UncertainConfig(_, UncertainConfig::NoInitialControllers) => {
+            say!(text, ImportNextInitialControllers)
+        }
         Reason::UnknownSoftware(at) | Reason::UncertainConfig(at, _) => {
             let unverified = &report.unverified_settings;
             if unverified.iter().any(|name| name == ACKS) {
@@ -100,12 +106,25 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
                 say!(text, ImportNextRealAnswer)
             }
         }
+        Reason::UnknownRacks(_) if report.formats.contains(&Format::Nodes) => {
+            say!(text, ImportNextRackConfigs)
+        }
         Reason::UnknownRacks(_) => how_to_find_racks(text),
+        Reason::Piped(_) | Reason::NoOutput(_) => say!(text, ImportNextWholeOutput),
+        Reason::Changed(_) => say!(text, ImportNextFreshOutput),
+        Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
+        Reason::UnnamedLag => say!(text, ImportNextReplication),
+        Reason::Damaged if has_only_empty_sources(report) => say!(text, ImportNextLeaveOut),
         Reason::Damaged => say!(text, ImportNextWarnings),
         Reason::Filtered(_) | Reason::OnlyLogs => say!(text, ImportNextDescribe),
         Reason::NoPartitions => say!(text, ImportNextRealAnswer),
         _ => return None,
     })
+}
+
+fn has_only_empty_sources(report: &ImportReport) -> bool {
+    let mut problems = report.problems.iter().map(|(_, problem)| problem);
+    problems.all(|problem| *problem == Problem::NothingRead || !problem.is_incomplete_input())
 }
 
 fn advice_to_disable_unclean_election(text: &Text) -> String {

@@ -12,6 +12,7 @@ use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION,
     VOTERS,
 };
+use crate::location::Location;
 use crate::problem::Problem;
 use crate::report::ImportReport;
 use crate::setting::Origin;
@@ -68,6 +69,7 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         let findings = Vec::from_iter(report.described_partitions_with_status(status));
         some_names(text, findings.iter().map(|it| it.partition.name()))
     };
+    let place = |at: &Location| format_location(text, report, *at);
     match reason {
         Reason::StopHarms(n) => say!(text, ImportStopHarms, n),
         Reason::Quorum(trigger, majority) => {
@@ -86,11 +88,7 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
             None if has_unclean_election(report) => say!(text, ImportLosesRecordUnclean),
             None => say!(text, ImportLosesRecord),
         },
-        Reason::UnknownSoftware(at) => say!(
-            text,
-            ImportUnknownSoftware,
-            place = format_location(text, report, *at)
-        ),
+        Reason::UnknownSoftware(at) => say!(text, ImportUnknownSoftware, place = place(at)),
         Reason::UnknownRacks(ids) => say!(
             text,
             ImportUnknownRacks,
@@ -100,11 +98,12 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         Reason::UncertainConfig(_, kind) => problem(text, &Problem::UncertainConfig(*kind)),
         Reason::NoPartitions => say!(text, ImportNoPartitions),
         Reason::Damaged => say!(text, ImportDamaged),
-        Reason::Filtered(at) => say!(
-            text,
-            ImportFiltered,
-            place = format_location(text, report, *at)
-        ),
+        Reason::Filtered(at) => say!(text, ImportFiltered, place = place(at)),
+        Reason::Piped(at) => say!(text, ImportPiped, place = place(at)),
+        Reason::NoOutput(at) => say!(text, ImportNoOutput, place = place(at)),
+        Reason::Changed(at) => say!(text, ImportChanged, place = place(at)),
+        Reason::UnnamedOutage(at) => say!(text, ImportUnnamedOutage, place = place(at)),
+        Reason::UnnamedLag => quorum::describe_unnamed_lag(text, &report.cluster.quorum),
         Reason::OnlyLogs => say!(text, ImportOnlyLogs),
         Reason::AllIgnored => say!(text, ImportAllIgnored),
         Reason::UnknownSetting(name) => describe_unknown_setting(text, name),
@@ -117,12 +116,13 @@ pub fn how_to_find(text: &Text, name: &str) -> String {
     let command = match name {
         ACKS => return say!(text, ImportFindAcks),
         CONTROLLER => return say!(text, ImportFindController),
+        VERSION => return say!(text, ImportFindVersion),
         MIN_ISR | UNCLEAN => {
             "kafka-configs.sh --bootstrap-server HOST --describe --all --entity-type topics"
         }
         REPLICATION_FACTOR => "kafka-topics.sh --bootstrap-server HOST --describe",
-        VERSION | ELR => "kafka-features.sh --bootstrap-server HOST describe",
-        VOTERS => "kafka-metadata-quorum.sh --bootstrap-server HOST describe --status",
+        ELR => "kafka-features.sh --bootstrap-server HOST describe",
+        VOTERS => "kafka-metadata-quorum.sh --bootstrap-server HOST describe --replication",
         _ => "kafka-configs.sh --bootstrap-server HOST --describe --all --entity-type brokers",
     };
     say!(text, ImportFindSetting, name = command)

@@ -105,6 +105,7 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::NotReady => say!(text, ImportFormNotReady),
         UncertainConfig::Unattached => say!(text, ImportFormUnattached),
         UncertainConfig::UnseenConfiguration => say!(text, ImportFormUnseen),
+        UncertainConfig::NoInitialControllers => say!(text, ImportFormNoInitialControllers),
         UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
     }
 }

@@ -6,10 +6,11 @@ use highwater_i18n::{Text, say};
 use super::answer::describe_unknown_setting;
 use crate::answer::{Assessment, QuorumTrigger, Reason};
 use crate::keys::{CONTROLLER, VOTERS};
+use crate::problem::Problem;
 use crate::quorum::{Majority, Quorum};
 use crate::report::ImportReport;
 
-fn to_broker_ids(ids: &[u32]) -> Vec<BrokerId> {
+pub(super) fn to_broker_ids(ids: &[u32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
@@ -19,7 +20,9 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
     let sentences = [
         some(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
         some(&quorum.behind).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
-        some(&quorum.suspects).map(|ids| say!(text, ImportVotersSuspect, brokers = ids)),
+        some(&quorum.suspects)
+            .filter(|ids| ids.len() > 1)
+            .map(|ids| say!(text, ImportVotersSuspect, brokers = ids)),
     ];
     sentences.into_iter().flatten()
 }
@@ -49,6 +52,10 @@ pub(super) fn describe_majority(
     text.sentences(absent_voter_sentences(text, quorum).chain([effect]))
 }
 
+pub(super) fn describe_unnamed_lag(text: &Text, quorum: &Quorum) -> String {
+    text.sentences(absent_voter_sentences(text, quorum).chain([say!(text, ImportUnnamedLag)]))
+}
+
 pub(super) fn advice_for_quorum(text: &Text, quorum: &Quorum) -> String {
     let absent = [&quorum.down[..], &quorum.behind].concat();
     if !absent.is_empty() {
@@ -70,16 +77,19 @@ pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessme
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);
     let brokers = to_broker_ids(&quorum.voters);
+    let mut problems = report.problems.iter();
+    let is_counted = problems.any(|(_, problem)| matches!(problem, Problem::FragileQuorum(_)));
     let voters = match row(VOTERS) {
         None if row(CONTROLLER).and_then(|row| row.known_value()) == Some("zookeeper") => {
             return String::new();
         }
+        None if is_counted => return String::new(),
         None => return say!(text, ImportQuorumUnchecked),
         Some(row) if row.is_assumed() => say!(text, ImportVotersAssumed, brokers),
         Some(_) => say!(text, ImportVoters, brokers),
     };
     let mut reasons = assessment.reasons.iter();
-    let are_named = reasons.any(|reason| matches!(reason, Reason::Quorum(..)));
+    let are_named = reasons.any(|reason| matches!(reason, Reason::Quorum(..) | Reason::UnnamedLag));
     let absences = absent_voter_sentences(text, quorum).filter(|_| !are_named);
     let lag = (!quorum.shows_lag).then(|| say!(text, ImportVotersLagUnseen));
     text.sentences([voters].into_iter().chain(absences).chain(lag))

@@ -6,11 +6,13 @@ use highwater_i18n::{Text, say};
 
 use super::answer::{config_only_assumptions, describe_assumed_settings, describe_unknown_setting};
 use super::location::format_location;
+use super::quorum::to_broker_ids;
 use super::{describe_effect, describe_quorum, describe_reason, problem, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};
 use crate::finding::Status;
 use crate::keys::{ACKS, VOTERS};
 use crate::location::Location;
+use crate::nodes::NodeTrouble;
 use crate::problem::Problem;
 use crate::quorum::Majority;
 use crate::report::{AssessmentBasis, ImportReport};
@@ -48,6 +50,10 @@ pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
 
 pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
     match cause {
+        CommonCause::StillListed(broker, trouble, n) => text.sentences([
+            describe_trouble(text, *broker, *trouble),
+            say!(text, ImportCauseStillListed, n),
+        ]),
         CommonCause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
         CommonCause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
         CommonCause::ManyBehind(ids) => {
@@ -57,6 +63,7 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
                 names = format_truncated_ids(text, ids)
             )
         }
+        CommonCause::Observers(ids) => say!(text, ImportObservers, brokers = to_broker_ids(ids)),
         CommonCause::SingleReplica(names) => {
             say!(text, ImportCauseSingle, names = format_topics(text, names))
         }
@@ -67,6 +74,18 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
         CommonCause::NoControlledShutdown => say!(text, ImportCauseAbrupt),
         CommonCause::UncleanElection => say!(text, ImportCauseUnclean),
         CommonCause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),
+    }
+}
+
+fn describe_trouble(text: &Text, broker: u32, trouble: NodeTrouble) -> String {
+    match trouble {
+        NodeTrouble::Down => say!(text, ImportNodeDown, broker),
+        NodeTrouble::Fenced => say!(text, ImportNodeFenced, broker),
+        NodeTrouble::Unreachable => say!(text, ImportNodeUnreachable, broker),
+        NodeTrouble::Silent(n) => say!(text, ImportNodeSilent, broker, n),
+        NodeTrouble::Lagging => say!(text, ImportNodeLagging, broker),
+        NodeTrouble::Unlisted => say!(text, ImportNodeUnlisted, broker),
+        NodeTrouble::OutOfSync => say!(text, ImportNodeOutOfSync, broker),
     }
 }
 
@@ -184,6 +203,8 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     // Call no zone safe to lose while a partition is already unavailable, because that would suggest a healthy cluster.
     let mut findings = report.findings.iter();
     let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
+    let cluster = &report.cluster;
+    let is_in_doubt = cluster.has_suspect_host || !cluster.doubts.is_empty();
     if !without_rack.is_empty() {
         say!(
             text,
@@ -192,7 +213,7 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
         )
     } else if !report.has_partitions() {
         say!(text, ImportZonesNoPartitions)
-    } else if spared.is_empty() || has_outage {
+    } else if spared.is_empty() || has_outage || is_in_doubt {
         String::new()
     } else {
         say!(

@@ -33,6 +33,8 @@ fn facts(report: &ImportReport) -> Vec<String> {
             .iter()
             .map(|finding| format!("{}:{:?}", finding.partition.topic, finding.status)),
     );
+    let troubles = report.cluster.troubles.iter();
+    facts.extend(troubles.map(|(id, trouble)| format!("{id}:{trouble:?}")));
     facts
 }
 
@@ -104,6 +106,29 @@ fn snippets_get_their_answers() {
         .split("===")
         .filter_map(|snippet| snippet.split_once('\n'));
     let wrong = Vec::from_iter(cases.filter_map(|(case, text)| mismatch(case, Some(text))));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn terminal_sessions_get_their_answers() {
+    let sessions = read("sessions.txt");
+    let parts = sessions
+        .split("\n===")
+        .skip(1)
+        .filter_map(|part| part.split_once('\n'));
+    let mut outputs = Vec::new();
+    let mut wrong = Vec::new();
+    for (title, text) in parts {
+        if title.contains('|') {
+            let fill = |text: String, (name, output): &(&str, &str)| text.replace(name, output);
+            wrong.extend(mismatch(
+                title,
+                Some(&outputs.iter().fold(format!("{text}\n"), fill)),
+            ));
+        } else {
+            outputs.push((title.trim(), text));
+        }
+    }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 

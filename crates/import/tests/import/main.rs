@@ -10,4 +10,5 @@ mod reading;
 mod software;
 mod summary;
 mod support;
+mod trouble;
 mod zones;

@@ -111,6 +111,7 @@ impl Cluster {
         let row = |id: &u32| match (*id == leader, self.lagging.contains(id)) {
             (true, _) => format!("{id} 9000 0 7200000 7200000 Leader\n"),
             (_, true) => format!("{id} 1800 7200 3600000 3600000 Follower\n"),
+            _ if !self.voters.contains(id) => format!("{id} 9000 0 7199900 7199900 Observer\n"),
             _ => format!("{id} 8999 1 7199900 7199500 Follower\n"),
         };
         let config = |id: u32| {
@@ -127,7 +128,7 @@ impl Cluster {
         match self.evidence {
             Evidence::Replication => format!(
                 "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n{}",
-                String::from_iter(self.voters.iter().map(row))
+                String::from_iter(self.nodes().iter().map(row))
             ),
             Evidence::Status => format!(
                 "LeaderId: {leader}\nMaxFollowerLag: {lag}\nMaxFollowerLagTimeMs: {}\nCurrentVoters: [{voters}]\n",
@@ -184,7 +185,9 @@ proptest! {
         let report = import(&text);
         prop_assert_eq!(&report.assessment, &import(&plain).assessment);
         prop_assert!(!report.zones.is_empty());
-        prop_assert!(report.findings.iter().all(|finding| finding.status > Status::BelowMinIsr));
+        // The stop of any zone is refused during an outage, and while an unnamed voter may hold stale replicas.
+        let is_working = report.findings.iter().all(|finding| finding.status > Status::BelowMinIsr);
+        let are_isrs_certain = !report.cluster.quorum.suspects.iter().any(|id| BROKERS.contains(id));
         for zone in &report.zones {
             let stop = assess_zone_shutdown(&report, std::slice::from_ref(&zone.name), &[]).assessment;
             let majorities = stop.reasons.iter().filter_map(|reason| match reason {
@@ -192,7 +195,9 @@ proptest! {
                 _ => None,
             });
             prop_assert_eq!(zone.majority, majorities.min().unwrap_or(Majority::Kept), "{}: {}", zone.name, text);
-            prop_assert_eq!(zone.may_cause_outage(), stop.answer() != ImportAnswer::Safe, "{}: {}", zone.name, text);
+            if (is_working && are_isrs_certain) || zone.may_cause_outage() {
+                prop_assert_eq!(zone.may_cause_outage(), stop.answer() != ImportAnswer::Safe, "{}: {}", zone.name, text);
+            }
         }
     }
 }

@@ -196,3 +196,28 @@ fn the_headline_names_the_voter_where_the_input_shows_it() {
         assert_eq!(report.basis, AssessmentBasis::Cluster);
     }
 }
+
+#[test]
+fn an_observer_is_not_told_to_catch_up() {
+    let report = import(include_str!("../cases/confluent-observers.txt"));
+    let causes = ImportSummary::new(&report, None).causes;
+    assert_eq!(causes, [CommonCause::Observers(vec![4])]);
+    assert_eq!(steps(&report), "");
+}
+
+#[test]
+fn a_broker_that_stopped_fetching_is_named_as_the_cause() {
+    let report = import(include_str!("../cases/observer-stale.txt"));
+    let causes = ImportSummary::new(&report, None).causes;
+    assert_eq!(
+        text::describe_cause(&Text::english(), &causes[0]),
+        "Broker 3 last fetched metadata 8 s ago. It counts as down, although 1 ISR still lists it."
+    );
+}
+
+#[test]
+fn a_counted_quorum_is_not_called_unchecked() {
+    let report = import(include_str!("../cases/one-node-pool.yaml"));
+    let quorum = text::describe_quorum(&Text::english(), &report, &report.assessment);
+    assert_eq!(quorum, "");
+}

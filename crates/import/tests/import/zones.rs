@@ -63,7 +63,7 @@ fn a_rack_is_never_guessed() {
 #[test]
 fn json_names_the_partitions_and_voters_of_a_zone() {
     let text = describe(&[vec![1, 2, 3], vec![1, 3, 4]])
-        + "CurrentVoters: [1,2,3]\nID HOST PORT RACK\n1 h 9092 a\n2 h 9092 a\n3 h 9092 b\n";
+        + "CurrentVoters: [1,2,3]\nID HOST PORT RACK\n1 h 9092 a\n2 h 9092 a\n3 h 9092 b\n4 h 9092 null\n";
     let found = document(&text);
     assert_eq!(
         found["zones"][0],

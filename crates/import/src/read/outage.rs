@@ -1,0 +1,62 @@
+//! Reads the warnings and states which show that a server cannot be reached.
+
+use super::line::Line;
+use crate::nodes::NodeTrouble;
+use crate::reading::Reading;
+
+/// Phrases that show a server to be down, without its node id.
+const OUTAGE_PHRASES: [&str; 9] = [
+    "could not be established",
+    "|FAIL|",
+    "Connection refused",
+    "Connection timed out",
+    "No route to host",
+    "CrashLoopBackOff",
+    "Exited (1",
+    "Active: failed",
+    "Active: inactive",
+];
+/// A terminal can wrap a warning over this many lines.
+const MAX_WRAPPED_LINES: usize = 4;
+
+pub fn read(lines: &[Line], reading: &mut Reading) {
+    let mut index = 0;
+    while let Some(line) = lines.get(index) {
+        index += 1;
+        if line.is_comment() || line.text.contains("Isr:") {
+            continue;
+        }
+        let mut text = line.text.to_owned();
+        if text.contains("WARN ") || text.contains("|FAIL|") {
+            let below = lines[index..].iter().take(MAX_WRAPPED_LINES - 1);
+            for next in below.take_while(|next| !next.text.starts_with(['[', '%'])) {
+                text += next.text;
+                index += 1;
+            }
+        }
+        match unreachable_node(&text) {
+            Some(node @ 0..) => {
+                // Clients address a group's coordinator as `i32::MAX` minus its id.
+                let node = node.min(i32::MAX - node).unsigned_abs();
+                reading.nodes.add(node, NodeTrouble::Unreachable);
+            }
+            None if !OUTAGE_PHRASES.iter().any(|phrase| text.contains(phrase)) => {}
+            _ => _ = reading.transcript.unnamed_outage.get_or_insert(line.at),
+        }
+    }
+}
+
+/// The id in Java's `Connection to node 3` or librdkafka's `[thrd:host:9092/3]`. A bootstrap address has a negative id.
+fn unreachable_node(text: &str) -> Option<i32> {
+    if text.contains("|FAIL|") {
+        let (thread, _) = text.split_once("]:")?;
+        return thread.rsplit_once('/')?.1.parse().ok();
+    }
+    if !text.contains("WARN ") && !text.contains("Connection to node") {
+        return None;
+    }
+    let compact: String = text.split_whitespace().collect();
+    let (_, rest) = compact.split_once("Connectiontonode")?;
+    let mut numbers = rest.split(|c: char| !c.is_ascii_digit() && c != '-');
+    numbers.next()?.parse().ok()
+}

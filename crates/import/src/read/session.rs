@@ -1,0 +1,230 @@
+//! Finds the commands in a pasted terminal session, and matches each with the output below it.
+
+use std::collections::BTreeSet;
+
+use super::line::Line;
+use super::shell::{self, Statement};
+use crate::entry::Scope;
+use crate::keys::VERSION;
+use crate::location::Location;
+use crate::problem::Problem;
+use crate::reading::Reading;
+use crate::transcript::{CommandFacts, Subject, Transcript};
+
+/// Text that shows which state a line of output belongs to.
+const OUTPUT_MARKERS: [(&str, Subject); 16] = [
+    ("Isr:", Subject::Partitions),
+    ("isrs", Subject::Partitions),
+    ("Topic:", Subject::Partitions),
+    ("Metadata for ", Subject::Partitions),
+    ("ClusterId:", Subject::QuorumStatus),
+    ("LeaderId:", Subject::QuorumStatus),
+    ("MaxFollowerLag", Subject::QuorumStatus),
+    ("CurrentVoters:", Subject::QuorumStatus),
+    ("LogEndOffset", Subject::Replication),
+    (" RACK ", Subject::Nodes),
+    ("fenced ", Subject::Nodes),
+    ("(id: ", Subject::Nodes),
+    ("ENDPOINT_TYPE", Subject::Nodes),
+    ("onfigs for ", Subject::Configs),
+    ("sensitive=", Subject::Configs),
+    ("synonyms=", Subject::Configs),
+];
+
+struct Command {
+    at: Location,
+    /// The command line without its prompt, joined with its continuations.
+    text: String,
+    line_count: usize,
+    /// Whether it was run, as opposed to being part of a script, a manifest or a sentence.
+    is_typed: bool,
+}
+
+/// The conventions of one pasted session.
+struct Terminal {
+    /// The length of the longest line, at which the terminal may have wrapped a command.
+    width: usize,
+    /// The indentation of commands without a prompt. `None` if the text has no tool output.
+    margin: Option<usize>,
+    /// Whether a bare `#` has turned out to be root's prompt.
+    has_root_prompt: bool,
+}
+
+/// `width` is the length of the longest line before wrapped lines were joined.
+pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
+    let has_output = lines.iter().any(|line| subject_shown(line).is_some());
+    let indents = lines.iter().filter(|line| !line.text.is_empty());
+    let mut terminal = Terminal {
+        width,
+        margin: indents.map(Line::indent).min().filter(|_| has_output),
+        has_root_prompt: false,
+    };
+    let (mut start, mut follows_query) = (0, false);
+    while start < lines.len() {
+        let command = terminal.command(&lines[start..]);
+        let below = start + command.as_ref().map_or(0, |command| command.line_count);
+        let output = lines[below..].iter();
+        let end = below + output.take_while(|it| !terminal.starts_command(it)).count();
+        let mut shown = BTreeSet::from_iter(lines[below..end].iter().filter_map(subject_shown));
+        if shown.contains(&Subject::Replication) {
+            shown.insert(Subject::QuorumStatus);
+        }
+        for subject in &shown {
+            reading.transcript.add_output(*subject);
+        }
+        if let Some(command) = command {
+            if follows_query && shows_failure_status(&command, &lines[below..end]) {
+                reading.warn(command.at, Problem::CommandFailed);
+            }
+            follows_query = read_command(&command, &shown, reading);
+            // An option such as `--under-min-isr-partitions` would otherwise look like a setting.
+            for line in lines[start..below].iter_mut().filter(|_| follows_query) {
+                if line.text.contains("--") || line.text.ends_with('\\') {
+                    line.text = "";
+                }
+            }
+        }
+        start = end;
+    }
+}
+
+fn subject_shown(line: &Line) -> Option<Subject> {
+    let mut markers = OUTPUT_MARKERS.into_iter();
+    let (_, subject) = markers.find(|(marker, _)| line.text.contains(marker))?;
+    Some(subject)
+}
+
+/// Whether the command is like `echo $?`, and printed a status other than 0.
+fn shows_failure_status(command: &Command, output: &[Line]) -> bool {
+    let status = output.first().map(|line| line.text.trim().parse::<u8>());
+    command.text.contains("$?") && matches!(status, Some(Ok(1..)))
+}
+
+impl Terminal {
+    fn strip_prompt<'a>(&self, line: &Line<'a>) -> Option<&'a str> {
+        let as_root = line.text.trim_start().strip_prefix("# ");
+        shell::strip_prompt(line.text).or(as_root.filter(|_| self.has_root_prompt))
+    }
+
+    fn starts_command(&self, line: &Line) -> bool {
+        let mut options = line.text.split("--").skip(1);
+        self.strip_prompt(line).is_some()
+            || options.any(|name| name.starts_with(|c: char| c.is_ascii_lowercase()))
+            || line.text.trim_end().ends_with(" \\")
+    }
+
+    /// The command that starts on the first line, if any.
+    fn command(&mut self, lines: &[Line]) -> Option<Command> {
+        let first = lines.first().filter(|line| self.starts_command(line))?;
+        let after_prompt = self.strip_prompt(first);
+        let mut text = after_prompt.unwrap_or(first.text).to_owned();
+        let mut line_count = 1;
+        while let [previous, next, ..] = &lines[line_count - 1..]
+            && let Some(gap) = self.gap_before(next, previous, after_prompt.is_some())
+        {
+            if !gap.is_empty() {
+                text.truncate(text.trim_end().trim_end_matches(['\\', '`', '^']).len());
+            }
+            text.extend([gap, next.text]);
+            line_count += 1;
+        }
+        let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
+        let is_bare = names_server && Some(first.indent()) == self.margin;
+        self.has_root_prompt |= is_bare && text.trim_start().starts_with("# ");
+        Some(Command {
+            at: first.at,
+            text,
+            line_count,
+            is_typed: after_prompt.is_some() || is_bare,
+        })
+    }
+
+    /// The text that separates `next` from `previous`, if it continues a command in a Unix shell, PowerShell or `cmd`.
+    fn gap_before(&self, next: &Line, previous: &Line, has_prompt: bool) -> Option<&'static str> {
+        let (before, after) = (previous.text.trim_end(), next.text.trim());
+        let is_open = ["\\", "|", "&&", " `", " ^"]
+            .iter()
+            .any(|end| before.ends_with(end));
+        let has_arguments = after.contains(" --") || after.contains(" | ");
+        let is_output = subject_shown(next).is_some() && !is_open && !after.contains("grep ");
+        if after.is_empty() || is_output || self.strip_prompt(next).is_some() {
+            None
+        } else if is_open || after.starts_with("--") || after.starts_with('|') {
+            Some(" ")
+        } else if previous.text.len() == self.width {
+            Some(if shell::breaks_between_words(before, after) {
+                " "
+            } else {
+                ""
+            })
+        } else {
+            (has_prompt && has_arguments).then_some(" ")
+        }
+    }
+}
+
+/// Records what a command hides or changes. Returns whether it was typed and only asks for the cluster's state.
+fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Reading) -> bool {
+    let statements = shell::statements(&command.text);
+    let mut facts = CommandFacts::default();
+    for statement in &statements {
+        facts.is_filtered |= read_statement(statement, command, shown, &mut reading.transcript);
+    }
+    let is_describe = |statement: &Statement| statement.subject() == Some(Subject::Partitions);
+    if command.text.contains("kafka-topics") || statements.iter().any(is_describe) {
+        facts.uses_bootstrap_server = command.text.contains("--bootstrap-server");
+        // `kafka-topics.sh` lost `--zookeeper` in 3.0, so the flag implies 2.8 or older.
+        if command.text.contains("--zookeeper") {
+            reading.add_implied_setting(command.at, Scope::Inferred, VERSION, "2.8");
+        }
+    }
+    reading.transcript.add_command(command.at, facts);
+    let is_query = |statement: &Statement| statement.subject().is_some();
+    command.is_typed && !statements.is_empty() && statements.iter().all(is_query)
+}
+
+/// Returns whether the statement filters its output.
+fn read_statement(
+    statement: &Statement,
+    command: &Command,
+    shown: &BTreeSet<Subject>,
+    transcript: &mut Transcript,
+) -> bool {
+    let at = command.at;
+    let Some(mut subject) = statement.subject() else {
+        if let Some(change) = statement.change().filter(|_| command.is_typed) {
+            transcript.add_change(at, change);
+        }
+        // A command such as `grep orders out.txt` is known only by its output.
+        let mut is_filtered = false;
+        for &subject in shown.iter().filter(|_| command.is_typed) {
+            if let Some(filter) = statement.filter(subject) {
+                transcript.add_filter(at, subject, filter);
+                is_filtered = true;
+            }
+        }
+        return is_filtered;
+    };
+    // An alias with `--describe --topic` may also stand for `kafka-configs.sh`.
+    if subject == Subject::Partitions && shown.iter().eq([&Subject::Configs]) {
+        subject = Subject::Configs;
+    }
+    let has_output = shown.contains(&subject);
+    if statement.selects_by_state() && !has_output {
+        return false;
+    }
+    let filter = statement.filter(subject);
+    if let Some(filter) = filter {
+        transcript.add_filter(at, subject, filter);
+    }
+    if has_output {
+        let is_complete = filter.is_none() && statement.is_describe();
+        transcript.add_fresh_output(at, subject, is_complete);
+        if subject == Subject::Replication {
+            transcript.add_fresh_output(at, Subject::QuorumStatus, is_complete);
+        }
+    } else if command.is_typed {
+        transcript.add_missing_output(at, subject, statement.is_redirected());
+    }
+    filter.is_some()
+}
