@@ -1,15 +1,18 @@
 //! The styles ("marks") that show a record's state in every view, and the legend entries. `style/marks.css` defines
 //! their appearance on the page and in pictures.
 
-use highwater_core::kafka::broker::Broker;
-use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::ids::Offset;
+mod commits;
+mod log;
+
 use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_i18n::{Key, Text};
 
 use crate::steps::{Fill, Line};
+pub(crate) use commits::Commits;
+pub(crate) use log::LogMarks;
+pub use log::logs_have_epochs;
 
 /// The state of a record in one replica's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -18,10 +21,12 @@ pub enum RecordMark {
     Stored,
     /// The record is below the replica's own HW.
     Committed,
-    /// Another broker has the record below its HW, but this replica's HW has not passed it yet.
+    /// A HW has passed the record, but this replica's HW is not above it.
     CommittedElsewhere,
-    /// No broker has the record below its HW.
+    /// No HW has passed the record.
     Uncommitted,
+    /// The leader's log has another record at this offset.
+    Diverged,
     /// The record is below a broker's HW, but its transaction has no commit or abort marker in this log yet.
     Undecided,
     /// The record belongs to an aborted transaction.
@@ -35,21 +40,11 @@ pub enum RecordMark {
 }
 
 impl RecordMark {
-    /// The state of the record at `offset` in a broker's log, given the broker's [`committed_end`]. Ignores transactions.
-    pub fn of(broker: &Broker, committed_end: Offset, offset: Offset) -> RecordMark {
-        match offset {
-            _ if !broker.is_up() => RecordMark::Offline,
-            _ if offset < broker.hw() => RecordMark::Committed,
-            _ if offset < committed_end => RecordMark::CommittedElsewhere,
-            _ => RecordMark::Uncommitted,
-        }
-    }
-
-    /// Refines the result of [`RecordMark::of`], which ignores transactions, to `Aborted` or `Undecided` where they apply.
+    /// Refines the result of `LogMarks::at`, which ignores transactions, to `Aborted` or `Undecided` where they apply.
     pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
         match self {
-            RecordMark::Offline => self,
+            RecordMark::Offline | RecordMark::Diverged => self,
             _ if !is_marker && log.producers().is_aborted(batch) => RecordMark::Aborted,
             RecordMark::Committed | RecordMark::CommittedElsewhere
                 if is_in_open_transaction(log, batch) =>
@@ -67,6 +62,7 @@ impl RecordMark {
             RecordMark::Committed => "mark mark-committed",
             RecordMark::CommittedElsewhere => "mark mark-unaware",
             RecordMark::Uncommitted => "mark mark-uncommitted",
+            RecordMark::Diverged => "mark mark-diverged",
             RecordMark::Undecided => "mark mark-undecided",
             RecordMark::Aborted => "mark mark-aborted",
             RecordMark::Dropped => "mark mark-dropped",
@@ -82,6 +78,7 @@ impl RecordMark {
             RecordMark::Committed => Key::MarkCommitted,
             RecordMark::CommittedElsewhere => Key::MarkUnaware,
             RecordMark::Uncommitted => Key::MarkUncommitted,
+            RecordMark::Diverged => Key::MarkDiverged,
             RecordMark::Undecided => Key::MarkUndecided,
             RecordMark::Aborted => Key::MarkAborted,
             RecordMark::Dropped => Key::MarkDropped,
@@ -97,21 +94,6 @@ pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
     let stamp = batch.producer.filter(|stamp| stamp.transactional);
     let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
     since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
-}
-
-/// The offset below which the records in `broker`'s log are committed, meaning that some broker has the same records
-/// below its HW. The offset may be beyond `broker`'s LEO.
-pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
-    let ends =
-        (cluster.brokers.iter()).map(|other| other.hw().min(common_prefix_end(broker, other)));
-    ends.max().unwrap_or_default()
-}
-
-/// The offset at which `broker`'s log diverges from `other`'s. A log that is only shorter does not diverge: without a
-/// conflicting record, the result is `other`'s LEO.
-pub(crate) fn common_prefix_end(broker: &Broker, other: &Broker) -> Offset {
-    let difference = broker.log.first_difference(&other.log);
-    difference.unwrap_or(other.leo())
 }
 
 /// The symbol that a legend entry explains. A legend lists its entries in the order of these variants.

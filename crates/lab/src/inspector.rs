@@ -10,6 +10,7 @@ use highwater_core::kafka::context::Context;
 use highwater_core::kafka::ids::MessageId;
 use highwater_core::operator::{self, Topic};
 use highwater_core::sim::{Instant, MessageRecord, Run};
+use highwater_diagram::marks::logs_have_epochs;
 use highwater_i18n::Text;
 
 pub use table::InspectorTable;
@@ -34,7 +35,12 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
         .filter(|broker| assigned.contains(&broker.id))
         .collect();
     let mut tables = vec![broker::overview_table(&replicas, &context)];
-    tables.extend(replicas.iter().copied().map(broker::log_table));
+    let has_epochs = logs_have_epochs(&cluster.settings);
+    tables.extend(
+        replicas
+            .iter()
+            .map(|replica| broker::log_table(replica, has_epochs)),
+    );
     for replica in replicas {
         if let Some(leader) = replica.leader() {
             tables.push(broker::followers_table(text, replica, leader, &context));

@@ -384,7 +384,8 @@ pub fn batch_content(batch: &Batch) -> String {
     )
 }
 
-fn describe_payload(batch: &Batch) -> String {
+/// Names the records of a batch, or its transaction marker.
+pub fn describe_payload(batch: &Batch) -> String {
     match batch.payload {
         Payload::Records { first } => record_range(first, batch.count),
         Payload::Marker { commit } => if commit { "COMMIT" } else { "ABORT" }.to_owned(),

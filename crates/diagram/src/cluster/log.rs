@@ -5,13 +5,11 @@
 
 use std::ops::Range;
 
-use highwater_core::kafka::broker::Broker;
-use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-use crate::marks::{RecordMark, committed_end, is_in_open_transaction};
+use crate::marks::{LogMarks, RecordMark, is_in_open_transaction};
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
@@ -26,18 +24,18 @@ pub struct Cell {
     pub mark: Option<RecordMark>,
     /// The content of the log at the cell's first offset: records or a transaction marker.
     pub payload: Option<Payload>,
-    /// The leader epoch, if all of the cell's offsets share one.
+    /// The leader epoch, if all of the cell's offsets share one and the release's logs store it.
     pub epoch: Option<LeaderEpoch>,
 }
 
 impl Cell {
     pub(super) fn new(
-        cluster: &Cluster,
-        broker: &Broker,
+        marks: &LogMarks<'_>,
         history: &[Batch],
         offsets: Range<Offset>,
+        has_epochs: bool,
     ) -> Cell {
-        let log = &broker.log;
+        let log = &marks.broker.log;
         let batch_at = |offset: Offset| {
             let dropped = || {
                 history
@@ -59,10 +57,10 @@ impl Cell {
         let is_undecided = last.is_some_and(|last| {
             is_in_open_transaction(log, &first) && is_in_open_transaction(log, &last)
         });
-        let mark = match RecordMark::of(broker, committed_end(cluster, broker), offsets.start) {
+        let mark = match marks.at(offsets.start) {
             _ if offsets.start >= log.leo() => RecordMark::Dropped,
             _ if offsets.start < log.log_start() => RecordMark::Expired,
-            RecordMark::Offline => RecordMark::Offline,
+            mark @ (RecordMark::Offline | RecordMark::Diverged) => mark,
             _ if is_aborted => RecordMark::Aborted,
             RecordMark::Committed | RecordMark::CommittedElsewhere if is_undecided => {
                 RecordMark::Undecided
@@ -74,7 +72,7 @@ impl Cell {
             payload: Some(first.payload),
             epoch: last
                 .map(|last| last.epoch)
-                .filter(|epoch| *epoch == first.epoch),
+                .filter(|epoch| has_epochs && *epoch == first.epoch),
             offsets,
         }
     }
@@ -95,25 +93,17 @@ impl Cell {
 
 /// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column at the end.
 ///
-/// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start, and
-/// the start of each recent epoch, on a column boundary.
+/// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start,
+/// every change of a record's state and the start of each recent epoch on a column boundary.
 pub(super) fn column_ranges(
-    cluster: &Cluster,
-    logs: &[(&Broker, Vec<Batch>)],
+    logs: &[(LogMarks<'_>, Vec<Batch>)],
     wanted: u64,
 ) -> Vec<Range<Offset>> {
     let (mut bounds, mut epoch_starts) = (Set::new(), Set::new());
-    for (broker, history) in logs {
-        let log = &broker.log;
-        bounds.extend([
-            log.log_start(),
-            log.lso().min(log.leo()),
-            log.hw().min(log.leo()),
-            log.leo(),
-        ]);
-        bounds.insert(
-            committed_end(cluster, broker).clamp(log.log_start().min(log.leo()), log.leo()),
-        );
+    for (marks, history) in logs {
+        let log = &marks.broker.log;
+        bounds.extend([log.log_start(), log.lso().min(log.leo()), log.leo()]);
+        bounds.extend(marks.borders());
         bounds.extend(history.first().map(|batch| batch.base));
         bounds.extend(history.iter().map(Batch::end).max());
         let changes = history
@@ -138,7 +128,7 @@ pub(super) fn column_ranges(
     };
     let divergences = logs
         .windows(2)
-        .filter_map(|pair| pair[0].0.log.first_difference(&pair[1].0.log));
+        .filter_map(|pair| (pair[0].0.broker.log).first_difference(&pair[1].0.broker.log));
     let newest = (start.0..end.0).rev().map(Offset);
     split(
         MAX_COLUMNS_FOR_EPOCHS,

@@ -17,6 +17,7 @@ use super::log::{self, Cell};
 use super::network::{self, Flight, FlightState, Link};
 use super::timer::{self, Timer, TimerKind};
 use super::zones::Zones;
+use crate::marks::{Commits, LogMarks, logs_have_epochs};
 use crate::part::{FigurePart, Parts};
 
 /// The default number of cells in the drawing of a long log. A cell can cover several offsets.
@@ -188,17 +189,21 @@ impl ClusterSnapshot {
         let events = history::events(run, instant);
 
         let ids = run.scenario.all_replicas();
+        let mut commits = Commits::at_start(run);
+        commits.advance(events);
+        let marks = |id| Some(LogMarks::new(cluster, cluster.broker(id)?, &commits));
         let replicas: Vec<_> = ids
             .iter()
             .zip(history::batches(run, events, &ids))
-            .filter_map(|(id, history)| Some((cluster.broker(*id)?, history)))
+            .filter_map(|(id, history)| Some((marks(*id)?, history)))
             .collect();
-        let columns = log::column_ranges(cluster, &replicas, columns);
-        let brokers = Vec::from_iter(replicas.iter().map(|(broker, history)| {
-            let cell = |column| Cell::new(cluster, broker, history, column);
+        let columns = log::column_ranges(&replicas, columns);
+        let has_epochs = logs_have_epochs(&cluster.settings);
+        let brokers = Vec::from_iter(replicas.iter().map(|(marks, history)| {
+            let cell = |column| Cell::new(marks, history, column, has_epochs);
             Replica::new(
                 simulation,
-                broker,
+                marks.broker,
                 columns.iter().cloned().map(cell).collect(),
             )
         }));
@@ -212,7 +217,8 @@ impl ClusterSnapshot {
         let consumer = Consumer::new(run, cluster, events);
         let followers = replicas
             .iter()
-            .filter_map(|(broker, _)| Some((Node::Broker(broker.id), broker.follower()?.leader)));
+            .map(|(marks, _)| marks.broker)
+            .filter_map(|broker| Some((Node::Broker(broker.id), broker.follower()?.leader)));
         let links = followers
             .chain([
                 (Node::Producer, partition.leader),

@@ -9,6 +9,7 @@ use highwater_i18n::Text;
 use highwater_summary::{ClusterStatus, RunIndex};
 
 use super::StorySource;
+use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Mark, SpanKind, Timeline};
 
@@ -35,6 +36,8 @@ pub struct SceneContext<'a> {
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
     pub status: &'a ClusterStatus,
+    /// The log entries that are committed by the end of the scene.
+    pub commits: &'a Commits,
     /// The optional details to draw, such as HW lag bars, highlighted causes and offsets.
     pub parts: Parts,
     /// Whether records of the initial state are labelled with their leader epoch, as in "#0 e5".

@@ -9,7 +9,7 @@ use highwater_core::sim::Run;
 
 use super::LogBlock;
 use super::context::SceneContext;
-use crate::marks::{RecordMark, committed_end, common_prefix_end};
+use crate::marks::{LogMarks, RecordMark, logs_have_epochs};
 use crate::steps::labels::marker_name;
 
 /// An [`EntryGroup`] with at least this many entries is drawn as one block, such as "m1–3". Two are enough if the block's
@@ -34,9 +34,12 @@ impl EntryGroup {
     }
 }
 
-/// Whether two replicas start the run with different records at the same offset. The story must then show leader epochs
-/// to tell the records apart.
-pub fn initial_logs_diverge(run: &Run) -> bool {
+/// Whether the story shows leader epochs: two replicas start the run with different records at the same offset, and the
+/// release's logs have epochs to tell them apart.
+pub fn shows_epochs(run: &Run) -> bool {
+    if !logs_have_epochs(&run.scenario.settings) {
+        return false;
+    }
     let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
     let batches = Vec::from_iter(replicas.flat_map(|replica| replica.batches()));
     let conflict =
@@ -48,7 +51,8 @@ pub fn initial_logs_diverge(run: &Run) -> bool {
 
 pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Vec<LogBlock> {
     let with_epochs = context.shows_epochs;
-    let mut groups = entry_groups(cluster, broker, with_epochs);
+    let marks = LogMarks::new(cluster, broker, context.commits);
+    let mut groups = entry_groups(cluster, &marks, with_epochs);
     for batch in dropped_batches(context, broker) {
         push_or_merge(
             &mut groups,
@@ -71,23 +75,27 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
 
 /// Splits a broker's log into groups of entries in the same state, such as committed. It also splits where the replicas' logs
 /// begin to differ, so that the difference is visible. `with_epochs` splits the initial state's entries by leader epoch.
-fn entry_groups(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<EntryGroup> {
+fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> Vec<EntryGroup> {
+    let broker = marks.broker;
     let replicas = &cluster.controller.partition.replicas;
     let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
     let shared = others
-        .map(|other| common_prefix_end(broker, other))
+        .map(|other| {
+            broker
+                .log
+                .first_difference(&other.log)
+                .unwrap_or(other.leo())
+        })
         .min()
         .unwrap_or_default();
-    let committed = committed_end(cluster, broker);
-    let mut borders = [shared, broker.hw(), committed, Offset(u64::MAX)];
+    let mut borders: Vec<Offset> = marks.borders().chain([shared, Offset(u64::MAX)]).collect();
     borders.sort();
     let mut groups = Vec::new();
     for batch in broker.log.batches() {
         let mut from = batch.base.max(broker.log.log_start());
-        for border in borders {
+        for &border in &borders {
             if let Some(batch) = batch.starting_at(from).and_then(|rest| rest.up_to(border)) {
-                let mark = RecordMark::of(broker, committed, from)
-                    .with_transaction_state(&broker.log, &batch);
+                let mark = marks.at(from).with_transaction_state(&broker.log, &batch);
                 push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),

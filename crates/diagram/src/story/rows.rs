@@ -13,6 +13,7 @@ use super::{
     partition, replica, scene_title,
 };
 use crate::cluster::history;
+use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
 use crate::steps::labels::duration;
 use crate::view::Panel;
@@ -114,13 +115,14 @@ fn build_rows(
     let (run, scenes, count) = (input.source.run, input.scenes.all(), numbers.len());
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
-    let (shows_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
+    let (shows_epochs, mut last_isr) = (log::shows_epochs(run), None);
     let stale_hw_truncations = match has_loss && !hides_future {
         true => causes::stale_hw_truncations(run, scenes),
         false => Vec::new(),
     };
 
     let mut rows: Vec<StoryRow> = Vec::new();
+    let mut commits = Commits::at_start(run);
     let (mut previous, mut expected) = (None, first);
     for index in shown_scene_indexes(&scenes[..count], first) {
         let scene = &scenes[index];
@@ -136,6 +138,8 @@ fn build_rows(
         } else {
             scene.start.at
         };
+        let past = history::events(run, end);
+        commits.advance(past);
         let context = SceneContext {
             text,
             input,
@@ -151,8 +155,8 @@ fn build_rows(
             hides_future,
             stale_hw_truncations: &stale_hw_truncations,
             is_last: index + 1 == count,
-            status: (input.source.index)
-                .status_after_events(history::events(run, end).len() as u32),
+            status: input.source.index.status_after_events(past.len() as u32),
+            commits: &commits,
             parts,
             shows_epochs,
         };

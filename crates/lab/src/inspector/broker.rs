@@ -7,7 +7,7 @@ use highwater_core::kafka::leader::{FollowerState, Leader};
 use highwater_i18n::{Key, Text, say};
 
 use super::table::InspectorTable;
-use crate::message_fields::{batch_content, batch_offsets, node, or_minus_one};
+use crate::message_fields::{batch_content, batch_offsets, describe_payload, node, or_minus_one};
 
 const MAX_BATCHES: usize = 24;
 
@@ -53,8 +53,8 @@ pub fn overview_table(brokers: &[&Broker], context: &Context<'_>) -> InspectorTa
     InspectorTable::new("kafka.cluster.Partition", Key::AboutBrokers, columns, rows)
 }
 
-/// Builds a table of the last batches in a broker's log, followed by its leader epoch cache.
-pub fn log_table(broker: &Broker) -> InspectorTable {
+/// Builds a table of the last batches in a broker's log, followed by its leader epoch cache if the log `has_epochs`.
+pub fn log_table(broker: &Broker, has_epochs: bool) -> InspectorTable {
     let columns = [
         ("offset", Key::MeansOffsets),
         ("records", Key::MeansRecords),
@@ -71,7 +71,11 @@ pub fn log_table(broker: &Broker) -> InspectorTable {
         };
         [
             batch_offsets(batch),
-            batch_content(batch),
+            if has_epochs {
+                batch_content(batch)
+            } else {
+                describe_payload(batch)
+            },
             position.to_owned(),
         ]
     });
@@ -89,7 +93,10 @@ pub fn log_table(broker: &Broker) -> InspectorTable {
         name,
         Key::AboutLog,
         columns,
-        ellipsis.into_iter().chain(rows).chain([cache]),
+        ellipsis
+            .into_iter()
+            .chain(rows)
+            .chain(has_epochs.then_some(cache)),
     )
 }
 

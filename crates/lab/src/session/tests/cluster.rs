@@ -13,7 +13,7 @@ use highwater_diagram::cluster::{
     COLUMNS, ClusterSnapshot, FlightState, LinkState, SendState, TimerKind, TreeBox, labels,
     tree_levels,
 };
-use highwater_diagram::marks::RecordMark;
+use highwater_diagram::marks::{RecordMark, logs_have_epochs};
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
@@ -109,7 +109,8 @@ fn checked(run: &Run, instant: Instant) -> ClusterSnapshot {
                 );
                 assert_eq!(
                     cell.epoch,
-                    broker.log.epoch_at(cell.offsets.start),
+                    (broker.log.epoch_at(cell.offsets.start))
+                        .filter(|_| logs_have_epochs(&cluster.settings)),
                     "{place}"
                 );
             }

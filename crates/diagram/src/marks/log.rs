@@ -1,0 +1,101 @@
+//! Decides the state of each entry in a replica's log, for both the cluster view and Story.
+
+use std::ops::Range;
+
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::ids::Offset;
+use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::release::Feature;
+use highwater_core::kafka::settings::Settings;
+
+use super::RecordMark;
+use super::commits::{Commits, entries_between};
+
+/// Whether logs store each record's leader epoch, as they do from Kafka 0.11.
+pub fn logs_have_epochs(settings: &Settings) -> bool {
+    settings.release().has(Feature::LeaderEpochs)
+}
+
+/// The state of the entries in one broker's log at one instant.
+pub struct LogMarks<'a> {
+    pub broker: &'a Broker,
+    /// The offsets from the broker's own HW on whose entries are committed.
+    committed: Vec<Range<Offset>>,
+    /// The offsets at which the leader's log has another entry.
+    diverged: Vec<Range<Offset>>,
+}
+
+impl<'a> LogMarks<'a> {
+    /// `commits` must cover the events that led to `cluster`.
+    pub fn new(cluster: &Cluster, broker: &'a Broker, commits: &Commits) -> LogMarks<'a> {
+        let mut marks = LogMarks {
+            broker,
+            committed: Vec::new(),
+            diverged: Vec::new(),
+        };
+        if !broker.is_up() {
+            return marks;
+        }
+        let has_epochs = logs_have_epochs(&cluster.settings);
+        let (log, hw) = (broker.log.batches(), broker.hw());
+        for entry in commits.entries().iter().filter(|entry| entry.end() > hw) {
+            let own = entries_between(log, entry.base.max(hw), entry.end());
+            let same = own.filter(|own| is_same_entry(own, entry, has_epochs));
+            marks.committed.extend(same.map(|own| own.base..own.end()));
+        }
+        let leader = cluster.controller.partition.leader;
+        if let Some(leader) = leader.and_then(|id| cluster.broker(id)) {
+            for offsets in broker.log.differences(&leader.log) {
+                let own = entries_between(log, offsets.start, offsets.end).next();
+                let pair = own.zip(leader.log.batch_at(offsets.start));
+                if pair.is_some_and(|(own, other)| !is_same_entry(&own, other, has_epochs)) {
+                    marks.diverged.push(offsets);
+                }
+            }
+        }
+        merge_ranges(&mut marks.committed);
+        merge_ranges(&mut marks.diverged);
+        marks
+    }
+
+    /// The state of the entry at `offset`. Ignores transactions.
+    pub fn at(&self, offset: Offset) -> RecordMark {
+        let is_in = |ranges: &[Range<Offset>]| ranges.iter().any(|range| range.contains(&offset));
+        match offset {
+            _ if !self.broker.is_up() => RecordMark::Offline,
+            _ if is_in(&self.diverged) => RecordMark::Diverged,
+            _ if offset < self.broker.hw() => RecordMark::Committed,
+            _ if is_in(&self.committed) => RecordMark::CommittedElsewhere,
+            _ => RecordMark::Uncommitted,
+        }
+    }
+
+    /// The offsets at which the state can change, in no particular order.
+    pub fn borders(&self) -> impl Iterator<Item = Offset> {
+        let ranges = self.committed.iter().chain(&self.diverged);
+        let hw = self.broker.hw().min(self.broker.leo());
+        ranges
+            .flat_map(|range| [range.start, range.end])
+            .chain([hw])
+    }
+}
+
+/// Whether `other` has the first entry of `own` at the same offset. Without epochs, a resent record equals its first copy.
+fn is_same_entry(own: &Batch, other: &Batch, has_epochs: bool) -> bool {
+    let payload = other.starting_at(own.base).map(|other| other.payload);
+    own.agrees_at(other, own.base)
+        || (!has_epochs && own.payload != Payload::Before && payload == Some(own.payload))
+}
+
+/// Sorts the ranges, and joins those that touch or overlap.
+fn merge_ranges(ranges: &mut Vec<Range<Offset>>) {
+    ranges.sort_by_key(|range| range.start);
+    ranges.dedup_by(|next, kept| {
+        let touches = next.start <= kept.end;
+        if touches {
+            kept.end = kept.end.max(next.end);
+        }
+        touches
+    });
+}
