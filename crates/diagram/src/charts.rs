@@ -6,6 +6,7 @@ mod draw;
 mod incidents;
 mod rows;
 mod series;
+mod stops;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
@@ -53,7 +54,7 @@ impl Charts {
                 name: source.name.clone(),
                 incidents: incident_bars(source, range, text),
                 charts: panels
-                    .map(|panel| Chart::new(panel, source.timeline, range, text))
+                    .map(|panel| Chart::new(panel, source, range, text))
                     .collect(),
             }
         };

@@ -143,7 +143,7 @@ pub struct ReplicaCell {
 /// longest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HwLagBar {
-    /// The label below the bar, such as "HW 5 ms late".
+    /// The label below the bar, such as "HW 5 ms late", or "HW behind" if the follower does not catch up.
     pub text: String,
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,

@@ -151,10 +151,29 @@ pub struct Span {
     pub start: Millis,
     /// The end of the interval (exclusive), or `None` if it lasts beyond the end of the timeline.
     pub end: Option<Millis>,
+    /// Whether something other than the state's own ending event set `end`, as when a frozen broker crashes.
+    pub is_interrupted: bool,
     pub kind: SpanKind,
 }
 
 impl Span {
+    /// A state that has not ended.
+    fn open(lane: Lane, start: Millis, kind: SpanKind) -> Span {
+        Span {
+            lane,
+            start,
+            end: None,
+            is_interrupted: false,
+            kind,
+        }
+    }
+
+    /// How long the state lasted, if its own ending event happened. Every view takes a state's duration from here.
+    pub fn duration(&self) -> Option<Millis> {
+        let end = self.end.filter(|_| !self.is_interrupted)?;
+        Some(end.since(self.start))
+    }
+
     /// Whether the state holds at any time from `from` to `to`, inclusive.
     pub(crate) fn overlaps(&self, from: Millis, to: Millis) -> bool {
         self.start <= to && self.end.is_none_or(|end| from < end)
@@ -180,7 +199,8 @@ pub enum SpanKind {
     ShuttingDown,
     /// This follower keeps the leader's HW from advancing for at least one second.
     HoldsHw,
-    /// The follower's HW is this many records behind the leader's, possibly none.
+    /// The follower's HW is this many records behind the leader's, possibly none. Its own ending event is that the
+    /// follower catches up.
     HwLag(u64),
     /// The follower's LEO is this many records behind the leader's, possibly none.
     LeoLag(u64),
@@ -301,6 +321,18 @@ impl Timeline {
         (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
     }
 
+    /// The unbroken periods in which the broker's HW is behind the leader's, by however many records.
+    pub(crate) fn hw_lags(&self, broker: BrokerId) -> Vec<Span> {
+        let spans = self.spans_of(broker);
+        let mut lags: Vec<Span> = Vec::new();
+        for span in spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..))) {
+            let earlier = lags.pop_if(|last| last.end == Some(span.start));
+            let start = earlier.map_or(span.start, |earlier| earlier.start);
+            lags.push(Span { start, ..*span });
+        }
+        lags
+    }
+
     /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few round trips). Time after
     /// the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
@@ -309,12 +341,19 @@ impl Timeline {
     }
 
     fn add_outages(&mut self, visible_run: &VisibleRun<'_>) {
-        let outages = visible_run.impact.outages.iter();
-        for outage in outages.filter(|outage| visible_run.covers(outage.wait.start)) {
+        let outages = &visible_run.impact.outages;
+        for (index, outage) in outages.iter().enumerate() {
+            if !visible_run.covers(outage.wait.start) {
+                continue;
+            }
+            let next_start = outages.get(index + 1).map(|next| next.wait.start);
             self.spans.push(Span {
                 lane: Lane::Story,
                 start: outage.wait.start,
                 end: outage.wait.end.filter(|end| visible_run.covers(*end)),
+                // The ISR has not grown if the leader fails while it is too small.
+                is_interrupted: outage.kind == OutageKind::BelowMinIsr
+                    && next_start == outage.wait.end,
                 kind: match outage.kind {
                     OutageKind::BelowMinIsr => SpanKind::BelowMinIsr,
                     _ => SpanKind::NoLeader,

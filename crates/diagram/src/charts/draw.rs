@@ -6,7 +6,7 @@ use std::ops::Range;
 use highwater_core::kafka::ids::Millis;
 
 use super::Charts;
-use super::incidents::{LabelledBar, WARNING_CLASS};
+use super::incidents::LabelledBar;
 use super::series::{Chart, MAX_SENDS_DRAWN_AS_BARS, Point, Series, SeriesStyle};
 use crate::figure::{Font, TextStyle};
 use crate::svg::escape;
@@ -37,6 +37,17 @@ const DOT_RADIUS: i32 = 4;
 const LINE_SHIFT: i32 = 2;
 const LEGEND_SAMPLE_WIDTH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
+/// The height of the solid edge above a stop's shading, which keeps a short stop visible.
+const STOP_EDGE_HEIGHT: i32 = 2;
+
+/// The symbol before a name in a chart's legend.
+#[derive(Clone, Copy)]
+enum Sample<'a> {
+    None,
+    Series(&'a Series),
+    /// The shading of a stop, with its CSS class.
+    Stop(&'a str),
+}
 
 struct ChartWriter<'a> {
     charts: &'a Charts,
@@ -95,9 +106,9 @@ impl Charts {
                 MAX_SENDS_DRAWN_AS_BARS
             };
             y = if peers.iter().all(|peer| peer.send_count <= max_rows) {
-                writer.draw_as_bars(chart, &peers, &own.incidents, y + 4)
+                writer.draw_as_bars(chart, &peers, y + 4)
             } else {
-                writer.draw_as_plot(chart, &peers, &own.incidents, y + 4)
+                writer.draw_as_plot(chart, &peers, y + 4)
             };
         }
         ChartDrawing {
@@ -138,6 +149,15 @@ fn count_tick(count: u64) -> String {
     match count.checked_ilog10() {
         Some(digits @ 6..) => format!("{}e{}", count / 10_u64.pow(digits - 1), digits - 1),
         _ => count.to_string(),
+    }
+}
+
+impl Sample<'_> {
+    fn width(self) -> i32 {
+        match self {
+            Sample::None => 0,
+            Sample::Series(_) | Sample::Stop(_) => LEGEND_SAMPLE_WIDTH,
+        }
     }
 }
 
@@ -199,27 +219,19 @@ impl ChartWriter<'_> {
     }
 
     /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of each compared run.
-    fn draw_as_bars(
-        &mut self,
-        chart: &Chart,
-        peers: &[&Chart],
-        incidents: &[LabelledBar],
-        top: i32,
-    ) -> i32 {
-        self.write_text("chart-title", 0, top + 13, &chart.title);
-        let (x, line, unit, _) = self.layout_legend(chart)[0];
-        self.write_text("", x, top + line * LINE_HEIGHT + 13, unit);
-        let top = top + (line + 1) * LINE_HEIGHT + 4;
+    fn draw_as_bars(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
+        let top = self.draw_heading(chart, peers, false, top);
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
         let bottom = top + count as i32 * ROW_HEIGHT + DOT_RADIUS + 2;
-        self.register_and_shade_plot(incidents, top..bottom);
+        self.register_and_shade_plot(&chart.stops, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
-            let start = row.intervals.first().map_or(LEFT, |(at, _)| self.x(*at));
-            let x = (start + DOT_RADIUS + 3)
-                .min(self.width - text_width(&row.label))
-                .max(0);
             let y = top + index * ROW_HEIGHT;
-            self.write_text("chart-row", x, y + 13, &row.label);
+            self.label_row(row, y + 13);
+            if !row.intervals.is_empty() {
+                // Without a line for each row, the dots would look like points of a plot.
+                let line = format!("M{LEFT} {}H{}", y + LINE_HEIGHT + 3, self.width - RIGHT);
+                self.write_path("chart-grid", "", &line);
+            }
             let mut path = self.rectangles_path(&row.intervals, y + LINE_HEIGHT + 1, 4);
             for &(from, to) in &row.intervals {
                 if self.x(to) - self.x(from) < 2 * DOT_RADIUS {
@@ -233,56 +245,73 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Adds `plot` to `self.plots` and shades the plot's background during each [`WARNING_CLASS`] incident, such as an outage.
-    /// All shading is one SVG path, so that overlaps are not darker.
-    fn register_and_shade_plot(&mut self, incidents: &[LabelledBar], plot: Range<i32>) {
-        let waits = incidents
-            .iter()
-            .filter(|incident| incident.class == WARNING_CLASS);
-        let path: String = waits
-            .map(|wait| self.rectangles_path(&wait.intervals, plot.start, plot.end - plot.start))
-            .collect();
-        self.write_path("chart-band", WARNING_CLASS, &path);
+    /// Writes a row's label after the start of the piece that it describes or, without room there, before it.
+    fn label_row(&mut self, row: &LabelledBar, y: i32) {
+        let piece = row.intervals.get(row.labelled);
+        let start = piece.map_or(LEFT, |(at, _)| self.x(*at));
+        let (gap, width) = (DOT_RADIUS + 3, text_width(&row.label));
+        if start + gap + width <= self.width {
+            self.write_text("chart-row", start + gap, y, &row.label);
+        } else {
+            let end = (start - gap).max(width).min(self.width);
+            self.write_text("chart-row chart-before", end, y, &row.label);
+        }
+    }
+
+    /// Adds `plot` to `self.plots`, and shades it during each of `stops`.
+    fn register_and_shade_plot(&mut self, stops: &[LabelledBar], plot: Range<i32>) {
+        for stop in stops {
+            let [band, edge] = [plot.end - plot.start, STOP_EDGE_HEIGHT]
+                .map(|height| self.rectangles_path(&stop.intervals, plot.start, height));
+            self.write_path("chart-band", stop.class, &band);
+            self.write_path("chart-bar", stop.class, &edge);
+        }
         self.plots.push(plot);
+    }
+
+    /// Draws a chart's title and legend, and returns the top of its plot. Compared runs get the same top.
+    fn draw_heading(&mut self, chart: &Chart, peers: &[&Chart], is_plot: bool, top: i32) -> i32 {
+        self.write_text("chart-title", 0, top + 13, &chart.title);
+        for (x, line, name, sample) in self.layout_legend(chart, is_plot) {
+            let y = top + line * LINE_HEIGHT + 13;
+            self.write_text("", x + sample.width(), y, name);
+            match sample {
+                Sample::None => {}
+                Sample::Series(series) => {
+                    let shape = match series.style {
+                        SeriesStyle::Symbol(symbol) => symbol,
+                        SeriesStyle::Stems | SeriesStyle::Line => "m-8 0h14",
+                    };
+                    self.write_path(
+                        "chart-line",
+                        &series.class,
+                        &format!("M{} {}{shape}", x + 10, y - 4),
+                    );
+                }
+                Sample::Stop(class) => {
+                    for (base_class, height) in
+                        [("chart-band", 11), ("chart-bar", STOP_EDGE_HEIGHT)]
+                    {
+                        let path = format!("M{} {}h14v{height}h-14z", x + 2, y - 10);
+                        self.write_path(base_class, class, &path);
+                    }
+                }
+            }
+        }
+        let last_lines =
+            (peers.iter()).filter_map(|peer| Some(self.layout_legend(peer, is_plot).last()?.1));
+        top + (last_lines.max().unwrap_or(0) + 1) * LINE_HEIGHT + 4
     }
 
     /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
     /// they share the y scale.
-    fn draw_as_plot(
-        &mut self,
-        chart: &Chart,
-        peers: &[&Chart],
-        incidents: &[LabelledBar],
-        top: i32,
-    ) -> i32 {
-        self.write_text("chart-title", 0, top + 13, &chart.title);
-        for (x, line, name, series) in self.layout_legend(chart) {
-            let y = top + line * LINE_HEIGHT + 13;
-            self.write_text("", x + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH), y, name);
-            if let Some(series) = series {
-                let shape = if let SeriesStyle::Symbol(symbol) = series.style {
-                    symbol
-                } else {
-                    "m-8 0h14"
-                };
-                self.write_path(
-                    "chart-line",
-                    &series.class,
-                    &format!("M{} {}{shape}", x + 10, y - 4),
-                );
-            }
-        }
-        let last_line = peers
-            .iter()
-            .filter_map(|peer| Some(self.layout_legend(peer).last()?.1))
-            .max()
-            .unwrap_or(0);
+    fn draw_as_plot(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
+        let top = self.draw_heading(chart, peers, true, top);
         let strips = peers
             .iter()
             .map(|peer| peer.symbols().count())
             .max()
             .unwrap_or(0) as i32;
-        let top = top + (last_line + 1) * LINE_HEIGHT + 4;
         let (height, intervals) = if self.charts.compact {
             (
                 COMPACT_TOTAL_PLOT_HEIGHT / self.charts.sides[0].charts.len() as i32,
@@ -293,7 +322,7 @@ impl ChartWriter<'_> {
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
-        self.register_and_shade_plot(incidents, top..bottom);
+        self.register_and_shade_plot(&chart.stops, top..bottom);
 
         let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
         let y = move |value: u64| {
@@ -329,20 +358,31 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Lays out the chart's legend after its title: the unit, then the name of each series. Returns each entry's x,
-    /// line number, text and series.
-    fn layout_legend<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
-        let named = chart.series.iter().filter(|series| !series.name.is_empty());
-        let entries = std::iter::once((&chart.unit, None))
-            .chain(named.map(|series| (&series.name, Some(series))));
+    /// Lays out the chart's legend after its title: the unit, the stops and, for a plot, the name of each series. Returns each
+    /// entry's x, line number, text and symbol.
+    fn layout_legend<'c>(
+        &self,
+        chart: &'c Chart,
+        is_plot: bool,
+    ) -> Vec<(i32, i32, &'c str, Sample<'c>)> {
+        let unit = if is_plot {
+            &chart.unit
+        } else {
+            &chart.row_unit
+        };
+        let stops = (chart.stops.iter()).map(|stop| (&stop.label, Sample::Stop(stop.class)));
+        let named = (chart.series.iter()).filter(|series| is_plot && !series.name.is_empty());
+        let entries = std::iter::once((unit, Sample::None))
+            .chain(stops)
+            .chain(named.map(|series| (&series.name, Sample::Series(series))));
         let (mut x, mut line) = (bold_width(&chart.title) + 8, 0);
         let mut placed = Vec::new();
-        for (name, series) in entries {
-            let width = text_width(name) + series.map_or(0, |_| LEGEND_SAMPLE_WIDTH);
+        for (name, sample) in entries {
+            let width = text_width(name) + sample.width();
             if x + width > self.width {
                 (x, line) = (0, line + 1);
             }
-            placed.push((x, line, name.as_str(), series));
+            placed.push((x, line, name.as_str(), sample));
             x += width + 4;
         }
         placed

@@ -1,4 +1,4 @@
-//! The incidents that are labelled above the charts: faults, outages, shutdowns, ISR changes and duplicated records.
+//! The incidents that are labelled above the charts: faults, partition outages, shutdowns, ISR changes and duplicated records.
 
 use std::cmp::Ordering;
 
@@ -8,13 +8,13 @@ use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 use highwater_summary::{BrokerFault, NOTICEABLE};
 
-use crate::steps::labels::{duration, incident, of_broker};
+use crate::steps::labels::{incident, of_broker, with_duration};
 use crate::timeline::{Lane, Mark, MarkKind, SpanKind};
 use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class of a bar that shows a problem for clients, such as a long outage or a rejected send.
+/// The CSS class of a bar that shows a problem for clients, such as a stop or a rejected send.
 pub const WARNING_CLASS: &str = "chart-warning";
 
 /// A horizontal bar on the time axis, with a label such as "no leader for 9 s". The bar has one piece for each of
@@ -24,6 +24,67 @@ pub struct LabelledBar {
     pub label: String,
     pub class: &'static str,
     pub intervals: Vec<(Millis, Millis)>,
+    /// The index of the interval that the label describes.
+    pub labelled: usize,
+}
+
+/// A period on the time axis, and its duration if it has one. The duration does not depend on the range shown.
+pub type Occurrence = ((Millis, Millis), Option<Millis>);
+
+impl LabelledBar {
+    /// A bar with one piece.
+    pub fn single(label: String, class: &'static str, interval: (Millis, Millis)) -> LabelledBar {
+        LabelledBar {
+            label,
+            class,
+            intervals: vec![interval],
+            labelled: 0,
+        }
+    }
+
+    /// Joins occurrences into up to two bars: those with a duration, and those without. `label` gets the index of a bar's
+    /// longest occurrence. A total would change with the range shown, so there is none.
+    pub fn merged(
+        text: &Text,
+        occurrences: &[Occurrence],
+        class: &'static str,
+        label: &dyn Fn(usize) -> String,
+    ) -> Vec<LabelledBar> {
+        let bar = |has_duration: bool| {
+            let own: Vec<usize> = (0..occurrences.len())
+                .filter(|index| occurrences[*index].1.is_some() == has_duration)
+                .collect();
+            let labelled = (0..own.len())
+                .rev()
+                .max_by_key(|place| occurrences[own[*place]].1)?;
+            let mut label = label(own[labelled]);
+            if has_duration && own.len() > 1 {
+                label = say!(text, ChartLongestOf, value = label, n = own.len());
+            }
+            Some(LabelledBar {
+                label,
+                class,
+                intervals: own.iter().map(|index| occurrences[*index].0).collect(),
+                labelled,
+            })
+        };
+        [true, false].into_iter().filter_map(bar).collect()
+    }
+
+    /// Gives each occurrence its own bar, or merges them if there are more than [`MAX_SEPARATE_LABELS`].
+    pub fn separate_or_merged(
+        text: &Text,
+        occurrences: &[Occurrence],
+        class: &'static str,
+        label: &dyn Fn(usize) -> String,
+    ) -> Vec<LabelledBar> {
+        if occurrences.len() > MAX_SEPARATE_LABELS {
+            return LabelledBar::merged(text, occurrences, class, label);
+        }
+        let each = occurrences.iter().enumerate();
+        each.map(|(index, (interval, _))| LabelledBar::single(label(index), class, *interval))
+            .collect()
+    }
 }
 
 /// All occurrences of one kind of incident.
@@ -31,36 +92,19 @@ struct IncidentGroup {
     broker: Option<BrokerId>,
     name: String,
     class: &'static str,
-    /// Each occurrence as `((start, end), duration)`. The duration is `None` if it is instantaneous or never ends.
-    occurrences: Vec<((Millis, Millis), Option<Millis>)>,
+    occurrences: Vec<Occurrence>,
 }
 
 impl IncidentGroup {
-    fn labelled_bars(&self, text: &Text) -> impl Iterator<Item = LabelledBar> {
-        let count = self.occurrences.len();
-        let n = if count > MAX_SEPARATE_LABELS {
-            count
-        } else {
-            1
-        };
-        self.occurrences.chunks(n).map(move |occurrences| {
-            let total = occurrences
-                .iter()
-                .try_fold(Millis(0), |sum, (_, length)| Some(sum.plus((*length)?)));
-            let label = match total.map(duration) {
-                None => self.name.clone(),
-                Some(wait) if n == 1 => say!(text, TimelineFor, state = self.name, wait),
-                Some(wait) => say!(text, ChartRepeated, state = self.name, n, wait),
-            };
-            LabelledBar {
-                label: self
-                    .broker
-                    .map(|broker| of_broker(text, broker, &label))
-                    .unwrap_or(label),
-                class: self.class,
-                intervals: occurrences.iter().map(|(interval, _)| *interval).collect(),
+    fn labelled_bars(&self, text: &Text) -> Vec<LabelledBar> {
+        let label = |index: usize| {
+            let label = with_duration(text, self.name.clone(), self.occurrences[index].1);
+            match self.broker {
+                Some(broker) => of_broker(text, broker, &label),
+                None => label,
             }
-        })
+        };
+        LabelledBar::separate_or_merged(text, &self.occurrences, self.class, &label)
     }
 }
 
@@ -94,9 +138,8 @@ pub fn incident_bars(
         let Some(name) = incident(text, span.kind) else {
             continue;
         };
-        let length = span.end.map(|end| end.since(span.start));
-        let is_brief = length.is_some_and(|length| length < NOTICEABLE);
-        let occurrence = ((span.start, span.end.unwrap_or(to)), length);
+        let is_brief = span.duration().is_some_and(|length| length < NOTICEABLE);
+        let occurrence = ((span.start, span.end.unwrap_or(to)), span.duration());
         match (span.lane, span.kind) {
             // A brief shutdown would have no visible width, so draw it as a point event.
             (Lane::Broker(broker), SpanKind::ShuttingDown) if is_brief => {
@@ -120,8 +163,8 @@ pub fn incident_bars(
             }
             (Lane::Broker(id), SpanKind::HoldsHw) => add(Some(id), name, WARNING_CLASS, occurrence),
             (Lane::Broker(id), _) => add(Some(id), name, "chart-quiet", occurrence),
-            _ if is_brief => add(None, name, "chart-quiet", occurrence),
-            _ => add(None, name, WARNING_CLASS, occurrence),
+            // The state of the partition is only a cause. Each chart shows its own stops, which can last longer.
+            _ => add(None, name, "chart-quiet", occurrence),
         }
     }
     groups

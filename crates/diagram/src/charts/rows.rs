@@ -4,10 +4,10 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
-use super::incidents::{LabelledBar, WARNING_CLASS};
+use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
 use super::series::missing_latency_label;
-use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
+use crate::steps::labels::{duration, hw_lag_label, of_broker};
+use crate::timeline::{Missing, SendLatency, Timeline};
 use crate::view::Panel;
 
 /// Returns a bar for each send, as long as its `latency` and labelled like "m1: 5 ms". `class` styles successful sends.
@@ -27,45 +27,27 @@ pub fn send_rows(
             Err(_) => (label, WARNING_CLASS),
         };
         let end = send.at.plus(latency(send).unwrap_or_default());
-        LabelledBar {
-            label,
-            class,
-            intervals: vec![(send.at, end)],
-        }
+        LabelledBar::single(label, class, (send.at, end))
     };
     sends.iter().map(row).collect()
 }
 
-/// Returns a bar for each follower, covering the periods in which its HW was behind the leader's. The label reads like
-/// "up to 3 behind, 40 ms in all". A follower that never lagged gets no bar.
+/// Returns the bars of each follower's HW lags, labelled as in Story. A follower that never lagged gets no bar.
 pub fn lag_rows(
     timeline: &Timeline,
     (from, to): (Millis, Millis),
     text: &Text,
 ) -> Vec<LabelledBar> {
-    let row = |&broker| {
-        let (mut intervals, mut peak) = (Vec::new(), 0);
-        for span in timeline.spans_of(broker) {
-            let (start, end) = (
-                span.start.max(from),
-                span.end.unwrap_or(timeline.end).min(to),
-            );
-            if let SpanKind::HwLag(lag @ 1..) = span.kind
-                && start < end
-            {
-                intervals.push((start, end));
-                peak = peak.max(lag);
-            }
-        }
-        let total = intervals.iter().map(|(start, end)| end.since(*start).0);
-        let wait = duration(Millis(total.sum()));
-        (peak > 0).then(|| LabelledBar {
-            label: of_broker(text, broker, &say!(text, ChartLagRow, n = peak, wait)),
-            class: "chart-quiet",
-            intervals,
-        })
-    };
-    timeline.brokers.iter().filter_map(row).collect()
+    let mut rows = Vec::new();
+    for &broker in &timeline.brokers {
+        let lags: Vec<Occurrence> = (timeline.hw_lags(broker).iter())
+            .filter(|lag| lag.overlaps(from, to))
+            .map(|lag| ((lag.start, lag.end.unwrap_or(timeline.end)), lag.duration()))
+            .collect();
+        let label = |index: usize| of_broker(text, broker, &hw_lag_label(text, lags[index].1));
+        rows.extend(LabelledBar::merged(text, &lags, "chart-quiet", &label));
+    }
+    rows
 }
 
 /// Returns a label without a bar, such as "no record sent", for a chart that has no data.
@@ -77,5 +59,6 @@ pub fn placeholder_row(panel: Panel, text: &Text) -> LabelledBar {
         },
         class: "",
         intervals: Vec::new(),
+        labelled: 0,
     }
 }

@@ -4,10 +4,10 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Arg, Text, say};
 
 use super::incidents::LabelledBar;
-use super::rows;
+use super::{rows, stops};
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
-use crate::view::Panel;
+use crate::view::{Panel, Source};
 
 /// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
 const BROKER_COLOUR_COUNT: usize = 6;
@@ -21,11 +21,16 @@ pub const MAX_SENDS_DRAWN_AS_BARS: usize = 8;
 pub struct Chart {
     pub panel: Panel,
     pub title: String,
+    /// What the plot's y axis measures.
     pub unit: String,
+    /// What the lengths of [`Chart::rows`] measure.
+    pub row_unit: String,
+    /// The stops of writes or reads.
+    pub stops: Vec<LabelledBar>,
     pub series: Vec<Series>,
     /// The highest point of each spike in the plotted values, with its label.
     pub peaks: Vec<(Point, String)>,
-    /// The chart's highest peak and failure counts as text, for screen readers.
+    /// The chart's highest peak, failure counts and stops as text, for screen readers.
     pub summary: String,
     pub send_count: usize,
     /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_DRAWN_AS_BARS`] sends.
@@ -88,7 +93,8 @@ pub fn missing_latency_label(text: &Text, why: Missing) -> String {
 }
 
 impl Chart {
-    pub fn new(panel: Panel, timeline: &Timeline, range: (Millis, Millis), text: &Text) -> Chart {
+    pub fn new(panel: Panel, source: &Source<'_>, range: (Millis, Millis), text: &Text) -> Chart {
+        let timeline = source.timeline;
         let unit = match panel {
             Panel::Acks => say!(text, ChartAckUnit),
             Panel::Lag => say!(text, ChartLagUnit),
@@ -97,7 +103,13 @@ impl Chart {
         let mut chart = Chart {
             panel,
             title: panel.title(text),
+            row_unit: if panel == Panel::Lag {
+                say!(text, TimelineKeyLag)
+            } else {
+                unit.clone()
+            },
             unit,
+            stops: stops::stop_bars(source, panel, range, text),
             series: Vec::new(),
             peaks: Vec::new(),
             summary: String::new(),
@@ -135,6 +147,7 @@ impl Chart {
             |(_, label)| say!(text, ChartPeak, value = *label),
         )];
         facts.extend(chart.symbols().map(|series| series.name.clone()));
+        facts.extend(chart.stops.iter().map(|stop| stop.label.clone()));
         chart.summary = say!(text, TimelineDetail, a = chart.title, b = facts.join(", "));
         chart
     }
@@ -265,11 +278,11 @@ impl Chart {
                 },
             ));
         }
-        self.series.push(line(
-            "chart-thin chart-pending".to_owned(),
-            say!(text, ChartLeoLag),
-            Vec::new(),
-        ));
+        if !self.series.is_empty() {
+            let class = "chart-thin chart-pending".to_owned();
+            self.series
+                .push(line(class, say!(text, ChartLeoLag), Vec::new()));
+        }
     }
 }
 

@@ -51,7 +51,7 @@ pub fn is_space_in_duration(text: &str, index: usize) -> bool {
 }
 
 /// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends are equal after rounding.
-fn format_latency_range((shortest, longest): Waits) -> String {
+pub fn format_latency_range((shortest, longest): Waits) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
         (a, b) => format!("{a}–{b}"),
@@ -66,6 +66,22 @@ pub fn of_broker(text: &Text, broker: BrokerId, phrase: &str) -> String {
         a = say!(text, TimelineBroker, broker),
         b = phrase
     )
+}
+
+/// Adds a duration to a state, as in "down for 9 s". A state without one is returned as it is.
+pub fn with_duration(text: &Text, state: String, length: Option<Millis>) -> String {
+    match length {
+        Some(length) => say!(text, TimelineFor, state, wait = duration(length)),
+        None => state,
+    }
+}
+
+/// Labels a HW lag: "HW 5 ms late" if the follower caught up after `length`, and otherwise "HW behind".
+pub fn hw_lag_label(text: &Text, length: Option<Millis>) -> String {
+    match length {
+        Some(length) => say!(text, StoryHwLate, time = duration(length)),
+        None => say!(text, StoryHwBehind),
+    }
 }
 
 /// Returns the label for a period of degraded service, such as "down" or "no leader". Other kinds of span give `None`.
@@ -143,15 +159,7 @@ impl<'a> Labeller<'a> {
     }
 
     pub fn span(&self, span: &Span) -> Option<Label> {
-        let lasting = |state: String| match span.end {
-            Some(end) => say!(
-                self.text,
-                TimelineFor,
-                state,
-                wait = duration(end.since(span.start))
-            ),
-            None => state,
-        };
+        let lasting = |state| with_duration(self.text, state, span.duration());
         Some(match span.kind {
             SpanKind::HwLag(n) => {
                 strong_label(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n)))

@@ -10,10 +10,11 @@ use highwater_summary::Service;
 use super::context::SceneContext;
 use super::{ClientCell, outages};
 use crate::steps::labels::{
-    duration, explain_unreadable_record, label, plain_label, strong_label, unnamed_loss_label,
+    duration, explain_unreadable_record, format_latency_range, label, plain_label, strong_label,
+    unnamed_loss_label,
 };
 use crate::steps::{Label, Line, Tone};
-use crate::timeline::{Lane, MarkKind, Missing};
+use crate::timeline::{Lane, MarkKind, Missing, Waits};
 
 /// The shortest latency that is worth showing for a failed write or a newly readable record.
 const MIN_NOTABLE_LATENCY: Millis = Millis(200);
@@ -54,11 +55,11 @@ pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
     RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
 }
 
-/// Records that share a label, such as "✓ m1–m3 acked", and the longest latency among them.
+/// Records that share a label, such as "✓ m1–m3 acked", and the range of their latencies.
 #[derive(Default)]
 struct RecordGroup {
     records: Vec<u64>,
-    wait: Millis,
+    waits: Option<Waits>,
 }
 
 impl RecordGroup {
@@ -76,11 +77,11 @@ impl RecordGroup {
             group
                 .records
                 .extend(records.first..records.first + records.count);
-            if let MarkKind::Acked((_, wait))
-            | MarkKind::NotAcked(_, _, (_, wait))
-            | MarkKind::Readable((_, wait)) = mark.kind
+            if let MarkKind::Acked(own) | MarkKind::NotAcked(_, _, own) | MarkKind::Readable(own) =
+                mark.kind
             {
-                group.wait = group.wait.max(wait);
+                let (shortest, longest) = group.waits.unwrap_or(own);
+                group.waits = Some((shortest.min(own.0), longest.max(own.1)));
             }
         }
         group.records.sort();
@@ -96,7 +97,10 @@ impl RecordGroup {
     }
 
     fn format_notable_latency(&self) -> Option<String> {
-        (self.wait >= MIN_NOTABLE_LATENCY).then(|| duration(self.wait))
+        let notable = self
+            .waits
+            .filter(|(_, longest)| *longest >= MIN_NOTABLE_LATENCY);
+        notable.map(format_latency_range)
     }
 }
 
@@ -114,9 +118,12 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
         group.to_label(text, Tone::Warning, key, &after.unwrap_or_default())
     };
     let acked = group(&|kind| matches!(kind, MarkKind::Acked(_)));
-    let within = match acked.format_notable_latency() {
-        Some(wait) if acked.records.len() > 1 => say!(text, StoryWithin, wait),
-        _ => say!(text, TimelineIn, wait = duration(acked.wait)),
+    let (shortest, longest) = acked.waits.unwrap_or_default();
+    let wait = duration(longest);
+    let within = if duration(shortest) == wait {
+        say!(text, TimelineIn, wait)
+    } else {
+        say!(text, StoryWithin, wait)
     };
     let unconfirmed = without_ack(Missing::NotRequested);
     let lost = group(&|kind| *kind == MarkKind::Lost);
@@ -145,13 +152,18 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let lost = group(|kind| *kind == MarkKind::Lost);
     let delay = (readable.format_notable_latency())
         .map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
+    // The delay belongs to the records that became readable, so they get their own label unless they are the ones read.
+    let is_read = read.records == readable.records;
+    let has_own_label = read.records.is_empty() || (!is_read && !delay.is_empty());
     let labels = [
-        (read.to_label(text, Tone::Hw, Key::StoryReads, &delay)).or(readable.to_label(
+        read.to_label(
             text,
             Tone::Hw,
-            Key::TimelineReadable,
-            &delay,
-        )),
+            Key::StoryReads,
+            if is_read { &delay } else { "" },
+        ),
+        (readable.to_label(text, Tone::Hw, Key::TimelineReadable, &delay))
+            .filter(|_| has_own_label),
         duplicated.to_label(text, Tone::Warning, Key::TimelineDuplicated, ""),
         lost.to_label(text, Tone::Severe, Key::StoryGone, ""),
         describe_unreadable_records(context).map(|words| strong_label(Tone::Wait, words)),

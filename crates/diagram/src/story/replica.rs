@@ -9,9 +9,9 @@ use highwater_summary::{BrokerFault, ReplicaRole};
 use super::context::SceneContext;
 use super::{HwLagBar, ReplicaCell, log};
 use crate::part::FigurePart;
-use crate::steps::labels::{duration, incident};
+use crate::steps::labels::{hw_lag_label, incident};
 use crate::steps::{Fill, Line};
-use crate::timeline::SpanKind;
+use crate::timeline::{Span, SpanKind};
 
 /// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones. `None` before the
 /// first row.
@@ -87,33 +87,21 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
 
 /// Considers only the periods of HW lag that began in this scene, so that a long lag is not drawn again in later rows.
 fn longest_hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
-    let spans = context.timeline().spans_of(broker);
-    let behind = spans.filter(|span| matches!(span.kind, SpanKind::HwLag(1..)));
-    let mut periods: Vec<(Millis, Option<Millis>)> = Vec::new();
-    for span in behind {
-        match periods.last_mut() {
-            Some((_, end)) if *end == Some(span.start) => *end = span.end,
-            _ => periods.push((span.start, span.end)),
-        }
-    }
-    let began_here = |start: Millis| {
-        context.start <= start && start <= context.end.at && Some(start) != context.next
+    let lags = context.timeline().hw_lags(broker);
+    let began_here = |lag: &&Span| {
+        (context.start..=context.end.at).contains(&lag.start) && Some(lag.start) != context.next
     };
     let contributes_to_loss = context.stale_hw_truncations.iter().any(|(id, at)| {
-        let last = periods.iter().rfind(|(start, _)| start <= at);
-        *id == broker && last.is_some_and(|(start, _)| began_here(*start))
+        let last = lags.iter().rfind(|lag| lag.start <= *at);
+        *id == broker && last.filter(began_here).is_some()
     });
-    let lengths = periods.into_iter().filter(|(start, _)| began_here(*start));
-    let longest = lengths
-        .map(|(start, end)| end.map_or(Millis(u64::MAX), |end| end.since(start)))
-        .max()?;
+    // A lag that is cut short has no duration to print, but its bar still shows how long the follower was behind.
+    let length = |lag: &&Span| lag.end.map_or(Millis(u64::MAX), |end| end.since(lag.start));
+    let longest = lags.iter().filter(began_here).max_by_key(length)?;
     Some(HwLagBar {
-        text: match longest {
-            Millis(u64::MAX) => say!(context.text, StoryHwBehind),
-            time => say!(context.text, StoryHwLate, time = duration(time)),
-        },
+        text: hw_lag_label(context.text, longest.duration()),
         // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills all of it.
-        percent: (12 + longest.0.max(1).ilog2() * 6).min(100),
+        percent: (12 + length(&longest).0.max(1).ilog2() * 6).min(100),
         contributes_to_loss,
     })
 }

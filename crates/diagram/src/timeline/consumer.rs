@@ -146,10 +146,8 @@ fn add_visibility(
     }
     let (start, end) = (hidden.start, readable.or(discarded));
     timeline.spans.push(Span {
-        lane: Lane::Consumer,
-        start,
         end,
-        kind: SpanKind::Wait,
+        ..Span::open(Lane::Consumer, start, SpanKind::Wait)
     });
     if let Some(at) = readable {
         let kind = MarkKind::Readable((at.since(start), at.since(start)));

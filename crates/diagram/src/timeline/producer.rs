@@ -65,12 +65,7 @@ impl ProduceCall {
         timeline
             .marks
             .push(Mark::from_event(lane, event, MarkKind::Sent, Some(records)));
-        timeline.spans.push(Span {
-            lane,
-            start: at,
-            end: None,
-            kind: SpanKind::Wait,
-        });
+        timeline.spans.push(Span::open(lane, at, SpanKind::Wait));
         ProduceCall {
             at,
             ack: Err(Missing::Pending),

@@ -5,7 +5,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::Instant;
-use highwater_summary::{ClusterStatus, ReplicaRole};
+use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole};
 
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
@@ -27,6 +27,7 @@ struct ReplicaLog {
 pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut replicas = init_replica_logs(timeline, visible_run);
     let mut open = vec![[None; MAX_OPEN_SPANS_PER_REPLICA]; replicas.len()];
+    let mut leader_hw = Offset(0);
     let Timeline { marks, spans, .. } = timeline;
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
         update_spans(
@@ -34,7 +35,8 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
             visible_run.index.status_after_events(0),
             spans,
             &mut open,
-            Millis(0),
+            &mut leader_hw,
+            &[],
         );
     }
     for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
@@ -47,7 +49,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
         }
         let last = &events[events.len() - 1];
         let status = visible_run.index.status_after_events(last.id.0 + 1);
-        update_spans(&replicas, status, spans, &mut open, last.at);
+        update_spans(&replicas, status, spans, &mut open, &mut leader_hw, events);
     }
 }
 
@@ -101,15 +103,18 @@ fn affected_broker(kind: &EventKind) -> Option<BrokerId> {
     }
 }
 
-/// Brings `spans` up to date at time `at`. For example, if a follower has left the ISR, its in-sync span ends and an
-/// out-of-sync span starts. `open` holds the indexes in `spans` of each replica's unfinished spans.
+/// Brings `spans` up to date after one millisecond's `events`. For example, if a follower has left the ISR, its in-sync span
+/// ends and an out-of-sync span starts. `open` holds the indexes in `spans` of each replica's unfinished spans, and
+/// `leader_hw` the leader's HW at the previous call.
 fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
     spans: &mut Vec<Span>,
     open: &mut [[Option<usize>; MAX_OPEN_SPANS_PER_REPLICA]],
-    at: Millis,
+    leader_hw: &mut Offset,
+    events: &[Event],
 ) {
+    let at = events.first().map_or(Millis(0), |event| event.at);
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
     for (replica, open) in replicas.iter().zip(open) {
         for (kind, open) in current_span_kinds(replica, leader, status)
@@ -120,18 +125,46 @@ fn update_spans(
                 continue;
             }
             if let Some(index) = open.take() {
-                spans[index].end = Some(at);
+                let span = &mut spans[index];
+                span.end = Some(at);
+                span.is_interrupted = !match span.kind {
+                    // The lag also drops to zero if a new leader has a lower HW, but then the follower has learned nothing.
+                    SpanKind::HwLag(_) => {
+                        kind == Some(SpanKind::HwLag(0)) && replica.hw >= *leader_hw
+                    }
+                    SpanKind::Fault(fault) => is_repaired(status, events, replica.id, fault),
+                    SpanKind::ShuttingDown => !status.crashed.contains(replica.id),
+                    _ => true,
+                };
             }
             if let Some(kind) = kind {
                 *open = Some(spans.len());
-                spans.push(Span {
-                    lane: Lane::Broker(replica.id),
-                    start: at,
-                    end: None,
-                    kind,
-                });
+                spans.push(Span::open(Lane::Broker(replica.id), at, kind));
             }
         }
+    }
+    *leader_hw = leader.map_or(*leader_hw, |leader| leader.hw);
+}
+
+/// Whether a fault that the broker no longer shows has ended. It may instead be hidden by a worse one, or have stopped
+/// mattering because the leader changed.
+fn is_repaired(
+    status: &ClusterStatus,
+    events: &[Event],
+    broker: BrokerId,
+    fault: BrokerFault,
+) -> bool {
+    match fault {
+        BrokerFault::Down => true,
+        _ if status.down.contains(broker) => false,
+        // A `bounce` step also ends a freeze, without leaving the broker down.
+        BrokerFault::Frozen => {
+            let what = Incident::Thawed;
+            (events.iter()).any(|event| event.kind == EventKind::Incident { broker, what })
+        }
+        BrokerFault::Isolated => !status.frozen.contains(broker),
+        BrokerFault::CutFrom(peer) => !status.is_cut(Node::Broker(broker), peer),
+        BrokerFault::Paused => !status.paused.contains(broker),
     }
 }
 

@@ -16,25 +16,55 @@ pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_
             .writes
             .iter()
             .flat_map(|write| &write.hidden);
-        let parts = waits.flat_map(|wait| wait.holds.chunk_by(|a, b| blocks(a) == blocks(b)));
         let mut stalls: Vec<Span> = Vec::new();
-        for holds in parts.filter(|holds| blocks(&holds[0])) {
-            let start = holds[0].start;
-            let end = holds[holds.len() - 1]
-                .end
-                .filter(|end| visible_run.covers(*end));
-            if end.unwrap_or(timeline.end).since(start) < MIN_HW_STALL {
-                continue;
+        for wait in waits {
+            let mut parts = wait
+                .holds
+                .chunk_by(|a, b| blocks(a) == blocks(b))
+                .peekable();
+            while let Some(holds) = parts.next() {
+                let (start, last) = (holds[0].start, &holds[holds.len() - 1]);
+                let end = last.end.filter(|end| visible_run.covers(*end));
+                if blocks(last) && end.unwrap_or(timeline.end).since(start) >= MIN_HW_STALL {
+                    let stall = Span {
+                        end,
+                        is_interrupted: parts
+                            .peek()
+                            .is_some_and(|next| is_leader_failure(&next[0].by)),
+                        ..Span::open(Lane::Broker(broker), start, SpanKind::HoldsHw)
+                    };
+                    push_or_merge(&mut stalls, stall);
+                }
             }
-            // Merge overlapping intervals, because several records can wait for the same follower at once.
-            let earlier = stalls.pop_if(|last| last.end.is_none_or(|end| start <= end));
-            stalls.push(Span {
-                lane: Lane::Broker(broker),
-                start: earlier.map_or(start, |last| last.start.min(start)),
-                end: earlier.map_or(end, |last| last.end.zip(end).map(|(a, b)| a.max(b))),
-                kind: SpanKind::HoldsHw,
-            });
         }
         timeline.spans.extend(stalls);
     }
+}
+
+/// Whether a record waits because its leader is gone. A follower that held the HW back until then has not caught up.
+fn is_leader_failure(by: &Blocker) -> bool {
+    matches!(
+        by,
+        Blocker::LeaderDown(_)
+            | Blocker::LeaderUnresponsive(_)
+            | Blocker::ControllerDown
+            | Blocker::NoEligibleLeader(_)
+            | Blocker::LeaderChange(_)
+            | Blocker::NotInLog
+    )
+}
+
+/// Joins a stall with the previous one if they overlap, because several records can wait for the same follower at once.
+fn push_or_merge(stalls: &mut Vec<Span>, mut stall: Span) {
+    if let Some(earlier) = stalls.pop_if(|last| last.end.is_none_or(|end| stall.start <= end)) {
+        let start = earlier.start.min(stall.start);
+        if earlier
+            .end
+            .is_none_or(|end| stall.end.is_some_and(|own| own < end))
+        {
+            stall = earlier;
+        }
+        stall.start = start;
+    }
+    stalls.push(stall);
 }
