@@ -48,6 +48,7 @@ fn entry_view(entry: LegendEntry) -> impl IntoView {
         LegendSample::Line(line) => Some(format!("tl-cell {}", line.class())),
         LegendSample::Fill(fill) => Some(format!("tl-cell {}", fill.class())),
         LegendSample::LagBar => Some("legend-lag".to_owned()),
+        LegendSample::HarmfulLagBar => Some("legend-lag legend-harmful".to_owned()),
         LegendSample::Cause => Some("mark mark-strong legend-cause".to_owned()),
         LegendSample::Notation => None,
     };

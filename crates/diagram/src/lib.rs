@@ -22,3 +22,5 @@ pub mod style;
 pub mod svg;
 pub mod timeline;
 pub mod view;
+
+pub use steps::labels::with_non_breaking_durations;

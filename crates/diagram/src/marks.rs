@@ -106,6 +106,8 @@ pub enum LegendSample {
     Fill(Fill),
     /// The bar of a follower's HW lag.
     LagBar,
+    /// The bar of a HW lag that contributes to a loss.
+    HarmfulLagBar,
     /// The highlighted number of a Story view row that is a cause of the run's result.
     Cause,
     /// The entry has no symbol, because it explains an abbreviation or a notation.
@@ -129,6 +131,48 @@ impl LegendEntry {
     ) -> Vec<LegendEntry> {
         let drawn = candidates.iter().filter(|(is_drawn, ..)| *is_drawn);
         Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
+    }
+
+    /// Returns an entry for each line and background of a table's cells, given as `(is_broker, line, fill)`.
+    pub(crate) fn for_cells(
+        text: &Text,
+        cells: &mut dyn Iterator<Item = (bool, Option<Line>, Option<Fill>)>,
+    ) -> Vec<LegendEntry> {
+        let mut drawn = Vec::new();
+        let mut add = |sample, key| {
+            if !drawn.contains(&(true, sample, key)) {
+                drawn.push((true, sample, key));
+            }
+        };
+        for (is_broker, line, fill) in cells {
+            if let Some(line) = line {
+                let (line, key) = match line {
+                    Line::Leader => (line, Key::TimelineLeader),
+                    Line::InSync => (line, Key::StoryInSync),
+                    Line::OutOfSync => (line, Key::StoryOutOfSync),
+                    Line::WaitStart | Line::Wait | Line::WaitEnd => {
+                        (Line::Wait, Key::TimelineKeyWait)
+                    }
+                    Line::Outage => (line, Key::StoryKeyStopped),
+                };
+                add(LegendSample::Line(line), key);
+            }
+            if matches!(fill, Some(Fill::Lag | Fill::StalledLag)) {
+                add(LegendSample::Fill(Fill::Lag), Key::TimelineKeyLag);
+            }
+            if matches!(fill, Some(Fill::Stalled | Fill::StalledLag)) {
+                add(LegendSample::Fill(Fill::Stalled), Key::StoryKeyStalled);
+            }
+            if fill == Some(Fill::Down) {
+                let key = if is_broker {
+                    Key::TimelineDown
+                } else {
+                    Key::TimelineNoLeader
+                };
+                add(LegendSample::Fill(Fill::Down), key);
+            }
+        }
+        LegendEntry::merge(LegendEntry::for_drawn_samples(text, &drawn))
     }
 
     pub fn new(sample: LegendSample, meaning: String) -> LegendEntry {

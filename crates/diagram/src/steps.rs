@@ -9,7 +9,7 @@ pub(crate) mod labels;
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::{Key, Text};
+use highwater_i18n::{Text, say};
 
 use crate::marks::{LegendEntry, LegendSample, RecordMark};
 use crate::timeline::{Lane, RecordRange};
@@ -211,26 +211,17 @@ impl Fill {
 }
 
 impl Steps {
-    /// Returns the legend entries for the lines and the lag background that the table uses, and a "not to scale" note.
+    /// Returns the legend entries for the lines and backgrounds that the table uses, and a "not to scale" note.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
-        let cells = || (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
-        let has = |line| cells().any(|cell| cell.line == Some(line));
-        let line = |line, key| (has(line), LegendSample::Line(line), key);
-        let has_wait = has(Line::WaitStart) || has(Line::Wait);
-        let has_lag = cells().any(|cell| matches!(cell.fill, Some(Fill::Lag | Fill::StalledLag)));
-        let entries = [
-            line(Line::Leader, Key::TimelineLeader),
-            line(Line::InSync, Key::StoryInSync),
-            line(Line::OutOfSync, Key::StoryOutOfSync),
-            (
-                has_wait,
-                LegendSample::Line(Line::Wait),
-                Key::TimelineKeyWait,
-            ),
-            (has_lag, LegendSample::Fill(Fill::Lag), Key::TimelineKeyLag),
-            (true, LegendSample::Notation, Key::TimelineNotToScale),
-        ];
-        LegendEntry::for_drawn_samples(text, &entries)
+        let cells = (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
+        let mut cells =
+            cells.map(|cell| (matches!(cell.lane, Lane::Broker(_)), cell.line, cell.fill));
+        let mut entries = LegendEntry::for_cells(text, &mut cells);
+        entries.push(LegendEntry::new(
+            LegendSample::Notation,
+            say!(text, TimelineNotToScale),
+        ));
+        entries
     }
 
     /// The rows of all sections, in order of time.

@@ -7,6 +7,7 @@ mod causes;
 mod clients;
 mod consequences;
 mod context;
+mod legend;
 mod log;
 mod outages;
 mod partition;
@@ -21,10 +22,10 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::{BrokerId, LeaderEpoch};
 use highwater_core::scenario::Placement;
 use highwater_core::sim::{Impact, Instant, Verdict};
-use highwater_i18n::{Key, Text, say};
+use highwater_i18n::{Text, say};
 use highwater_summary::scenes::Scenes;
 
-use crate::marks::{LegendEntry, LegendSample, RecordMark};
+use crate::marks::RecordMark;
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
 use crate::view::Source;
@@ -165,47 +166,6 @@ pub struct LogBlock {
 }
 
 impl Story {
-    /// Returns the legend entries for the symbols and notations that the rows use. If `has_logs` is false, omits the
-    /// entries for the brokers' columns.
-    pub fn legend(&self, text: &Text, has_logs: bool) -> Vec<LegendEntry> {
-        let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
-        let blocks = || cells().flat_map(|cell| &cell.blocks);
-        let headings = || self.rows.iter().map(|row| &row.heading);
-        let mentions = |term| headings().any(|heading| heading.terms.contains(&term));
-        let has_unlabelled_stall =
-            cells().any(|cell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty());
-        let has_lag = cells().any(|cell| cell.lag.is_some());
-        let has_cause = headings().any(|heading| heading.is_cause);
-        let note = |is_used, key| (is_used, LegendSample::Notation, key);
-        let others = [
-            (
-                has_unlabelled_stall,
-                LegendSample::Fill(Fill::Stalled),
-                Key::StoryKeyStalled,
-            ),
-            (has_lag, LegendSample::LagBar, Key::StoryKeyLag),
-            (has_cause, LegendSample::Cause, Key::StoryKeyCause),
-            note(blocks().any(|block| block.is_initial), Key::StoryKeyOffsets),
-            note(
-                blocks().any(|block| block.epoch.is_some()),
-                Key::StoryKeyEpoch,
-            ),
-            note(mentions(StoryTerm::Isr), Key::StoryKeyIsr),
-            note(mentions(StoryTerm::Elr), Key::StoryKeyElr),
-            note(
-                cells().any(|cell| !cell.offsets.is_empty()),
-                Key::StoryKeyLeo,
-            ),
-        ];
-        // The legend skips `RecordMark::Offline`, because the cell of a stopped broker already says "down".
-        let marks = blocks()
-            .filter_map(|block| block.mark)
-            .filter(|mark| *mark != RecordMark::Offline);
-        let mut entries = LegendEntry::for_record_marks(text, marks);
-        entries.extend(LegendEntry::for_drawn_samples(text, &others));
-        entries
-    }
-
     /// The number of scenes between the row at `index` and the previous row that is not folded.
     pub fn scenes_hidden_before(&self, index: usize, is_folded: impl Fn(usize) -> bool) -> usize {
         let folded = (0..index).rev().take_while(|row| is_folded(*row)).count();

@@ -126,7 +126,8 @@ pub fn StoryView(
                 .collect_view()
         })
     };
-    let legend = Memo::new(move |_| story.read().legend(text, shown(Panel::Lag)));
+    let is_folded = move |index| state.folding.is_folded(index);
+    let legend = Memo::new(move |_| story.read().legend(text, state.panels.get(), &is_folded));
     view! {
         <div class="timelines-scroll story" class:st-logs=move || shown(Panel::Lag) class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
             <div role="table" aria-label=say!(text, StoryName)>

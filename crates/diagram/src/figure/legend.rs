@@ -22,6 +22,7 @@ pub fn draw_legend(entries: &[LegendEntry], width: u32) -> Figure {
             LegendSample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
             LegendSample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
             LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SWATCH_WIDTH, 2], 1),
+            LegendSample::HarmfulLagBar => figure.rect("x-amber", [0, 8, SWATCH_WIDTH, 2], 1),
             LegendSample::Cause => figure.rect("mark mark-strong", area, 4),
             LegendSample::Notation => indent = 0,
         }

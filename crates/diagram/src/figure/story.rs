@@ -181,7 +181,7 @@ pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figu
         PADDING,
         [
             Figure::column(0, blocks),
-            draw_legend(&story.legend(text, panels.has(Panel::Lag)), width),
+            draw_legend(&story.legend(text, panels, &|_| false), width),
         ],
     );
     figure.markup.insert_str(0, HATCH_PATTERN);

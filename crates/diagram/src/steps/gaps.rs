@@ -5,7 +5,7 @@ use highwater_core::kafka::message::Body;
 use highwater_i18n::{Text, say};
 
 use super::IdleGap;
-use super::labels::duration;
+use super::labels::{duration, with_non_breaking_durations};
 use crate::pause;
 use crate::view::{Source, TimelineOptions};
 
@@ -59,7 +59,7 @@ pub(super) fn between(
     }
     Some(IdleGap {
         from,
-        text: label,
+        text: with_non_breaking_durations(&label),
         open,
     })
 }

@@ -134,8 +134,8 @@ pub fn marker_name(commit: bool) -> String {
 pub(crate) fn label(tone: Tone, strong: String, rest: String) -> Label {
     Label {
         tone,
-        strong,
-        rest,
+        strong: with_non_breaking_durations(&strong),
+        rest: with_non_breaking_durations(&rest),
         ..Label::default()
     }
 }

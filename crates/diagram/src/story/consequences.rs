@@ -9,7 +9,8 @@ use highwater_core::scenario::{Action, When};
 use highwater_core::sim::Run;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
-use highwater_i18n::{Arg, Text, say, step};
+use highwater_i18n::keys::slot;
+use highwater_i18n::{Arg, Key, Text, say, step};
 use highwater_summary::RunIndex;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
@@ -274,32 +275,34 @@ fn describe_partition_changes(
 }
 
 /// Returns phrases such as "broker 2 truncates to its HW" and "broker 3 truncates to match". Skips brokers with a wiped disk.
-fn describe_truncations(text: &Text, events: &[Event]) -> impl Iterator<Item = String> {
+fn describe_truncations(text: &Text, events: &[Event]) -> Vec<String> {
     let is_wiped = |broker| {
-        events.iter().any(|e| {
-            e.kind
-                == EventKind::Incident {
-                    broker,
-                    what: Incident::DiskWiped,
-                }
-        })
+        let what = Incident::DiskWiped;
+        (events.iter()).any(|e| e.kind == EventKind::Incident { broker, what })
     };
-    let brokers = |to_hw: bool| -> BrokerSet {
+    let phrase_of = |rule| match rule {
+        Rule::TruncateToHw => Key::SceneTruncatesToHw,
+        Rule::LogDeleted => Key::SceneDeletesReplica,
+        _ => Key::SceneTruncates,
+    };
+    let describe = |key| {
         let truncating = events.iter().filter_map(|event| match event.kind {
             EventKind::Truncated {
                 broker, from, to, ..
-            } if to < from && !is_wiped(broker) => {
-                Some(broker).filter(|_| (event.cause.rule == Rule::TruncateToHw) == to_hw)
+            } if to < from && phrase_of(event.cause.rule) == key && !is_wiped(broker) => {
+                Some(broker)
             }
             _ => None,
         });
-        truncating.collect()
+        let brokers = broker_list(&truncating.collect());
+        (!brokers.is_empty()).then(|| text.fill(key, &[(slot::brokers, Arg::from(&brokers))]))
     };
-    let [to_hw, to_leader] = [true, false].map(|to_hw| broker_list(&brokers(to_hw)));
-    let to_hw = (!to_hw.is_empty()).then(|| say!(text, SceneTruncatesToHw, brokers = to_hw));
-    let to_leader =
-        (!to_leader.is_empty()).then(|| say!(text, SceneTruncates, brokers = to_leader));
-    to_hw.into_iter().chain(to_leader)
+    let keys = [
+        Key::SceneTruncatesToHw,
+        Key::SceneTruncates,
+        Key::SceneDeletesReplica,
+    ];
+    keys.into_iter().filter_map(describe).collect()
 }
 
 /// Explains a refused append, as in "1 in sync, 2 required". Skips a "not leader" error unless a send failed for good.

@@ -15,7 +15,7 @@ use super::{
 use crate::cluster::history;
 use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
-use crate::steps::labels::duration;
+use crate::steps::labels::{duration, with_non_breaking_durations};
 use crate::view::Panel;
 
 /// The most scenes of one run that get a row. Each row is costly, because it replays the run up to its scene.
@@ -177,7 +177,13 @@ fn build_rows(
             number: numbers[index],
             run: "",
             pause: pause_label(text, scene, index),
-            title: scene_title(text, run, input.source.index, scene, end),
+            title: with_non_breaking_durations(&scene_title(
+                text,
+                run,
+                input.source.index,
+                scene,
+                end,
+            )),
             consequences: consequences::describe_row_consequences(&context, scene),
             terms: partition::heading_abbreviations(&context, scene, &isr),
             isr,

@@ -190,7 +190,11 @@ fn only_the_format_decides_whether_a_story_has_offsets() {
         let story = story_without(&Text::english(), &[&run], None, hide);
         assert!(!lines_of(&story).concat().contains("LEO"), "{hide:?}");
         assert_eq!(
-            story.legend(&Text::english(), true).pop().unwrap().meaning,
+            story
+                .legend(&Text::english(), Parts::ALL, &|_| false)
+                .pop()
+                .unwrap()
+                .meaning,
             "ISR: in-sync replicas"
         );
     }

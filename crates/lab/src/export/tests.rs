@@ -340,9 +340,8 @@ fn a_storys_legend_has_the_marks_in_use() {
     let draw = |query| export_widget(&Text::english(), &format!("?view=story&{query}"), 668);
     assert!(draws(&draw("scenario=leo-6-4-5"), "stalled or cut off"));
     assert!(!draws(&draw("script=0_produce&v=1"), "stalled or cut off"));
-    // Here every hatched cell names its fault.
     let offsets = draw("scenario=stalled-follower&hide=lateness");
-    assert!(draws(&offsets, "LEO: log end offset") && !draws(&offsets, "stalled or cut off"));
+    assert!(draws(&offsets, "LEO: log end offset"));
     assert!(!draws(
         &draw("scenario=stalled-follower&hide=lateness&show=acks"),
         "LEO: log end offset"
