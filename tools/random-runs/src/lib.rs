@@ -135,6 +135,30 @@ pub const EXPERIMENTS: &[Experiment] = &[
         views::check_story_completeness,
     ),
     experiment(
+        "durations",
+        5,
+        random::scenario,
+        views::durations::check_durations,
+    ),
+    experiment(
+        "durations in incidents",
+        21,
+        incidents::scenario_with_occasional_sends,
+        views::durations::check_durations,
+    ),
+    experiment(
+        "record marks",
+        4,
+        random::scenario,
+        views::records::check_record_marks,
+    ),
+    experiment(
+        "rejections",
+        3,
+        random::scenario,
+        views::records::check_rejections,
+    ),
+    experiment(
         "prevented incidents",
         41,
         incidents::scenario_with_occasional_sends,

@@ -2,6 +2,9 @@
 //!
 //! The checks read what a user sees: each cell's line style and background, and its English text.
 
+pub mod durations;
+pub mod records;
+
 use std::collections::BTreeSet;
 
 use highwater_core::kafka::broker::Broker;
@@ -319,6 +322,10 @@ impl ViewInputs {
     }
 
     fn story(&self) -> Story {
+        self.cropped_story(None)
+    }
+
+    fn cropped_story(&self, range: Option<(Millis, Millis)>) -> Story {
         let ViewInputs {
             run,
             verdict,
@@ -334,7 +341,7 @@ impl ViewInputs {
             verdict,
             impact,
         };
-        Story::new(&[source], None, None, Parts::ALL, &Text::english())
+        Story::new(&[source], range, None, Parts::ALL, &Text::english())
     }
 
     fn messages(&self) -> Diagram {

@@ -1,0 +1,388 @@
+//! Checks the durations that Story, Steps and Charts print against the simulator's events and states.
+
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcome};
+use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::Scenario;
+use highwater_core::sim::{self, Run, Simulation};
+use highwater_diagram::charts::Charts;
+use highwater_diagram::steps::{Label, Steps};
+use highwater_diagram::story::Story;
+use highwater_diagram::timeline::Lane;
+use highwater_diagram::view::TimelineOptions;
+use highwater_i18n::Text;
+use highwater_i18n::impact::duration;
+
+use super::ViewInputs;
+use crate::MOST_EVENTS;
+
+/// Checks that each duration in a view ends with its own event, also in views that are cropped in the middle of a HW lag,
+/// and that Charts shows the answer's stops. Returns the number of durations checked, or 0 if the run is cut off.
+///
+/// # Errors
+///
+/// Fails at the first duration that the run does not support.
+pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
+    let mut states: Vec<HwState> = Vec::new();
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
+        states.pop_if(|last| last.at == simulation.now);
+        states.push(HwState::of(simulation));
+    });
+    if run.cut_off {
+        return Ok(0);
+    }
+    let (lags, views) = (find_lags(&states, &run), ViewInputs::of(run));
+    let steps = steps_of(&views, None);
+    let whole_charts = chart_labels(&views, None);
+    let mut checked = check_story_lags(&views.story(), &lags)?
+        + check_story_acks(&views.story(), &views.run)?
+        + check_steps(&steps, &views.run, &lags)?
+        + check_charts(&whole_charts, &steps, &lags)?
+        + check_stops(&whole_charts, &views)?;
+
+    let longest = lags
+        .iter()
+        .max_by_key(|lag| lag.caught_up.map(|at| at.since(lag.start)));
+    let middle = longest.map_or(views.run.end.0, |lag| {
+        lag.start.0 + lag.caught_up.unwrap_or(views.run.end).0
+    }) / 2;
+    for range in [(Millis(0), Millis(middle)), (Millis(middle), views.run.end)] {
+        let story = views.cropped_story(Some(range));
+        // A cropped story's first row may have begun earlier, so only the lengths of its lags are compared.
+        for (broker, label) in story
+            .rows
+            .iter()
+            .flat_map(|row| story.brokers.iter().zip(&row.replicas))
+            .filter_map(|(id, cell)| Some((*id, &cell.lag.as_ref()?.text)))
+        {
+            check_lag_label(
+                &plain(label),
+                lags.iter().filter(|lag| lag.broker == broker),
+            )?;
+        }
+        let whole: Vec<_> = step_labels(&steps)
+            .map(|(_, lane, label)| (lane, label))
+            .collect();
+        for (_, lane, label) in step_labels(&steps_of(&views, Some(range))) {
+            if label.contains(" for ") && !whole.contains(&(lane, label.clone())) {
+                return Err(format!("cropping changes a label of Steps to {label:?}"));
+            }
+        }
+        checked += check_charts(&chart_labels(&views, Some(range)), &steps, &lags)?;
+    }
+    Ok(checked)
+}
+
+/// The HWs at the end of a millisecond.
+struct HwState {
+    at: Millis,
+    /// The HW of the elected leader, if it runs and knows that it leads.
+    leader: Option<Offset>,
+    followers: Vec<(BrokerId, Offset)>,
+}
+
+impl HwState {
+    fn of(simulation: &Simulation) -> HwState {
+        let cluster = &simulation.cluster;
+        let partition = &cluster.controller.partition;
+        let leader = partition.leader.and_then(|id| cluster.broker(id));
+        let followers = (cluster.brokers.iter())
+            .filter(|b| b.is_up() && b.leader().is_none() && partition.replicas.contains(&b.id));
+        HwState {
+            at: simulation.now,
+            leader: leader
+                .filter(|b| b.is_up() && b.leader().is_some())
+                .map(|b| b.hw()),
+            followers: followers.map(|b| (b.id, b.hw())).collect(),
+        }
+    }
+
+    /// The follower's HW and the leader's, if both run.
+    fn hws(&self, broker: BrokerId) -> Option<(Offset, Offset)> {
+        let (_, own) = self.followers.iter().find(|(id, _)| *id == broker)?;
+        Some((*own, self.leader?))
+    }
+}
+
+/// A period in which a follower's HW is below the leader's.
+struct Lag {
+    broker: BrokerId,
+    start: Millis,
+    /// When the follower's HW reached the leader's, if that is how the period ended.
+    caught_up: Option<Millis>,
+}
+
+fn find_lags(states: &[HwState], run: &Run) -> Vec<Lag> {
+    let mut lags = Vec::new();
+    for broker in run.scenario.all_replicas() {
+        // The start of the current lag, and the latest HW that the follower lacks.
+        let mut open: Option<(Millis, Offset)> = None;
+        for state in states {
+            let hws = state.hws(broker);
+            if let Some((_, leader)) = hws.filter(|(own, leader)| own < leader) {
+                open = Some((open.map_or(state.at, |(start, _)| start), leader));
+            } else if let Some((start, wanted)) = open.take() {
+                let caught_up = hws.filter(|(own, _)| *own >= wanted).map(|_| state.at);
+                lags.push(Lag {
+                    broker,
+                    start,
+                    caught_up,
+                });
+            }
+        }
+        lags.extend(open.map(|(start, _)| Lag {
+            broker,
+            start,
+            caught_up: None,
+        }));
+    }
+    lags
+}
+
+fn plain(label: &str) -> String {
+    label.replace('\u{a0}', " ")
+}
+
+/// Checks that one of `lags` has the label "HW 5 ms late" or "HW behind".
+fn check_lag_label<'a>(label: &str, lags: impl Iterator<Item = &'a Lag>) -> Result<(), String> {
+    let describe = |lag: &Lag| match lag.caught_up {
+        Some(at) => format!("HW {} late", duration(at.since(lag.start))),
+        None => "HW behind".to_owned(),
+    };
+    let expected: Vec<String> = lags.map(describe).collect();
+    if expected.iter().any(|other| other == label) {
+        Ok(())
+    } else {
+        Err(format!(
+            "a HW lag is mislabelled: {label:?} is none of {expected:?}"
+        ))
+    }
+}
+
+fn check_story_lags(story: &Story, lags: &[Lag]) -> Result<u64, String> {
+    let (mut checked, mut previous_end) = (0, Millis(0));
+    for row in &story.rows {
+        for (&broker, cell) in story.brokers.iter().zip(&row.replicas) {
+            let Some(bar) = &cell.lag else { continue };
+            let times = previous_end..=row.end.at;
+            let own = lags
+                .iter()
+                .filter(|lag| lag.broker == broker && times.contains(&lag.start));
+            check_lag_label(&plain(&bar.text), own)?;
+            checked += 1;
+        }
+        previous_end = row.end.at;
+    }
+    Ok(checked)
+}
+
+/// The time and the latency of each ack that the producer received.
+fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
+    let calls = &run.last().cluster().producer.calls;
+    let latency = |event: &Event| match event.kind {
+        EventKind::ProduceAnswered {
+            send,
+            outcome: Outcome::Ok(_),
+            ..
+        } => Some((event.at, event.at.since(calls[send.0 as usize].called_at))),
+        _ => None,
+    };
+    run.events.iter().filter_map(latency).collect()
+}
+
+/// Checks that "acked in 4 ms" holds for every ack of a row, and that "acked within 4 ms" gives the longest latency.
+fn check_story_acks(story: &Story, run: &Run) -> Result<u64, String> {
+    let (acks, mut checked) = (ack_latencies(run), 0);
+    let starts: Vec<Millis> = story.rows.iter().map(|row| row.start.at).collect();
+    for row in &story.rows {
+        let own = acks
+            .iter()
+            .filter(|(at, _)| (row.start.at..=row.end.at).contains(at));
+        // The time of an ack does not tell its row if a scene begins in the same millisecond.
+        if own.clone().any(|(at, _)| starts.contains(at)) {
+            continue;
+        }
+        let latencies = own.map(|(_, latency)| *latency);
+        let [shortest, longest] =
+            [latencies.clone().min(), latencies.max()].map(|time| time.map(duration));
+        for label in row.producer.labels.iter().map(|label| plain(&label.text())) {
+            let is_right = match label
+                .split_once(" acked ")
+                .and_then(|(_, rest)| rest.split_once(' '))
+            {
+                Some(("in", time)) => [shortest.as_deref(), longest.as_deref()] == [Some(time); 2],
+                Some((_, time)) => longest.as_deref() == Some(time),
+                None => continue,
+            };
+            if !is_right {
+                return Err(format!(
+                    "Story has other latencies: {label:?}, not {shortest:?} to {longest:?}"
+                ));
+            }
+            checked += 1;
+        }
+    }
+    Ok(checked)
+}
+
+fn steps_of(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Steps {
+    let options = TimelineOptions {
+        range,
+        ..TimelineOptions::default()
+    };
+    Steps::new(&[views.source()], &options, &Text::english())
+}
+
+fn step_labels(steps: &Steps) -> impl Iterator<Item = (Millis, Lane, String)> {
+    steps.rows().flat_map(|row| {
+        row.sides[0].cells.iter().flat_map(|cell| {
+            let labels = cell.labels.iter().map(Label::text);
+            labels.map(|label| (row.at, cell.lane, plain(&label)))
+        })
+    })
+}
+
+/// Whether `event` ends a broker's `state`, such as "frozen".
+fn ends_fault(state: &str, id: BrokerId, event: &Event) -> bool {
+    match event.kind {
+        EventKind::BrokerStarted { broker, .. } => state == "down" && broker == id,
+        EventKind::Incident { broker, what } => {
+            broker == id
+                && [
+                    ("frozen", Incident::Thawed),
+                    ("cut off", Incident::Reconnected),
+                ]
+                .contains(&(state, what))
+        }
+        EventKind::LinkChanged {
+            from,
+            to,
+            state: link,
+        } => {
+            [from, to].contains(&Node::Broker(id))
+                && match link {
+                    LinkState::FetchResumed => state == "not fetching",
+                    LinkState::Open => state.starts_with("cut off"),
+                    _ => false,
+                }
+        }
+        _ => false,
+    }
+}
+
+/// Checks that the ending event of each of a broker's states comes that long after its row, and the latency of each ack.
+fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
+    let (acks, mut checked) = (ack_latencies(run), 0);
+    for (at, lane, label) in step_labels(steps) {
+        let is_right = match (
+            lane,
+            label.split_once(" for "),
+            label.split_once(" acked in "),
+        ) {
+            (Lane::Broker(id), Some((state, length)), _) => {
+                let is_that_long = |end: Millis| at < end && duration(end.since(at)) == length;
+                if state.ends_with(" behind") {
+                    let own = lags
+                        .iter()
+                        .filter(|lag| lag.broker == id && lag.start <= at);
+                    own.filter_map(|lag| lag.caught_up).any(is_that_long)
+                } else {
+                    (run.events.iter())
+                        .any(|event| ends_fault(state, id, event) && is_that_long(event.at))
+                }
+            }
+            (Lane::Producer, _, Some((_, range))) => range.split('–').all(|length| {
+                (acks.iter()).any(|(time, latency)| *time == at && duration(*latency) == length)
+            }),
+            _ => continue,
+        };
+        if !is_right {
+            return Err(format!(
+                "no event ends a duration of Steps: {label:?} at {at} in {lane:?}"
+            ));
+        }
+        checked += 1;
+    }
+    Ok(checked)
+}
+
+/// Every text in the drawing of Charts.
+fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<String> {
+    let options = TimelineOptions {
+        range,
+        ..TimelineOptions::default()
+    };
+    let charts = Charts::new(&[views.source()], &options, &Text::english());
+    let markup = charts.svg(0, 1_000).markup;
+    let elements = markup.split_terminator("</text>");
+    let texts = elements.filter_map(|element| element.rsplit_once('>'));
+    texts.map(|(_, text)| plain(text)).collect()
+}
+
+fn without_count(label: &str) -> &str {
+    label.split(" (the longest of").next().unwrap_or(label)
+}
+
+/// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the uncropped `steps`.
+fn check_charts(labels: &[String], steps: &Steps, lags: &[Lag]) -> Result<u64, String> {
+    let mut checked = 0;
+    for label in labels {
+        let parts = without_count(label)
+            .strip_prefix("Broker ")
+            .and_then(|rest| rest.split_once(": "));
+        let Some((id, state)) = parts else { continue };
+        let broker = BrokerId(id.parse().map_err(|_| format!("no broker in {label:?}"))?);
+        let state = state.trim_start_matches("crashed, ");
+        if state.starts_with("HW ") {
+            check_lag_label(state, lags.iter().filter(|lag| lag.broker == broker))?;
+        } else if !state.ends_with('s')
+            || state.ends_with("records")
+            || state.starts_with("holds")
+            || state.starts_with("shutting")
+        {
+            continue;
+        } else if !step_labels(steps)
+            .any(|(_, lane, other)| lane == Lane::Broker(broker) && other == state)
+        {
+            return Err(format!("Charts has a duration that Steps lacks: {label:?}"));
+        }
+        checked += 1;
+    }
+    Ok(checked)
+}
+
+/// Checks that Charts names the longest stop of the answer, and no stop that the run lacks.
+fn check_stops(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
+    let (answer, outages) = (&views.summary.answer, &views.summary.outages);
+    let mut checked = 0;
+    for (name, availability, stops) in [
+        ("writes ", answer.writes, &outages.writes),
+        ("reads ", answer.reads, &outages.reads),
+    ] {
+        let own = labels
+            .iter()
+            .filter_map(|label| without_count(label).strip_prefix(name));
+        let shown: Vec<Option<String>> = own
+            .map(|words| Some(words.split_once(" for ")?.1.to_owned()))
+            .collect();
+        let longest = availability
+            .longest_outage
+            .map(|period| period.duration().map(duration));
+        let is_real = |length: &Option<String>| {
+            stops
+                .iter()
+                .any(|stop| stop.period.duration().map(duration) == *length)
+        };
+        if longest
+            .as_ref()
+            .is_some_and(|longest| !shown.contains(longest))
+            || !shown.iter().all(is_real)
+        {
+            return Err(format!(
+                "Charts has other stops of {name}than the answer: {shown:?}, not {longest:?}"
+            ));
+        }
+        checked += shown.len() as u64;
+    }
+    Ok(checked)
+}

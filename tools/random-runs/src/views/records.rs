@@ -1,0 +1,247 @@
+//! Checks how Story and the cluster view mark each record, against the simulator's states.
+
+use std::collections::BTreeSet;
+
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::ids::{BrokerId, Offset};
+use highwater_core::kafka::map::Map;
+use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::release::Feature;
+use highwater_core::scenario::{Action, Scenario};
+use highwater_core::sim::{self, Instant};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, SendState};
+use highwater_diagram::marks::RecordMark;
+use highwater_diagram::story::LogBlock;
+use highwater_diagram::timeline::Missing;
+use highwater_i18n::Text;
+use highwater_i18n::describe::record_line;
+use highwater_summary::Finding;
+
+use super::ViewInputs;
+use crate::MOST_EVENTS;
+
+/// The checks visit every offset, so they skip runs with longer logs.
+const LONGEST_LOG: Offset = Offset(300);
+
+/// A log entry that a broker's HW had passed after the first `events` events.
+struct Passed {
+    entry: Batch,
+    events: usize,
+    by_leader: bool,
+}
+
+fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
+    let batch = broker.log.batch_at(offset)?;
+    batch.starting_at(offset)?.up_to(offset.plus(1))
+}
+
+/// Checks each record of Story and of the cluster view at the end of each scene. It is "not committed" only if no leader's HW
+/// has passed it, "committed" only if some HW has, and "differs" exactly if the leader has another record there. Only a
+/// release whose logs have epochs shows them. Returns the number of marks checked.
+///
+/// # Errors
+///
+/// Fails at the first wrong mark.
+pub fn check_record_marks(scenario: &Scenario) -> Result<u64, String> {
+    let (mut passed, mut hws, mut is_long) =
+        (Vec::new(), Map::<BrokerId, (Offset, bool)>::new(), false);
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+        for broker in &simulation.cluster.brokers {
+            is_long |= broker.leo() > LONGEST_LOG;
+            let now = (broker.hw(), broker.leader().is_some());
+            if !is_long && hws.insert(broker.id, now) != Some(now) {
+                let entries =
+                    (0..broker.hw().0).filter_map(|offset| entry_at(broker, Offset(offset)));
+                passed.extend(entries.map(|entry| Passed {
+                    entry,
+                    events: events.len(),
+                    by_leader: now.1,
+                }));
+            }
+        }
+    });
+    if is_long || run.cut_off {
+        return Ok(0);
+    }
+    let has_epochs = scenario.settings.release().has(Feature::LeaderEpochs);
+    let views = ViewInputs::of(run);
+    let (run, story, mut checked) = (&views.run, views.story(), 0);
+    for row in &story.rows {
+        let state = run.at(row.end);
+        let oracle = Oracle {
+            cluster: state.cluster(),
+            passed: &passed,
+            // The row's instant may lie within a state transition, all of which the views show.
+            events: [row.end, Instant::end_of(row.end.at)]
+                .map(|instant| run.events_before(instant)),
+            has_epochs,
+        };
+        for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
+            let Some(broker) = oracle.cluster.broker(id) else {
+                continue;
+            };
+            let mut offsets = (0..broker.leo().0).rev().map(Offset);
+            for block in cell.blocks.iter().rev() {
+                let Some(mark) = block.mark.filter(|mark| *mark != RecordMark::Dropped) else {
+                    continue;
+                };
+                for offset in offsets.by_ref().take(entry_count(block)) {
+                    oracle.check("Story", broker, offset, mark, block.epoch.is_some())?;
+                    checked += 1;
+                }
+            }
+        }
+        for replica in ClusterSnapshot::new(run, row.end, COLUMNS).brokers {
+            let Some(broker) = oracle.cluster.broker(replica.id) else {
+                continue;
+            };
+            for cell in &replica.cells {
+                let Some(mark) = cell.mark else { continue };
+                for offset in (cell.offsets.start.0..cell.offsets.end.0).map(Offset) {
+                    oracle.check("the cluster", broker, offset, mark, cell.epoch.is_some())?;
+                    checked += 1;
+                }
+            }
+        }
+    }
+    Ok(checked)
+}
+
+/// The number of entries in a block, such as 3 for "m1–3".
+fn entry_count(block: &LogBlock) -> usize {
+    let mut numbers = block
+        .name
+        .split(['–', '\u{a0}'])
+        .map(|part| part.trim_start_matches(['m', '#']).parse::<usize>());
+    match (numbers.next(), numbers.next()) {
+        (Some(Ok(first)), Some(Ok(last))) => last - first + 1,
+        _ => 1,
+    }
+}
+
+struct Oracle<'a> {
+    cluster: &'a Cluster,
+    passed: &'a [Passed],
+    /// The fewest and the most events that may have led to `cluster`.
+    events: [usize; 2],
+    has_epochs: bool,
+}
+
+impl Oracle<'_> {
+    fn is_same(&self, a: Batch, b: Batch) -> bool {
+        let is_same_record =
+            (a.base, a.payload) == (b.base, b.payload) && a.payload != Payload::Before;
+        a == b || (is_same_record && !self.has_epochs)
+    }
+
+    fn check(
+        &self,
+        view: &str,
+        broker: &Broker,
+        offset: Offset,
+        mark: RecordMark,
+        shows_epoch: bool,
+    ) -> Result<(), String> {
+        if shows_epoch && !self.has_epochs {
+            return Err(format!("{view} shows an epoch in a log that has none"));
+        }
+        let Some(entry) =
+            entry_at(broker, offset).filter(|_| broker.is_up() && offset >= broker.log.log_start())
+        else {
+            return Ok(());
+        };
+        let leader = self
+            .cluster
+            .controller
+            .partition
+            .leader
+            .and_then(|id| self.cluster.broker(id));
+        let differs = (leader.filter(|leader| offset >= leader.log.log_start()))
+            .and_then(|leader| entry_at(leader, offset))
+            .is_some_and(|other| !self.is_same(entry, other));
+        let mut passes = self
+            .passed
+            .iter()
+            .filter(|pass| self.is_same(pass.entry, entry));
+        let is_right = match mark {
+            _ if differs => mark == RecordMark::Diverged,
+            RecordMark::Diverged => false,
+            RecordMark::Uncommitted => {
+                !passes.any(|pass| pass.by_leader && pass.events <= self.events[0])
+            }
+            RecordMark::Committed => offset < broker.hw(),
+            RecordMark::CommittedElsewhere => {
+                offset >= broker.hw() && passes.any(|pass| pass.events <= self.events[1])
+            }
+            _ => true,
+        };
+        if is_right {
+            Ok(())
+        } else {
+            Err(format!(
+                "{view} has a wrong mark: {mark:?} at offset {offset} on broker {}",
+                broker.id
+            ))
+        }
+    }
+}
+
+/// Checks that the timelines, the cluster view, the record list and the full verdict call the same records rejected, and that
+/// none of them was appended. Returns their number. Skips scripts that send a record twice, for which the views describe
+/// each send and the verdict both.
+///
+/// # Errors
+///
+/// Fails at the first record on which they disagree.
+pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
+    let mut actions = scenario.steps.iter().map(|step| &step.action);
+    if actions.any(|action| matches!(action, Action::Produce(call) if call.retry_of.is_some())) {
+        return Ok(0);
+    }
+    let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
+    let sends = views
+        .timeline
+        .sends
+        .iter()
+        .filter(|send| send.ack == Err(Missing::Rejected));
+    let rejected: BTreeSet<u64> = sends
+        .flat_map(|send| (send.records.first..).take(send.records.count as usize))
+        .collect();
+    let agrees = |view: &str, record: u64, is_rejected: bool| {
+        if rejected.contains(&record) == is_rejected {
+            Ok(())
+        } else {
+            Err(format!(
+                "{view} and the timelines disagree on a rejection: m{record}"
+            ))
+        }
+    };
+    for record in &views.verdict.records {
+        let line = record_line(&Text::english(), record, &views.impact);
+        if !record.appended.is_empty() || line.contains("failed with") {
+            agrees("the log", record.record, false)?;
+        }
+        if line.contains("rejected with") {
+            agrees("the record list", record.record, true)?;
+        }
+    }
+    let full = &views.summary.answer.full;
+    for finding in full.title.iter().chain(&full.details) {
+        if let Finding::Failed {
+            records,
+            is_rejected,
+            ..
+        } = finding
+        {
+            records
+                .iter()
+                .try_for_each(|record| agrees("the verdict", *record, *is_rejected))?;
+        }
+    }
+    for sent in ClusterSnapshot::new(&views.run, views.run.end(), COLUMNS).sends {
+        (sent.records.first.iter())
+            .try_for_each(|first| agrees("the cluster", *first, sent.state == SendState::Failed))?;
+    }
+    Ok(rejected.len() as u64)
+}
