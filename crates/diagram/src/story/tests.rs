@@ -6,6 +6,7 @@ use highwater_i18n::every_language;
 use highwater_summary::Summary;
 
 use super::*;
+use crate::marks::LegendSample;
 use crate::part::{FigurePart, Parts};
 use crate::timeline::Timeline;
 
@@ -105,7 +106,7 @@ fn the_front_page_has_eight_scenes() {
     assert_eq!(lines(&[&run], None).len(), 8);
     assert_tells(
         &[&run],
-        "1. Send m1 … acked in 4 ms … HW 5 ms late … HW 11 ms late … 2. Broker 2 shuts down | In sync: brokers 1 and 3 \
+        "1. Send m1 … acked in 4 ms … HW behind … HW 11 ms late … 2. Broker 2 shuts down | In sync: brokers 1 and 3 \
          … 5. Send m3 | 1 in sync, 2 required … m3 rejected … 7. Brokers 2 and 3 restart \
          … 8. 10.1 s later: The controller declares broker 1 dead | Unclean election … ✕ m2 lost … m2 (dropped)",
     );
@@ -116,7 +117,7 @@ fn scenes_name_waits_gaps_and_rigged_sends() {
     for (script, phrases) in [
         (
             "leo-6-4-5",
-            "Send m5 … m5 hidden: waiting for broker 2 … Brokers 2 and 3 fetch again … hidden for 1.3 s",
+            "Send m5 … m5 hidden: waiting for broker 2 … Brokers 2 and 3 fetch again … hidden for 1.1 s–1.3 s",
         ),
         ("rolling-restart", "Send m4 … Broker 1: m1 m2 m4"),
         (
@@ -460,6 +461,14 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
                 if offsets.end - offsets.start > 2_000 {
                     continue;
                 }
+                let leader = state.cluster().controller.partition.leader;
+                let leader = leader.and_then(|id| state.cluster().broker(id));
+                let differs = |offset| {
+                    leader.is_some_and(|leader| {
+                        log.differences(&leader.log)
+                            .any(|range| range.contains(&offset))
+                    })
+                };
                 let entries = offsets.filter_map(|offset| {
                     let batch = log.batch_at(Offset(offset))?.starting_at(Offset(offset))?;
                     let is_plain = RecordMark::Committed.with_transaction_state(log, &batch)
@@ -471,10 +480,8 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
                             if commit { "COMMIT" } else { "ABORT" }.to_owned()
                         }
                     };
-                    Some((
-                        name,
-                        is_plain && broker.is_up() && Offset(offset) < broker.hw(),
-                    ))
+                    let is_committed = is_plain && broker.is_up() && Offset(offset) < broker.hw();
+                    Some((name, is_committed && !differs(Offset(offset))))
                 });
                 let expected: Vec<_> = entries.collect();
                 let kept = cell
@@ -515,4 +522,122 @@ fn a_rejected_retry_after_a_timeout_leaves_the_result_unknown() {
         &[&run(&format!("{outage} / at 20s produce"))],
         "m1 rejected",
     );
+}
+
+#[test]
+fn a_hw_lag_has_a_length_only_if_the_follower_catches_up() {
+    let run = run("start leader=1 isr=1,2 / then pause-fetch 3 / then produce / after 20s stop 1");
+    assert_tells(
+        &[&run],
+        "Send m1 … Broker 2: m1; HW 501 ms late | Broker 3: empty; HW behind",
+    );
+}
+
+#[test]
+fn a_committed_record_stays_committed_when_restarts_lower_every_hw() {
+    let run = run(
+        "set client=java min.insync.replicas=1 unclean=true / then produce / then stop 2,3 / then produce / then kill 1 \
+         / then start 2 / then start 3 / then start 1",
+    );
+    let story = lines(&[&run], None);
+    assert_has(
+        &story,
+        "reads m2 … restart … m2 (committed, but this broker does not know yet)",
+    );
+    assert!(!story.concat().contains("not committed"), "{story:#?}");
+}
+
+#[test]
+fn logs_without_epochs_show_none_but_mark_where_they_differ() {
+    let run = run(
+        "set rf=2 version=0.10 min.insync.replicas=1 / start leader=1 epoch=7 isr=1 / broker 1 log=5:2,7:2 hw=4 \
+         / broker 2 log=5:2,6:1 hw=3 down / at 10ms start 2",
+    );
+    let story = lines(&[&run], None);
+    assert_has(
+        &story,
+        "restarts … Broker 2: #0 #1 #2 (differs from the leader's log) #3",
+    );
+    assert!(!story.concat().contains(" e5"), "{story:#?}");
+}
+
+#[test]
+fn a_removed_replica_is_deleted_and_not_truncated() {
+    let story = lines(&[&run("reassignment-cancelled")], None).concat();
+    assert!(
+        story.contains("deletes its replica") && !story.contains("truncates"),
+        "{story}"
+    );
+}
+
+#[test]
+fn a_delay_is_given_only_for_the_records_that_had_it() {
+    let run = run(
+        "set acks=1 / pause-fetch 3 / after 1s produce / after 1s produce / after 1s resume-fetch 3",
+    );
+    assert_tells(
+        &[&run],
+        "fetches again … reads m1 and m2 hidden for 1 s–2 s",
+    );
+}
+
+#[test]
+fn the_legend_has_exactly_the_marks_of_the_rows_and_columns_that_are_drawn() {
+    let (text, mut compared) = (Text::english(), 0);
+    for seed in 0..40 {
+        let story = story_in(&text, &[&sim::run(&random::scenario(seed))], None);
+        for (index, row) in story.rows.iter().enumerate() {
+            let mut drawn = Vec::new();
+            let replicas = row.replicas.iter().map(|cell| (cell.line, cell.fill));
+            for (line, fill) in replicas.chain([(row.consumer.line, row.consumer.fill())]) {
+                drawn.extend(
+                    line.map(LegendSample::Line)
+                        .into_iter()
+                        .chain(fill.map(LegendSample::Fill)),
+                );
+            }
+            let marks = row
+                .replicas
+                .iter()
+                .flat_map(|cell| &cell.blocks)
+                .filter_map(|block| block.mark);
+            drawn.extend(
+                marks
+                    .filter(|mark| *mark != RecordMark::Offline)
+                    .map(LegendSample::Record),
+            );
+            drawn.sort();
+            drawn.dedup();
+            let panels = Parts::ALL.without([crate::view::Panel::Acks.into()]);
+            let legend = story.legend(&text, panels, &|other| other != index);
+            let mut listed: Vec<_> = legend.iter().map(|entry| entry.sample).collect();
+            listed.retain(|sample| *sample < LegendSample::LagBar);
+            listed.dedup();
+            assert_eq!(listed, drawn, "seed {seed}, row {index}");
+            compared += drawn.len();
+        }
+    }
+    assert!(compared > 500, "only {compared} marks were compared");
+}
+
+#[test]
+fn no_duration_can_break_across_lines() {
+    let (languages, mut durations) = (every_language(), 0);
+    for seed in 0..60 {
+        let text = &languages[seed as usize % 3];
+        let story = story_in(text, &[&sim::run(&random::scenario(seed))], None);
+        for line in story
+            .rows
+            .iter()
+            .flat_map(|row| row.describe(text, &story.brokers))
+        {
+            assert_eq!(
+                line,
+                crate::with_non_breaking_durations(&line),
+                "seed {seed}"
+            );
+            durations += line.matches("\u{a0}s").count();
+        }
+    }
+    assert!(durations > 50, "only {durations} durations were seen");
 }

@@ -364,7 +364,7 @@ fn charts_label_each_of_a_few_sends() {
         "m1: 4 ms<",
         "m2: 4 ms, then lost",
         "m3: rejected",
-        "up to 1 behind",
+        "Broker 3: HW 11 ms late",
     ] {
         assert!(markup.contains(row), "{row}: {markup}");
     }
@@ -374,14 +374,13 @@ fn charts_label_each_of_a_few_sends() {
 }
 
 #[test]
-fn charts_shade_only_long_waits_and_draw_a_short_one_as_a_dot() {
+fn charts_shade_only_stops_and_draw_a_short_one_as_a_dot() {
     let markup = |script| views(&[&run(script)], None).1.svg(0, 600).markup;
-    let unshaded = r#"<path class="chart-band chart-warning" d=""/>"#;
     let handover = markup("at 0ms produce\nat 1s stop 1\nat 5s produce");
-    assert_eq!(handover.matches(unshaded).count(), 3, "{handover}");
+    assert!(!handover.contains("chart-band"), "{handover}");
     let crash = markup(FOUR_TOGGLES);
-    assert_eq!(crash.matches("chart-band").count(), 3, "{crash}");
-    assert!(!crash.contains(unshaded), "{crash}");
+    // Writes and reads each have a band, and its sample in the legend.
+    assert_eq!(crash.matches("chart-band").count(), 4, "{crash}");
     for class in ["chart-acked", "chart-readable", "chart-loss"] {
         let (_, rest) = crash.split_once(class).unwrap();
         assert!(rest.split_once('>').unwrap().0.contains("a4 4"), "{class}");
@@ -438,4 +437,48 @@ fn charts_account_for_the_whole_time_from_a_shutdown_to_the_restart() {
     let words = charts.describe(0).replace('\u{a0}', " ");
     let expected = "Broker 1: shutting down for 2.9 s; Broker 1: down for 2.1 s";
     assert!(words.contains(expected), "{words}");
+}
+
+fn chart_words(script: &str) -> String {
+    let run = run(&script.replace(" / ", "\n"));
+    views(&[&run], None).1.describe(0).replace('\u{a0}', " ")
+}
+
+#[test]
+fn charts_show_a_stop_that_is_no_outage_of_the_partition() {
+    let words =
+        chart_words("set client=java / at 1s cut producer 1 / at 2s produce / at 6s heal-all");
+    assert!(words.contains("writes stop for 5"), "{words}");
+}
+
+#[test]
+fn charts_do_not_reveal_a_stop_that_a_question_hides() {
+    let run = run(FOUR_TOGGLES);
+    let words = |until| views(&[&run], until).1.describe(0);
+    assert!(words(None).contains("writes stop"));
+    assert!(!words(Some(Instant::end_of(Millis(5_000)))).contains("writes"));
+}
+
+#[test]
+fn a_state_that_something_else_cuts_short_has_no_duration() {
+    let stall = "set acks=1 / at 0 pause-fetch 3 / at 1s produce";
+    for (script, state, end, interruption) in [
+        ("at 1s freeze 3", "frozen", "thaw 3", "kill 3"),
+        (stall, "not fetching", "resume-fetch 3", "stop 3"),
+        (stall, "holds the HW back", "resume-fetch 3", "kill 1,2"),
+        (
+            "at 1s cut 3 1",
+            "cut off from broker 1",
+            "heal-all",
+            "elect 2",
+        ),
+        ("stop 2 / then stop 3", "below min ISR", "start 2", "kill 1"),
+    ] {
+        let has_duration = |step| {
+            let words = chart_words(&format!("{script} / at 5s {step}"));
+            assert!(words.contains(state), "{words}");
+            words.contains(&format!("{state} for"))
+        };
+        assert!(has_duration(end) && !has_duration(interruption), "{state}");
+    }
 }

@@ -29,6 +29,16 @@ fn rows(script: &str, at: u64, name: &str) -> Vec<Vec<String>> {
 }
 
 #[test]
+fn a_log_has_no_epochs_before_kafka_0_11() {
+    let log = rows(
+        "set kafka.version=0.10\nat 0 produce",
+        1_000,
+        "broker 1: UnifiedLog",
+    );
+    assert_eq!(log, [["0", "m1", "< HW"]]);
+}
+
+#[test]
 fn logs_are_shown_as_of_the_instant() {
     let early = rows(FAILOVER, 522, "broker 1: UnifiedLog");
     assert_eq!(early[0], ["0–1", "m1–m2, partitionLeaderEpoch 0", "< HW"]);
