@@ -4,6 +4,7 @@ use highwater_core::sim::Instant;
 use highwater_diagram::story;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
+use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, say};
 use highwater_lab::session::playback::Caption;
 use highwater_lab::session::player::SPEEDS;
@@ -11,6 +12,7 @@ use highwater_lab::session::{Command, RunResult, Session};
 use leptos::ev;
 use leptos::prelude::*;
 
+use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -62,7 +64,23 @@ pub fn Playback(
             <p class="player-caption" aria-live=live aria-atomic="true">
                 <Show when=move || note.read().is_some() fallback=CaptionView>{move || note.get()}</Show>
             </p>
+            <LetTimePassButton />
         </div>
+    }
+}
+
+/// Continues playback that has stopped before a timeout.
+#[component]
+fn LetTimePassButton() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let wait = lab.select(Session::time_to_timeout);
+    let pass = move |_| {
+        focus::without_scrolling(PLAY_BUTTON_ID);
+        lab.dispatch(Command::LetTimePass);
+    };
+    move || {
+        let label = say!(text, PlayerLetPass, wait = duration(wait.get()?));
+        Some(view! { <button type="button" class="btn player-pass" on:click=pass>{label}</button> })
     }
 }
 

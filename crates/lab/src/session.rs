@@ -32,6 +32,7 @@ pub mod run_result;
 pub mod script;
 pub mod state;
 mod statements;
+mod waits;
 pub mod widget;
 
 pub use command::Command;

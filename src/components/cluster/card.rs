@@ -51,10 +51,10 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles focusable />
             </div>
-            {is_broker.then(|| view! { <div class="cl-body"><ReplicaLog board node is_leader /><TimeoutCountdown board node /></div> })}
+            {is_broker.then(|| view! { <div class="cl-body"><ReplicaLog board node is_leader /><Show when=move || !has_status_line()><TimeoutCountdown board node /></Show></div> })}
             <div class="cl-status">
                 <Badges labels=status focusable=is_broker />
-                {(node == Node::Controller).then(|| view! { <TimeoutCountdown board node /> })}
+                <Show when=has_status_line><TimeoutCountdown board node /></Show>
             </div>
             <ActionBar offer name=labels::name(text, node) node />
         </div>

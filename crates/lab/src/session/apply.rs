@@ -87,6 +87,7 @@ impl Session {
             Command::Last => self.seek(self.last()),
             Command::PlayPause => self.play_pause(),
             Command::Play { from, to } => self.play(from, to),
+            Command::LetTimePass => self.let_time_pass(),
             Command::Pause => self.player.playing = false,
             Command::Tick(elapsed) => self.advance(elapsed),
             Command::ShowIdle(shown) => self.idle = shown,
@@ -253,7 +254,7 @@ impl Session {
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
         if !self.player.playing {
-            self.player.reset(self.player.positioned);
+            self.player.stop(self.player.positioned);
         }
         if let Some(matrix) = &mut self.matrix {
             matrix.reset_if_script_changed(&self.result.script);

@@ -45,7 +45,7 @@ pub enum Command {
     EditText(String),
     /// Opens a healthy, empty cluster.
     New,
-    /// Adds a script step after the playhead, and plays the run from there.
+    /// Adds a script step after the playhead, and plays the run from there until it waits for a timeout.
     Act(Action),
     /// Like [`Command::Act`], for an action on a zone, such as `kill zone:a`.
     ActOnZone(String),
@@ -96,6 +96,8 @@ pub enum Command {
         /// The instant to stop at; by default the end of the run.
         to: Option<Instant>,
     },
+    /// Plays through the timeout before which playback has stopped, up to the next wait.
+    LetTimePass,
     /// Pauses playback, keeping any animation where it is.
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).

@@ -71,8 +71,11 @@ impl Session {
             let instant = run.after(step);
             let (past, _) = self.result.hops.split(instant);
             let is_hop = past.last().is_some_and(|hop| hop.instant == instant);
-            self.seek(instant);
-            self.play((!is_hop).then(|| self.next_hop()), None);
+            self.play(Some(instant), None);
+            self.player.waits_after = Some(instant.at);
+            if !is_hop {
+                self.playhead = self.next_hop().min(self.playback_end()).max(self.playhead);
+            }
         }
     }
 
@@ -90,6 +93,9 @@ impl Session {
         } else {
             self.playhead
         };
+        if let Some(wait) = self.next_wait().filter(|wait| wait.start <= now) {
+            return self.settled_after(wait.start.max(self.playhead).at);
+        }
         let is_past_last_hop = self.runs().all(|run| run.hops.split(now).1.is_empty());
         // A scenario can open with the playhead after its last step, while the cluster is still recovering. Unless the
         // user has moved the playhead, delay a new send until the recovery is over.
@@ -101,14 +107,18 @@ impl Session {
                 .last()
                 .is_none_or(|last| *last <= self.playhead.at);
         if (is_past_last_hop || sends_after_script) && !self.result.run.cut_off {
-            // Let the cluster settle first. Otherwise a paused follower could still receive the next record, through a
-            // fetch that was already waiting at the leader.
-            let settled = self.end().at.plus(self.scenario.settings.settle);
-            Millis((settled.0 / 100 + 1) * 100)
+            self.settled_after(self.end().at)
         } else {
             // Add the step 1 ms after the playhead. A step runs before all other events with the same timestamp, so
             // adding it at the playhead's time could change events that the user has already seen.
             now.at.plus(Millis(1))
         }
+    }
+
+    /// A round time at which the cluster has settled. Before it, a paused follower could still receive the next record,
+    /// through a fetch that was already waiting at the leader.
+    fn settled_after(&self, at: Millis) -> Millis {
+        let settled = at.plus(self.scenario.settings.settle);
+        Millis((settled.0 / 100 + 1) * 100)
     }
 }

@@ -296,8 +296,9 @@ impl Session {
         self.player.speedup *= (self.remaining_playback_ms() / limit).max(1.0);
     }
 
-    fn playback_end(&self) -> Instant {
-        let stop = self.player.stop_at;
+    pub(super) fn playback_end(&self) -> Instant {
+        let wait = self.next_wait().map(|wait| wait.start);
+        let stop = self.player.stop_at.or(wait);
         stop.map_or(self.last(), |stop| stop.min(self.last()))
     }
 
@@ -306,7 +307,8 @@ impl Session {
         let is_last = next >= end.min(self.instant_after_events_at(end.at));
         (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
         if is_last || (self.moves_by_scene() && self.is_finished()) {
-            self.seek(end.max(self.playhead));
+            self.playhead = self.clamp_to_playback_range(end.max(self.playhead));
+            self.player.stop(true);
         }
     }
 

@@ -26,6 +26,9 @@ pub(super) struct Player {
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
     pub stop_at: Option<Instant>,
+    /// The time of the user's last click in the cluster. Playback stops at the first [wait](super::waits) that ends later.
+    /// Seeking clears it.
+    pub waits_after: Option<Millis>,
     /// How far the animation has moved from the playhead towards the next frame, from 0 to 1. Pausing keeps the value, and
     /// seeking clears it.
     pub progress: Option<f64>,
@@ -39,6 +42,7 @@ impl Default for Player {
             speedup: 1.0,
             positioned: false,
             stop_at: None,
+            waits_after: None,
             progress: None,
         }
     }
@@ -52,5 +56,12 @@ impl Player {
             positioned,
             ..Player::default()
         };
+    }
+
+    /// Like [`Player::reset`], but keeps waiting for a timeout.
+    pub fn stop(&mut self, positioned: bool) {
+        let waits_after = self.waits_after;
+        self.reset(positioned);
+        self.waits_after = waits_after;
     }
 }

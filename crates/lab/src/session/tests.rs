@@ -9,6 +9,7 @@ mod matrix;
 mod named_settings;
 mod playback;
 mod scenarios;
+mod waits;
 mod zones;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};

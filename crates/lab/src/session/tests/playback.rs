@@ -18,7 +18,7 @@ use crate::session::{Command, Session, library, query};
 const LEADER: Node = Node::Broker(BrokerId(1));
 
 /// Plays until playback stops, and returns the playhead of every 100 ms frame.
-fn finish(session: &mut Session) -> Vec<Instant> {
+pub(super) fn finish(session: &mut Session) -> Vec<Instant> {
     let mut frames = Vec::new();
     while session.playing() {
         assert!(frames.len() < 20_000, "playback does not end");
@@ -28,16 +28,16 @@ fn finish(session: &mut Session) -> Vec<Instant> {
     frames
 }
 
-fn view(session: &Session) -> ClusterSnapshot {
+pub(super) fn view(session: &Session) -> ClusterSnapshot {
     ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS)
 }
 
-fn controls(session: &Session, node: Node) -> Vec<Control> {
+pub(super) fn controls(session: &Session, node: Node) -> Vec<Control> {
     let offer = Controls::ALL.node_controls(&Text::english(), &view(session), node);
     [offer.buttons, offer.menu].concat()
 }
 
-fn click(session: &mut Session, node: Node, label: &str) {
+pub(super) fn click(session: &mut Session, node: Node, label: &str) {
     let control = controls(session, node)
         .into_iter()
         .find(|control| control.label == label)
@@ -54,7 +54,7 @@ fn in_steps(id: &str) -> Session {
     Session::from_link(&format!("?scenario={id}&view=steps&v=1"))
 }
 
-fn new_cluster() -> Session {
+pub(super) fn new_cluster() -> Session {
     let mut session = loss();
     session.apply(Command::New);
     session

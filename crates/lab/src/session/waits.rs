@@ -1,0 +1,95 @@
+//! After a click, playback stops where the cluster begins to wait for a follower's or a client's timeout, so that the user can
+//! act before it expires.
+
+use std::ops::Range;
+
+use highwater_core::kafka::event::{ChangeReason, EventKind};
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Instant;
+use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
+
+use super::run_result::RunResult;
+use super::state::Session;
+
+impl Session {
+    /// The simulated time until the timeout before which playback has stopped. `None` if it has not stopped before one.
+    pub fn time_to_timeout(&self) -> Option<Millis> {
+        let wait = self.next_wait().filter(|_| !self.player.playing)?;
+        (wait.start <= self.playhead).then(|| wait.end.at.since(self.playhead.at))
+    }
+
+    /// Plays through the current wait, up to the next one.
+    pub(super) fn let_time_pass(&mut self) {
+        if let Some(wait) = self.next_wait() {
+            self.play(None, None);
+            self.player.waits_after = Some(wait.end.at);
+        }
+    }
+
+    /// The wait at which playback stops or has stopped, from its beginning to its timeout.
+    pub(super) fn next_wait(&self) -> Option<Range<Instant>> {
+        let after = self.player.waits_after?;
+        let waits = self
+            .runs()
+            .filter_map(|result| first_wait(result, after, self.playhead));
+        waits.min_by_key(|wait| wait.start)
+    }
+}
+
+/// The first wait whose timeout is later than both `after` and `playhead`.
+fn first_wait(result: &RunResult, after: Millis, playhead: Instant) -> Option<Range<Instant>> {
+    let scenes = result.scenes.all();
+    // A crash plays on to its election, even through a timeout that comes first.
+    let is_session_expiring = |index: usize| {
+        let later = scenes[index..].iter();
+        later
+            .take_while(|scene| !matches!(scene.opening, Opening::Step(_)))
+            .any(|scene| opens_with_session_expiry(result, scene))
+    };
+    let index = (1..scenes.len()).find(|&index| {
+        let scene = &scenes[index];
+        scene.start > playhead
+            && scene.start.at > after
+            && scene.pause >= LONG_PAUSE
+            && opens_with_timeout(result, scene)
+            && !is_session_expiring(index)
+    })?;
+    let (previous, timeout) = (&scenes[index - 1], &scenes[index]);
+    // Retries and steady traffic extend the previous scene up to the timeout, so only their beginning is played.
+    let last_action = timeout.start.at.since(timeout.pause).max(after);
+    let start = previous
+        .end
+        .min(result.settle(last_action.plus(LONG_PAUSE)));
+    Some(start..timeout.start)
+}
+
+fn timer_event<'a>(result: &'a RunResult, scene: &Scene) -> Option<&'a EventKind> {
+    match scene.opening {
+        Opening::Timer(event) => Some(&result.event(event)?.kind),
+        _ => None,
+    }
+}
+
+fn opens_with_session_expiry(result: &RunResult, scene: &Scene) -> bool {
+    matches!(
+        timer_event(result, scene),
+        Some(
+            EventKind::BrokerFenced { .. }
+                | EventKind::PartitionChanged {
+                    reason: ChangeReason::SessionExpired(_),
+                    ..
+                }
+        )
+    )
+}
+
+/// Whether a timer opens the scene, other than by electing a leader or adding a follower to the ISR.
+fn opens_with_timeout(result: &RunResult, scene: &Scene) -> bool {
+    match timer_event(result, scene) {
+        Some(EventKind::PartitionChanged { before, after, .. }) => {
+            before.leader == after.leader && after.isr.len() < before.isr.len()
+        }
+        Some(_) => true,
+        None => matches!(scene.opening, Opening::Recovery(_)),
+    }
+}
