@@ -4,6 +4,7 @@ pub mod assets;
 pub mod clipboard;
 pub mod download;
 pub mod fetch;
+pub mod fit;
 pub mod focus;
 pub mod host;
 pub mod observe;

@@ -1,5 +1,6 @@
 //! Components that the pages share.
 
+pub mod clamp;
 pub mod cluster;
 pub mod copy_button;
 pub mod dialog;

@@ -44,9 +44,9 @@ for (const [scenario, lang, change] of [
     const found = line(widget(page));
     await expect(button(found, change)).toBeInViewport({ ratio: 0.99 });
     expect(await height(page)).toBe(640);
-    const [filled, overflow, empty] = await found.evaluate((element) => {
+    const [filled, overflow, empty] = await widget(page).locator(".clamp").evaluate((element) => {
       const sizes = [element.clientHeight, element.scrollHeight - element.clientHeight];
-      element.replaceChildren();
+      for (const remedies of element.querySelectorAll(".prevention")) remedies.replaceChildren();
       return [...sizes, element.clientHeight];
     });
     expect(overflow).toBeLessThan(2);

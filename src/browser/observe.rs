@@ -4,7 +4,7 @@ use leptos::ev::EventDescriptor;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
-use web_sys::ResizeObserver;
+use web_sys::{Element, ResizeObserver};
 
 pub fn on_window<E: EventDescriptor + 'static>(event: E, handler: impl Fn(E::EventType) + 'static)
 where
@@ -29,18 +29,24 @@ impl Drop for SizeObserver {
 
 /// The inner width of an element in px: zero until it is mounted, and while it is hidden.
 pub fn use_width(node: NodeRef<Div>) -> Memo<u32> {
-    let width = RwSignal::new(0);
+    let size = use_size(move || node.get().map(Element::from));
+    Memo::new(move |_| size.get().0)
+}
+
+/// Like [`use_width`], for the inner width and height of the element that `find` returns.
+pub fn use_size(find: impl Fn() -> Option<Element> + 'static) -> Memo<(u32, u32)> {
+    let size = RwSignal::new((0, 0));
     Effect::new(move |_: Option<Option<SizeObserver>>| {
-        let element = node.get()?;
+        let element = find()?;
+        let measured = element.clone();
         let measure = move || {
-            if let Some(element) = node.try_get_untracked().flatten() {
-                width.set(element.client_width().unsigned_abs());
-            }
+            let (width, height) = (measured.client_width(), measured.client_height());
+            size.try_set((width.unsigned_abs(), height.unsigned_abs()));
         };
         measure();
         // Rendering inside the observer's callback would be reported as a resize loop.
         let callback = Closure::<dyn Fn()>::new(move || {
-            request_animation_frame(measure);
+            request_animation_frame(measure.clone());
         });
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
         observer.observe(&element);
@@ -49,5 +55,5 @@ pub fn use_width(node: NodeRef<Div>) -> Memo<u32> {
             _callback: callback,
         })
     });
-    Memo::new(move |_| width.get())
+    Memo::new(move |_| size.get())
 }

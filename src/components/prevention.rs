@@ -74,6 +74,7 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
         }
     };
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
+    super::clamp::remeasure_on(move || found.track());
     // Each step changes `search`, which reruns this effect to schedule the next step. Dropping the timeout cancels it.
     Effect::new(move |_: Option<Option<Timeout>>| {
         search.track();

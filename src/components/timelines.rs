@@ -40,7 +40,7 @@ pub fn use_timelines() -> RunTimelines {
 
 /// Shows the run of the [`Lab`](crate::store::Lab) in context, within the session's time range and up to its question.
 ///
-/// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the playhead.
+/// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the playhead, and Charts shrink.
 #[component]
 pub fn Timelines(
     /// Selects which of the producer, broker and consumer timelines are shown. By default all three are.
@@ -49,6 +49,9 @@ pub fn Timelines(
     /// Fits the view into an embedded widget that is not expanded. Charts get shorter, and Story hides rows that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
+    /// Expands that widget.
+    #[prop(optional, into)]
+    on_expand: Option<Callback<()>>,
     /// Whether to show the switch between the Story, Steps and Charts views.
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
@@ -62,7 +65,7 @@ pub fn Timelines(
             {move || match style.get() {
                 Style::Story => view! { <StoryView timelines options compact /> }.into_any(),
                 Style::Steps => view! { <StepsView timelines options /> }.into_any(),
-                Style::Charts => view! { <ChartsView timelines options compact /> }.into_any(),
+                Style::Charts => view! { <ChartsView timelines options compact on_expand /> }.into_any(),
             }}
         </div>
     }

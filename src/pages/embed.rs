@@ -1,32 +1,31 @@
 //! The widget that other sites show in a frame. It touches neither storage nor its own URL.
 
+mod diagrams;
 mod errors;
 mod layout;
 mod state;
 mod table;
 
-use highwater_diagram::part::{FigurePart, PartView};
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::export::settings_for_display;
 use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
-use highwater_lab::session::{Session, naming, query};
+use highwater_lab::session::{Session, naming};
 use leptos::prelude::*;
 
 use crate::browser::assets;
-use crate::components::cluster::ClusterView;
-use crate::components::messages::SequenceDiagrams;
+use crate::components::clamp::Clamp;
 use crate::components::playback::Playback;
 use crate::components::prevention::PreventedByLine;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
 use crate::components::run_warnings::RunWarnings;
-use crate::components::timelines::Timelines;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language, use_text};
 use crate::store::use_lab;
+use diagrams::Diagrams;
 use errors::Errors;
 pub use state::Widget;
 use table::OutcomeTableView;
@@ -91,23 +90,17 @@ pub fn EmbedPage(
 #[component]
 fn Content(widget: Widget) -> impl IntoView {
     let (lab, text, figure) = (widget.lab, use_text(), widget.options.get_value().figure);
-    let compact = Signal::derive(move || !widget.expanded.get());
     let at_question = lab.select(|session| session.until() == Some(session.playhead()));
     let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
     let has_few_records = move || lab.run.read().verdict.records.len() <= MAX_LISTED_RECORDS;
-    let parts = lab.select(move |session| query::cluster_parts(session, figure.parts));
     let asking = lab.select(|session| session.question().is_some());
     view! {
         {move || asking.get().then(Settings)}
         <Prediction widget />
         {(!figure.controls.is_empty()).then(|| view! { <Toggles which=figure.controls attr:hidden=asking /> })}
         <RunWarnings only=WarningSeverity::Warning />
-        {figure.answer.then(|| view! { <Verdict /><PreventedByLine /> })}
-        <div class="widget-diagrams">
-            {figure.parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts /> })}
-            {figure.parts.has(FigurePart::Requests).then(|| view! { <SequenceDiagrams /> })}
-            {figure.parts.has_any(&[PartView::Timelines]).then(|| view! { <Timelines panels=figure.parts compact has_switch=widget.expanded /> })}
-        </div>
+        {figure.answer.then(|| view! { <Verdict /><Clamp><PreventedByLine /></Clamp> })}
+        <Diagrams parts=figure.parts expanded=widget.expanded />
         <Playback note />
         <Show when=move || widget.expanded.get() && !asking.get()>
             <details class="widget-details" open=has_few_records>
@@ -115,7 +108,7 @@ fn Content(widget: Widget) -> impl IntoView {
                 <RecordsTable />
             </details>
         </Show>
-        <details class="widget-details widget-notes" hidden=move || !figure.answer && compact.get()>
+        <details class="widget-details widget-notes" hidden=move || !figure.answer && !widget.expanded.get()>
             <summary>{say!(text, WidgetNotes)}</summary>
             <RunWarnings only=WarningSeverity::Note />
         </details>

@@ -20,13 +20,16 @@ mod toolbar;
 mod workspace;
 
 use highwater_i18n::say;
+use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::link;
 use highwater_lab::session::Session;
 use leptos::prelude::*;
 
 use crate::browser::root;
+use crate::components::clamp::Clamp;
 use crate::components::playback::Playback;
 use crate::components::prevention::PreventedByLine;
+use crate::components::run_warnings::RunWarnings;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language};
 use crate::store::Lab;
@@ -80,11 +83,14 @@ pub fn LabPage() -> impl IntoView {
 #[component]
 fn LabLayout() -> impl IntoView {
     view! {
-        <main id="main" class="lab" tabindex="-1">
+        <main id="main" class="lab" class:lab-pair=use_page().comparing tabindex="-1">
             <Toolbar />
             <Notices />
-            <Verdict />
-            <PreventedByLine />
+            <Clamp>
+                <Verdict />
+                <PreventedByLine />
+                <RunWarnings only=WarningSeverity::Note />
+            </Clamp>
             <Workspace />
             <div class="lab-playback"><Playback space_key=true /></div>
             <Modals />

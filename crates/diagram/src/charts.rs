@@ -6,6 +6,7 @@ mod draw;
 mod incidents;
 mod rows;
 mod series;
+mod size;
 mod stops;
 
 use highwater_core::kafka::ids::Millis;
@@ -18,14 +19,13 @@ use crate::view::{Panel, Source, TimelineOptions};
 pub use draw::{ChartDrawing, LEFT, RIGHT};
 use incidents::{LabelledBar, incident_bars};
 use series::Chart;
+pub use size::{ChartSize, PlotSize};
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
     pub range: (Millis, Millis),
-    /// Whether the plots are drawn at a reduced height, to fit in a widget.
-    pub compact: bool,
     sides: Vec<RunCharts>,
 }
 
@@ -60,7 +60,6 @@ impl Charts {
         };
         Charts {
             range,
-            compact: false,
             sides: sources.iter().map(side).collect(),
         }
     }

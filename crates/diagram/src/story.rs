@@ -7,6 +7,7 @@ mod causes;
 mod clients;
 mod consequences;
 mod context;
+mod folds;
 mod legend;
 mod log;
 mod outages;
@@ -85,6 +86,8 @@ pub struct StoryRow {
     pub end: Instant,
     /// The number of scenes left out just before this row because the story exceeds its row limit.
     pub omitted: usize,
+    /// The title of the first of those scenes.
+    pub first_omitted_title: String,
 }
 
 /// The first cell of a row, which describes the scene's events.
@@ -108,6 +111,8 @@ pub struct SceneHeading {
     /// How the scene contributed to the run's data loss or delay.
     pub role: Role,
     pub is_cause: bool,
+    /// Whether the scene is the initial state or a send, rather than something that happens to the cluster.
+    pub is_routine: bool,
     /// Whether records are lost in this scene, or a broker drops records here and so contributes to a loss.
     pub shows_data_loss: bool,
 }
@@ -166,13 +171,6 @@ pub struct LogBlock {
 }
 
 impl Story {
-    /// The number of scenes between the row at `index` and the previous row that is not folded.
-    pub fn scenes_hidden_before(&self, index: usize, is_folded: impl Fn(usize) -> bool) -> usize {
-        let folded = (0..index).rev().take_while(|row| is_folded(*row)).count();
-        let rows = self.rows.get(index - folded..=index).unwrap_or_default();
-        folded + rows.iter().map(|row| row.omitted).sum::<usize>()
-    }
-
     /// Returns the row indexes from least to most important, which is the order in which a small widget hides rows.
     pub fn rows_by_ascending_importance(&self) -> Vec<usize> {
         let last = self.rows.last().map(|row| row.heading.number);

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::{self, Charts, LEFT, RIGHT};
+use highwater_diagram::charts::{self, ChartSize, Charts, LEFT, PlotSize, RIGHT};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
@@ -15,6 +15,7 @@ use leptos::prelude::*;
 
 use super::RunTimelines;
 use super::run_choice::RunChoice;
+use crate::browser::fit::shrink_to_fit;
 use crate::browser::observe::use_width;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
@@ -27,26 +28,46 @@ pub fn ChartsView(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
     compact: Signal<bool>,
+    on_expand: Option<Callback<()>>,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let charts = shared_memo(move || {
         let (timelines, options) = (timelines.get(), options.get());
-        let mut charts = lab.peek(|session| {
+        Arc::new(lab.peek(|session| {
             Charts::new(&query::sources(text, session, &timelines), &options, text)
-        });
-        charts.compact = compact.get();
-        Arc::new(charts)
+        }))
     });
+    let (scroller, resized) = (NodeRef::<Div>::new(), Trigger::new());
+    let (size, is_unfolded) = (RwSignal::new(ChartSize::default()), RwSignal::new(false));
+    let restore = move || {
+        charts.track();
+        resized.track();
+        let plots = if compact.get() || is_unfolded.get() {
+            PlotSize::Compact
+        } else {
+            PlotSize::Full
+        };
+        size.set(plots.into());
+        !is_unfolded.get()
+    };
+    shrink_to_fit(scroller, restore, move |_, excess| {
+        let smaller = charts
+            .get_untracked()
+            .smaller_size(size.get_untracked(), excess);
+        smaller.map(|smaller| size.set(smaller)).is_some()
+    });
+    let size = Memo::new(move |_| size.get());
+    let on_unfold = on_expand.unwrap_or_else(|| Callback::new(move |()| is_unfolded.set(true)));
     let pointer = RwSignal::new(None);
     let shows_b = RwSignal::new(false);
     view! {
-        <Show when=move || compact.get() && timelines.read().len() == 2><RunChoice shows_b /></Show>
-        <div class="timelines-scroll tl-charts" class:tl-shows-b=shows_b role="group" aria-label=say!(text, TabTimelines)>
+        <Show when=move || timelines.read().len() == 2><RunChoice shows_b /></Show>
+        <div class="timelines-scroll tl-charts" class:tl-shows-b=shows_b role="group" aria-label=say!(text, TabTimelines) node_ref=scroller>
             <For each={move || 0..timelines.read().len()} key=|side| *side let:side>
-                <RunCharts side charts timelines pointer />
+                <RunCharts side charts size timelines pointer resized on_unfold />
             </For>
         </div>
-        <p class="tl-hint">{say!(text, ChartHint)}</p>
+        <p class="tl-hint" hidden=move || size.get().plots != PlotSize::Full>{say!(text, ChartHint)}</p>
     }
 }
 
@@ -54,9 +75,14 @@ pub fn ChartsView(
 fn RunCharts(
     side: usize,
     charts: Memo<Arc<Charts>>,
+    size: Memo<ChartSize>,
     timelines: RunTimelines,
     /// The simulated time at the pointer's position, shared so that the charts of both runs mark it.
     pointer: RwSignal<Option<Millis>>,
+    /// Notified when the width changes, because labels then wrap differently.
+    resized: Trigger,
+    /// Shows the incidents that `size` leaves out.
+    on_unfold: Callback<()>,
 ) -> impl IntoView {
     let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
     let measured = use_width(node);
@@ -67,7 +93,12 @@ fn RunCharts(
             measured.get()
         }
     };
-    let drawing = Memo::new(move |_| charts.get().svg(side, width()));
+    Effect::watch(
+        move || measured.get(),
+        move |_, _, _| resized.notify(),
+        false,
+    );
+    let drawing = Memo::new(move |_| charts.get().svg_at_size(side, width(), size.get()));
     let playhead = move || lab.playhead.get().at;
     let values = Memo::new(move |_| {
         let at = pointer.get().unwrap_or_else(playhead);
@@ -161,6 +192,11 @@ fn RunCharts(
     view! {
         <div class="tl-chart">
             <p class="tl-values"><b>{move || charts.read().name(side).to_owned()}</b><span>{values}</span></p>
+            <div class="tl-folded" hidden=move || drawing.read().folded_incidents == 0>
+                <button type="button" class="link" style=move || format!("top:{}px", drawing.read().fold_top) on:click=move |_| on_unfold.run(())>
+                    {move || say!(text, ChartFolded, n = drawing.read().folded_incidents)}
+                </button>
+            </div>
             <div
                 class="tl-plot"
                 node_ref=node

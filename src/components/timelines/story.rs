@@ -8,7 +8,7 @@ mod row;
 use std::sync::Arc;
 
 use highwater_diagram::part::Parts;
-use highwater_diagram::story::Story;
+use highwater_diagram::story::{Role, Story};
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::say;
 use highwater_lab::session::playback::Progress;
@@ -17,11 +17,15 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{RunTimelines, scroll};
+use crate::browser::observe::use_width;
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 use fit::FoldedRows;
-use row::SceneRow;
+use row::{FoldedRowsLine, SceneRow};
+
+/// Up to this width in px the story has its phone layout, and is read from the top.
+const PHONE_WIDTH: u32 = 560;
 
 #[derive(Clone, Copy)]
 struct StoryState {
@@ -38,6 +42,9 @@ struct StoryState {
     /// The index of the row that the user has expanded to show its Steps view.
     opened: RwSignal<Option<usize>>,
     folding: FoldedRows,
+    /// The index of the row that decides the result: the first loss, or else the last cause.
+    deciding: Memo<Option<usize>>,
+    width: Memo<u32>,
 }
 
 /// Derives the story of the [`Lab`] in context. Moving the playhead does not recompute it.
@@ -83,6 +90,12 @@ pub fn StoryView(
         current,
         opened,
         folding: FoldedRows::new(story, scroller, compact, opened),
+        deciding: Memo::new(move |_| {
+            let rows = &story.read().rows;
+            let loss = rows.iter().position(|row| row.heading.role == Role::Loss);
+            loss.or_else(|| rows.iter().rposition(|row| row.heading.is_cause))
+        }),
+        width: use_width(scroller),
     };
     Effect::watch(
         move || opened.get().is_some(),
@@ -95,6 +108,7 @@ pub fn StoryView(
         }
     });
     follow_playhead(state, scroller);
+    reveal_deciding_row(state, scroller);
     let count = Memo::new(move |_| story.read().rows.len());
     let shown = move |panel: Panel| state.panels.get().has(panel);
     let columns = move || {
@@ -139,10 +153,23 @@ pub fn StoryView(
                 </div>
                 // Rows are keyed by position, so that changing a setting updates their cells in place.
                 <For each=move || 0..count.get() key=|index| *index let:index><SceneRow state index /></For>
+                <FoldedRowsLine state index=count />
             </div>
         </div>
         <Legend entries=legend is_main=true />
     }
+}
+
+/// Scrolls to the row that decides the result when the run changes, unless the user is following another row.
+fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
+    let is_wide = Memo::new(move |_| state.width.get() > PHONE_WIDTH);
+    Effect::new(move || {
+        state.story.track();
+        let followed = (state.current.get_untracked()).or(state.opened.get_untracked());
+        if is_wide.get() && followed.is_none() {
+            scroll::reveal(scroller, "[data-deciding]");
+        }
+    });
 }
 
 /// Keeps the current scene in view, and the last one when playback ends. Does not scroll while a row is expanded.

@@ -2,6 +2,7 @@
 
 use highwater_i18n::mistake::with_suggestion;
 use highwater_i18n::say;
+use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::link::{self, LONGEST, LinkError};
 use highwater_lab::session::link::Opened;
 use highwater_lab::session::state::CommandError;
@@ -75,7 +76,7 @@ pub fn Notices() -> impl IntoView {
             <Show when=move || lab.with_content(naming::is_shortened)>
                 <p class="quiet" role="note">{say!(text, ScenarioShortened)}</p>
             </Show>
-            <RunWarnings />
+            <RunWarnings only=WarningSeverity::Warning />
         </div>
     }
 }

@@ -5,9 +5,9 @@ use std::ops::Range;
 
 use highwater_core::kafka::ids::Millis;
 
-use super::Charts;
 use super::incidents::LabelledBar;
 use super::series::{Chart, MAX_SENDS_DRAWN_AS_BARS, Point, Series, SeriesStyle};
+use super::{ChartSize, Charts, PlotSize};
 use crate::figure::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
@@ -24,13 +24,14 @@ const TITLE_FONT: Font = Font {
 /// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
 /// two runs, which has less room.
 const PLOT_HEIGHT_AND_MAX_Y_INTERVALS: [(i32, u64); 2] = [(88, 4), (54, 3)];
-/// In compact mode, a run's plots divide this height equally.
+/// The heights that a run's plots divide equally at [`PlotSize::Compact`] and [`PlotSize::Minimal`].
 const COMPACT_TOTAL_PLOT_HEIGHT: i32 = 90;
-/// The smaller limit that compact mode uses instead of [`MAX_SENDS_DRAWN_AS_BARS`].
+const MINIMAL_TOTAL_PLOT_HEIGHT: i32 = 45;
+/// The smaller limit that compact plots use instead of [`MAX_SENDS_DRAWN_AS_BARS`].
 const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
-const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
+pub(super) const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 /// The radius of the dot that keeps a very short bar visible.
 const DOT_RADIUS: i32 = 4;
 /// The vertical offset between the followers' lines, so that equal values do not cover each other.
@@ -52,9 +53,10 @@ enum Sample<'a> {
 struct ChartWriter<'a> {
     charts: &'a Charts,
     width: i32,
+    plot_size: PlotSize,
     out: String,
     plots: Vec<Range<i32>>,
-    /// Whether the chart being drawn labels its time axis. In compact mode, only the bottom chart does.
+    /// Whether the chart being drawn labels its time axis.
     has_time_labels: bool,
 }
 
@@ -67,43 +69,61 @@ pub struct ChartDrawing {
     pub height: u32,
     /// The top and bottom of each plot, without its title and the labels of its time axis.
     pub plots: Vec<Range<i32>>,
+    /// The number of incidents that are left out.
+    pub folded_incidents: usize,
+    /// The top of the row that stays empty in their place, for a button.
+    pub fold_top: i32,
 }
 
 impl Charts {
     /// Draws the charts of run A (`side` 0) or B (1). Compared runs get the same layout and scales.
     pub fn svg(&self, side: usize, width: u32) -> ChartDrawing {
+        self.svg_at_size(side, width, ChartSize::default())
+    }
+
+    /// Like [`Charts::svg`], at a size that may be reduced.
+    pub fn svg_at_size(&self, side: usize, width: u32, size: ChartSize) -> ChartDrawing {
         let Some(own) = self.sides.get(side) else {
             return ChartDrawing::default();
         };
         let mut writer = ChartWriter {
             charts: self,
             width: width.clamp(200, 10_000) as i32,
+            plot_size: size.plots,
             out: String::new(),
             plots: Vec::new(),
             has_time_labels: true,
         };
-        for (incident, (x, row)) in own
-            .incidents
+        let incidents: Vec<_> = (self.sides.iter())
+            .map(|side| size.order_incidents(&side.incidents))
+            .collect();
+        let positions = incidents
             .iter()
-            .zip(writer.layout_incident_labels(&own.incidents))
+            .flat_map(|bars| writer.layout_incident_labels(bars));
+        let rows = positions.map(|(_, row)| row + 1).max().unwrap_or(0);
+        let shown_rows = (rows - size.folded_rows as i32).max(0);
+        let mut folded_incidents = 0;
+        for (incident, (x, row)) in incidents[side]
+            .iter()
+            .zip(writer.layout_incident_labels(&incidents[side]))
         {
+            if row >= shown_rows {
+                folded_incidents += 1;
+                continue;
+            }
             let top = 2 + row * ROW_HEIGHT;
             writer.write_text("", x, top + 12, &incident.label);
             let path = writer.rectangles_path(&incident.intervals, top + LINE_HEIGHT, 4);
             writer.write_path("chart-bar", incident.class, &path);
         }
-        let positions = self
-            .sides
-            .iter()
-            .flat_map(|side| writer.layout_incident_labels(&side.incidents));
-        let mut y = 2 + positions.map(|(_, row)| row + 1).max().unwrap_or(0) * ROW_HEIGHT;
+        let mut y = 2 + rows.min(shown_rows + 1) * ROW_HEIGHT;
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
-            writer.has_time_labels = !self.compact || index + 1 == own.charts.len();
-            let max_rows = if self.compact {
-                COMPACT_MAX_SENDS_DRAWN_AS_BARS
-            } else {
-                MAX_SENDS_DRAWN_AS_BARS
+            writer.has_time_labels = size.plots == PlotSize::Full || index + 1 == own.charts.len();
+            let max_rows = match size.plots {
+                PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
+                PlotSize::Compact => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
+                PlotSize::Minimal => 1,
             };
             y = if peers.iter().all(|peer| peer.send_count <= max_rows) {
                 writer.draw_as_bars(chart, &peers, y + 4)
@@ -115,6 +135,8 @@ impl Charts {
             markup: writer.out,
             height: y.unsigned_abs(),
             plots: writer.plots,
+            folded_incidents,
+            fold_top: shown_rows * ROW_HEIGHT,
         }
     }
 }
@@ -312,13 +334,11 @@ impl ChartWriter<'_> {
             .map(|peer| peer.symbols().count())
             .max()
             .unwrap_or(0) as i32;
-        let (height, intervals) = if self.charts.compact {
-            (
-                COMPACT_TOTAL_PLOT_HEIGHT / self.charts.sides[0].charts.len() as i32,
-                3,
-            )
-        } else {
-            PLOT_HEIGHT_AND_MAX_Y_INTERVALS[usize::from(peers.len() > 1)]
+        let chart_count = self.charts.sides[0].charts.len() as i32;
+        let (height, intervals) = match self.plot_size {
+            PlotSize::Full => PLOT_HEIGHT_AND_MAX_Y_INTERVALS[usize::from(peers.len() > 1)],
+            PlotSize::Compact => (COMPACT_TOTAL_PLOT_HEIGHT / chart_count, 3),
+            PlotSize::Minimal => (MINIMAL_TOTAL_PLOT_HEIGHT / chart_count, 1),
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;

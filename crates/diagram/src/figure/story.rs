@@ -167,14 +167,9 @@ pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figu
         true => Figure::paragraph(TextStyle::STRONG, &story.logs_title, width),
         false => grid.layout_row(|_| Figure::default(), heading, |_, _, _| {}),
     }];
-    for row in &story.rows {
-        if row.omitted > 0 {
-            blocks.push(Figure::paragraph(
-                TextStyle::BODY,
-                &say!(text, StoryMore, n = row.omitted),
-                width,
-            ));
-        }
+    for (index, row) in story.rows.iter().enumerate() {
+        let fold = story.describe_fold(text, index, |_| false, width);
+        blocks.extend(fold.map(|line| Figure::paragraph(TextStyle::BODY, &line, width)));
         blocks.push(draw_story_row(text, &grid, row, &story.log_names));
     }
     let mut figure = Figure::column(

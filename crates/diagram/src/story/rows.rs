@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::sim::Instant;
+use highwater_core::scenario::Action;
+use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
-use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
+use highwater_summary::scenes::{LONG_PAUSE, Opening, Role, Scene};
 
 use super::context::SceneContext;
 use super::{
@@ -189,6 +190,7 @@ fn build_rows(
             isr,
             role,
             is_cause: parts.has(FigurePart::Causes) && is_cause,
+            is_routine: is_routine(run, scene),
             shows_data_loss: role == Role::Loss || drops_before_loss,
         };
         rows.push(StoryRow {
@@ -199,6 +201,9 @@ fn build_rows(
             start: scene.start,
             end,
             omitted: index - expected,
+            first_omitted_title: (scenes[expected..index].first())
+                .map(|omitted| scene_title(text, run, input.source.index, omitted, end))
+                .unwrap_or_default(),
         });
         expected = index + 1;
     }
@@ -222,6 +227,16 @@ fn shown_scene_indexes(scenes: &[Scene], first: usize) -> Vec<usize> {
         indexes.sort();
     }
     indexes
+}
+
+fn is_routine(run: &Run, scene: &Scene) -> bool {
+    match scene.opening {
+        Opening::Start => true,
+        Opening::Step(step) => {
+            matches!(run.scenario.steps[step as usize].action, Action::Produce(_))
+        }
+        Opening::Timer(_) | Opening::Recovery(_) => false,
+    }
 }
 
 fn pause_label(text: &Text, scene: &Scene, index: usize) -> String {

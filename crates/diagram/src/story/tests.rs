@@ -384,10 +384,52 @@ fn traffic_and_retries_give_about_a_scene_per_incident() {
 }
 
 #[test]
+fn a_fold_names_faults_before_sends_in_one_line() {
+    let text = Text::english();
+    let script = "produce / then kill 3 / then produce / after 1s stop 2 / then produce";
+    let story = story_in(&text, &[&run(script)], None);
+    let fold = |index, width| story.describe_fold(&text, index, |row| row < 2, width);
+    assert_eq!(
+        fold(2, 600).unwrap(),
+        "2 scenes: Send m1 · Broker 3 crashes"
+    );
+    assert_eq!(fold(2, 200).unwrap(), "2 scenes: Broker 3 crashes · …");
+    assert_eq!(fold(3, 600), None);
+
+    for seed in 0..20 {
+        let story = story_in(&text, &[&sim::run(&random::scenario(seed))], None);
+        let count = story.rows.len();
+        let line = story.describe_fold(&text, count, |_| true, 640).unwrap();
+        let n = count + story.rows.iter().map(|row| row.omitted).sum::<usize>();
+        assert!(line.starts_with(&format!("{n} scene")), "{line}");
+        let titles = story.rows.iter().map(|row| &row.heading.title);
+        let named = titles.filter(|title| line.contains(*title)).count();
+        assert!(
+            named == count || (named > 0 && line.ends_with('…')),
+            "{line}"
+        );
+        let width = crate::figure::TextStyle::BODY.font.width(&line);
+        assert!(width <= 640 || named == 1, "{line}");
+    }
+}
+
+#[test]
 fn a_very_long_story_keeps_its_ends_and_counts_the_rest() {
     let run = run(&"after 10ms pause-fetch 2 / after 10ms resume-fetch 2 / ".repeat(100));
     let story = story_in(&Text::english(), &[&run], None);
-    assert_eq!(story.scenes_hidden_before(59, |row| row > 0), 198);
+    let fold = |index, is_folded: fn(usize) -> bool| {
+        story.describe_fold(&Text::english(), index, is_folded, 0)
+    };
+    assert!(
+        fold(59, |row| row > 0)
+            .unwrap()
+            .starts_with("198 scenes: Broker 2")
+    );
+    let omitted = (0..60).filter_map(|index| fold(index, |_| false));
+    assert_eq!(
+        omitted.collect::<Vec<_>>(),
+        ["140 scenes: Broker 2 stops fetching · …"]
+    );
     let rows = story.rows;
     let omitted: usize = rows.iter().map(|row| row.omitted).sum();
     assert_eq!(

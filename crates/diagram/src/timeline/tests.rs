@@ -343,6 +343,31 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
 }
 
 #[test]
+fn shrinking_charts_counts_the_folded_incidents_and_keeps_every_timeline() {
+    let charts = views(&[&run(FOUR_TOGGLES)], None).1;
+    let sizes = std::iter::successors(Some(Default::default()), |size| {
+        charts.smaller_size(*size, 1)
+    });
+    let drawings: Vec<_> = sizes.map(|size| charts.svg_at_size(0, 600, size)).collect();
+    let incident_count = |drawing: &crate::charts::ChartDrawing| {
+        let (incidents, _) = drawing.markup.split_once("chart-title").unwrap();
+        incidents.matches("chart-bar").count() + drawing.folded_incidents
+    };
+    for drawing in &drawings {
+        assert_eq!(drawing.plots.len(), 3);
+        assert!(drawing.markup.contains("chart-time"));
+        assert_eq!(incident_count(drawing), incident_count(&drawings[0]));
+    }
+    let smallest = drawings.last().unwrap();
+    assert_eq!(smallest.folded_incidents, incident_count(smallest));
+    assert!(
+        smallest.folded_incidents > 0 && smallest.height < 290,
+        "{}",
+        smallest.height
+    );
+}
+
+#[test]
 fn charts_name_incidents_and_the_records_that_have_no_value() {
     let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(0);
     for fact in [

@@ -5,13 +5,11 @@ use std::sync::Arc;
 use highwater_diagram::story::Story;
 use leptos::html::Div;
 use leptos::prelude::*;
-use leptos::task::{spawn_local, tick};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
-use crate::browser::observe::use_width;
+use crate::browser::fit::{select_all, shrink_to_fit};
 
-/// The minimum height in px of the line, such as "3 more scenes", that replaces a group of folded rows.
+/// The minimum height in px of the line that replaces a group of folded rows.
 const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 
 /// For each row of the story, whether it is folded: hidden to save height.
@@ -27,45 +25,32 @@ impl FoldedRows {
         compact: Signal<bool>,
         opened: RwSignal<Option<usize>>,
     ) -> FoldedRows {
-        let (count, width) = (RwSignal::new(0), use_width(scroller));
-        let attempt = StoredValue::new(0_u32);
-        Effect::new(move || {
-            let (story, _) = (story.get(), width.get());
+        let count = RwSignal::new(0);
+        let restore = move || {
+            story.track();
             // Keep the current folding while a row is open. The widget grows then, and unfolding other rows would move
             // the open one away from the pointer.
             if opened.get().is_some() && compact.get() {
-                return;
+                return false;
             }
-            attempt.update_value(|attempt| *attempt += 1);
-            let this_attempt = attempt.get_value();
             count.set(0);
-            if !compact.get() {
-                return;
+            compact.get()
+        };
+        // Fold an estimated number of rows, then one more at a time.
+        shrink_to_fit(scroller, restore, move |element, excess| {
+            let (story, folded) = (story.get_untracked(), count.get_untracked());
+            if folded + 1 >= story.rows.len() {
+                return false;
             }
-            // Fold an estimated number of rows, then one more at a time until the story fits. `tick` waits for the DOM
-            // update but not for a paint, so the user sees only the final result.
-            spawn_local(async move {
-                let mut folded = 0;
-                while folded + 1 < story.rows.len() {
-                    tick().await;
-                    let Some(element) = scroller.try_get_untracked().flatten() else {
-                        return;
-                    };
-                    let excess = element.scroll_height() - element.client_height() - 1;
-                    if excess <= 0 || attempt.try_get_value() != Some(this_attempt) {
-                        return;
-                    }
-                    folded = match folded {
-                        0 => count_rows_to_fold(
-                            &story.rows_by_ascending_importance(),
-                            &row_heights(&element),
-                            excess,
-                        ),
-                        _ => folded + 1,
-                    };
-                    count.set(folded);
-                }
+            count.set(match folded {
+                0 => count_rows_to_fold(
+                    &story.rows_by_ascending_importance(),
+                    &row_heights(element),
+                    excess as i32,
+                ),
+                _ => folded + 1,
             });
+            true
         });
         FoldedRows(Memo::new(move |_| {
             let (story, count) = (story.get(), count.get());
@@ -88,15 +73,12 @@ impl FoldedRows {
 
 /// The height of each scene's row, in px.
 fn row_heights(scroller: &Element) -> Vec<i32> {
-    let Ok(rows) = scroller.query_selector_all(".st-row:not(.st-head)") else {
-        return Vec::new();
-    };
-    let rows = (0..rows.length()).filter_map(|index| rows.item(index));
-    rows.map(|row| row.unchecked_into::<HtmlElement>().offset_height())
-        .collect()
+    let rows = select_all(scroller, ".st-row:not(.st-head)");
+    // The border between rows is not part of `client_height`.
+    rows.iter().map(|row| row.client_height() + 1).collect()
 }
 
-/// Returns how many rows to fold, taken in `order`, to make the story `excess` px shorter. Each "3 more scenes" line that
+/// Returns how many rows to fold, taken in `order`, to make the story `excess` px shorter. Each line that
 /// folding adds counts against the saving. At least one row stays visible.
 fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];

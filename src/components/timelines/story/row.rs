@@ -16,6 +16,9 @@ use super::cells::{ClientCellView, ReplicaCellView};
 use crate::components::timelines::steps::StepsView;
 use crate::i18n::use_text;
 
+/// The left padding of `.st-more`, in px.
+const FOLD_INDENT: u32 = 30;
+
 #[component]
 pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
@@ -75,7 +78,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     view! {
         <FoldedRowsLine state index />
-        <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || state.folding.is_folded(index) on:click=toggle>
+        <div class=class role="row" aria-current=move || is_current().then_some("step") data-deciding=move || state.deciding.get() == Some(index) hidden=move || state.folding.is_folded(index) on:click=toggle>
             <div class="st-title" role="rowheader">
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{words}</button>
             </div>
@@ -96,18 +99,21 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     }
 }
 
-/// The line that says how many scenes are hidden just above the visible row at `index`.
+/// The line that names the scenes that are hidden just above the visible row at `index`, or after the last one.
 #[component]
-fn FoldedRowsLine(state: StoryState, index: usize) -> impl IntoView {
+pub(super) fn FoldedRowsLine(
+    state: StoryState,
+    #[prop(into)] index: Signal<usize>,
+) -> impl IntoView {
     let text = use_text();
-    let count = Memo::new(move |_| {
-        (state.story.read()).scenes_hidden_before(index, |row| state.folding.is_folded(row))
+    let line = Memo::new(move |_| {
+        let index = Some(index.get()).filter(|index| !state.folding.is_folded(*index))?;
+        let width = state.width.get().saturating_sub(FOLD_INDENT);
+        (state.story.read()).describe_fold(text, index, |row| state.folding.is_folded(row), width)
     });
     move || {
-        let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.is_folded(index))?;
-        Some(
-            view! { <div class="st-more" role="row"><div role="cell">{say!(text, StoryMore, n)}</div></div> },
-        )
+        let line = line.get()?;
+        Some(view! { <div class="st-more" role="row"><div role="cell">{line}</div></div> })
     }
 }
 

@@ -1,0 +1,57 @@
+//! The line that stands for scenes that a story leaves out.
+
+use highwater_i18n::{Text, say};
+
+use super::Story;
+use crate::figure::TextStyle;
+
+impl Story {
+    /// Describes the scenes between the row at `index` and the previous row that is not folded, such as "5 scenes: Broker 2
+    /// crashes · Broker 1 crashes · …". It names the most important scene, and others while the line fits `width` px.
+    ///
+    /// `index` may be the number of rows, for the scenes after the last visible one. Returns `None` if no scene is hidden.
+    pub fn describe_fold(
+        &self,
+        text: &Text,
+        index: usize,
+        is_folded: impl Fn(usize) -> bool,
+        width: u32,
+    ) -> Option<String> {
+        let first = index - (0..index).rev().take_while(|row| is_folded(*row)).count();
+        let (mut n, mut titles) = (0, Vec::new());
+        for (position, row) in self.rows.iter().enumerate().take(index + 1).skip(first) {
+            if row.omitted > 0 {
+                n += row.omitted;
+                titles.push((None, row.first_omitted_title.as_str()));
+            }
+            if position < index {
+                let heading = &row.heading;
+                n += 1;
+                let rank = (!heading.is_routine, heading.is_cause, heading.role);
+                titles.push((Some(rank), heading.title.as_str()));
+            }
+        }
+        let line = |named: &[usize]| {
+            let in_order = (0..titles.len()).filter(|position| named.contains(position));
+            let mut list: Vec<&str> = in_order.map(|position| titles[position].1).collect();
+            // A scene of a comparison can have a row for each run.
+            list.dedup();
+            list.extend((named.len() < n).then_some("…"));
+            say!(text, StoryFold, n, list = list.join(" · "))
+        };
+        let mut order: Vec<usize> = (0..titles.len()).collect();
+        // Among equally important scenes, short titles come first, so that the line names more of them.
+        order.sort_by_key(|&position| {
+            let (rank, title) = titles[position];
+            (std::cmp::Reverse(rank), title.len())
+        });
+        let mut named = vec![*order.first()?];
+        for &position in &order[1..] {
+            named.push(position);
+            if TextStyle::BODY.font.width(&line(&named)) > width {
+                named.pop();
+            }
+        }
+        Some(line(&named))
+    }
+}

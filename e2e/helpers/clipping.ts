@@ -1,0 +1,46 @@
+// Finds text that a box cuts off, fades out or covers.
+import type { FrameLocator, Page } from "@playwright/test";
+
+/**
+ * Lists the clipped text of a page or a widget. Only the rows of a diagram may be out of view: in a tall box that scrolls, or
+ * in a widget above its "Show the rest" button.
+ */
+export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
+  scope.getByRole("main").evaluate((main) => {
+    const TALL = 200;
+    const hasRestButton = main.querySelector(".widget-rest")?.checkVisibility() ?? false;
+    const caption = main.querySelector(".widget .player-caption");
+    const mayHideRows = (box: Element) =>
+      box.matches("[data-cut]")
+        ? hasRestButton && !box.matches(".tl-charts")
+        : box.matches(".timelines-scroll:not(.tl-charts), .messages-scroll") && getComputedStyle(box).overflowY === "auto" && box.clientHeight >= TALL;
+
+    const fault = (parent: Element, line: DOMRect): string | undefined => {
+      // A line's box is a little taller than its letters.
+      const [top, bottom] = [line.top + 3, line.bottom - 3];
+      for (let box: Element | null = parent; box && box !== document.body; box = box.parentElement) {
+        const [style, edges] = [getComputedStyle(box), box.getBoundingClientRect()];
+        if (style.clipPath !== "none" || mayHideRows(box)) return;
+        const name = box.getAttribute("class") ?? box.tagName;
+        if (style.overflowY !== "visible" && (top < edges.top || bottom > edges.bottom)) return `cut by ${name}`;
+        if (style.overflowX !== "visible" && (line.left < edges.left - 1 || line.right > edges.right + 1)) return `cut by ${name}`;
+        if (style.maskImage.includes("to top") && bottom > edges.bottom - 12) return `faded by ${name}`;
+      }
+      if (!caption?.checkVisibility() || !parent.closest(".widget-diagrams")) return;
+      return bottom > caption.getBoundingClientRect().top ? "covered by the caption" : undefined;
+    };
+
+    const faults = new Set<string>();
+    const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+      const [text, parent] = [node.textContent?.trim(), node.parentElement];
+      if (!text || !parent?.checkVisibility({ visibilityProperty: true })) continue;
+      const range = document.createRange();
+      range.selectNode(node);
+      for (const line of range.getClientRects()) {
+        const found = line.width > 0 && fault(parent, line);
+        if (found) faults.add(`${found}: ${text}`);
+      }
+    }
+    return [...faults];
+  });

@@ -1,0 +1,135 @@
+// No sentence, legend or axis is cut off in the lab, on the front page or in a widget.
+import { readdirSync } from "node:fs";
+import type { FrameLocator, Page } from "@playwright/test";
+import { expect, fits, height, test, widget } from "../helpers/blog";
+import { clippedText } from "../helpers/clipping";
+import { box, button, LAB, story, timelines, verdict } from "../helpers/lab";
+import { open } from "../helpers/page";
+
+const LOSS = "script=set_acks=1~set_client=java~900_pause-fetch_2~1.8s_pause-fetch_3~2.7s_produce~45.9s_kill_1";
+const [LAPTOP, PHONE] = [{ width: 1366, height: 650 }, { width: 390, height: 664 }];
+const COLUMN = { filler: 0, style: "body { max-width: 700px }" };
+const LANGUAGES = ["en", "ko", "zh"];
+const SCENARIOS = readdirSync(new URL("../../scenarios", import.meta.url)).map((file) => file.replace(".hw", ""));
+
+async function expectWhole(scope: Page | FrameLocator, place: string): Promise<void> {
+  await expect(scope.locator(".prevention[aria-busy=true]:not([hidden])")).toHaveCount(0, { timeout: 60_000 });
+  await expect.poll(() => clippedText(scope), place).toEqual([]);
+}
+
+async function expectWholeLab(page: Page, query: string): Promise<void> {
+  await page.setViewportSize(LAPTOP);
+  await open(page, `?${query}&v=1`);
+  for (const view of [0, 2]) {
+    await page.locator(".lab-tabbar").getByRole("radio").nth(view).check();
+    for (const size of [PHONE, LAPTOP]) {
+      await page.setViewportSize(size);
+      await expectWhole(page, `${query}, view ${view} at ${size.width} px`);
+    }
+    const [panel, player] = [await box(page.getByRole("tabpanel")), await box(page.locator(".lab-playback"))];
+    expect(panel.y + panel.height, `${query}: the playback bar covers the view`).toBeLessThanOrEqual(player.y + 1);
+  }
+}
+
+for (const query of [LOSS, `${LOSS}&b.acks=all&lang=ko`, "scenario=crash-or-shutdown&lang=zh"]) {
+  test(`nothing is cut off in the lab with ${query}`, ({ page }) => expectWholeLab(page, query));
+}
+
+test("nothing is cut off on the front page", async ({ page }) => {
+  for (const lang of LANGUAGES) {
+    await open(page, `?lang=${lang}`);
+    for (const size of [PHONE, LAPTOP]) {
+      await page.setViewportSize(size);
+      await expectWhole(page, `${lang} at ${size.width} px`);
+    }
+  }
+});
+
+test("the check notices a sentence in a small scroll box", async ({ page }) => {
+  await open(page, LAB);
+  await verdict(page).evaluate((element) => Object.assign(element.style, { display: "block", height: "30px", overflow: "auto" }));
+  expect((await clippedText(page)).join()).toMatch(/cut by verdict.*: Full verdict/);
+});
+
+test("remedies that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await open(page, `?${LOSS}&v=1`);
+  await expectWhole(page, "folded");
+  const hidden = page.locator(".clamp [data-folded]");
+  await button(page, `${await hidden.count()} more`).click();
+  await expect(hidden).toHaveCount(0);
+  await expect(page.getByText("enable.idempotence is not in force")).toBeVisible();
+  await expectWhole(page, "unfolded");
+});
+
+test("on a short screen Charts folds its fault bars and keeps the three timelines, also in A/B", async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, `?${LOSS}&b.acks=all&view=charts&v=1`);
+  for (const title of ["Producer acks", "Follower HW lag", "Consumer visibility", "100 s"]) {
+    for (const side of [0, 1]) await expect(timelines(page).getByText(title, { exact: true }).nth(side)).toBeInViewport({ ratio: 0.99 });
+  }
+  const bar = timelines(page).getByText(/^ISR shrinks/);
+  await expect(bar).toHaveCount(0);
+  await button(page, /^Faults and stops: \d+ more$/).first().click();
+  await expect(bar).toHaveCount(2);
+});
+
+test("on a short screen Story opens at the row that decides the result", async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, `?${LOSS}&b.acks=all&v=1`);
+  await expect(story(page).getByText("m1 lost")).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByRole("list", { name: "Legend" })).toBeInViewport({ ratio: 0.99 });
+});
+
+for (const [scenario, attributes] of [
+  ["input-unclean", ""],
+  ["crash-or-shutdown", `lang="ko"`],
+  ["stalled-follower", `height="content"`],
+  ["zone-loss", `show="cluster" lang="zh"`],
+]) {
+  test(`nothing is cut off in a widget of ${scenario} with [${attributes}]`, async ({ page, site }) => {
+    await site.visit(site.lab(attributes, `?scenario=${scenario}&v=1`), COLUMN);
+    await fits(page);
+    await expectWhole(widget(page), scenario);
+  });
+}
+
+test("a diagram that cannot fit its widget ends in a button that shows the rest", async ({ page, site }) => {
+  await site.visit(site.lab(`view="steps" at="0"`, LAB), COLUMN);
+  await fits(page);
+  await expectWhole(widget(page), "collapsed");
+  expect(await height(page)).toBe(640);
+  const rest = widget(page).getByRole("button", { name: "Show the rest" });
+  await rest.click();
+  await expect.poll(() => height(page)).toBeGreaterThan(640);
+  await expect(rest).toBeHidden();
+});
+
+for (const lang of LANGUAGES) {
+  test(`the gallery's figures are whole, in ${lang} ${lang === "en" ? "" : "@full"}`, async ({ page }) => {
+    test.slow();
+    await open(page, `gallery/${lang}/`);
+    const figures = await page.locator("highwater-lab").all();
+    expect(figures.length).toBeGreaterThan(5);
+    for (const [index, figure] of figures.entries()) {
+      // The default run takes the figures of the cluster, which have the least room to spare.
+      if (!process.env.HIGHWATER_FULL && !(await figure.evaluate((lab) => lab.outerHTML.includes("cluster")))) continue;
+      await figure.scrollIntoViewIfNeeded();
+      await figure.hover();
+      await fits(page, index);
+      await expectWhole(widget(page, index), `figure ${index + 1}`);
+      await expect(widget(page, index).locator("[data-cut]")).toHaveCount(0);
+    }
+  });
+}
+
+for (const [index, scenario] of SCENARIOS.entries()) {
+  test(`nothing is cut off in ${scenario} @full`, async ({ page, site }) => {
+    const lang = (offset: number) => LANGUAGES[(index + offset) % LANGUAGES.length];
+    await expectWholeLab(page, `scenario=${scenario}&lang=${lang(0)}`);
+    await site.visit(site.lab(`lang="${lang(1)}"`, `?scenario=${scenario}&v=1`), COLUMN);
+    await fits(page);
+    await expectWhole(widget(page), "widget");
+    expect(await height(page)).toBe(640);
+  });
+}

@@ -1,0 +1,86 @@
+//! A box that keeps its height while its text changes, and ends in "2 more" instead of cutting a sentence.
+
+use highwater_i18n::say;
+use highwater_lab::session::Session;
+use leptos::context::Provider;
+use leptos::html::Div;
+use leptos::prelude::*;
+use web_sys::Element;
+
+use crate::browser::fit::{select_all, shrink_to_fit};
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// The parts that may be left out: causes, remedies and notes.
+const OPTIONAL_PARTS: &str =
+    ".verdict-cause:not([hidden]), .prevention:not([hidden]) > span, [role=note]";
+const FOLDED_ATTRIBUTE: &str = "data-folded";
+
+#[derive(Clone, Copy)]
+struct Remeasure(Trigger);
+
+/// Makes the enclosing [`Clamp`], if there is one, measure again whenever a signal that `track` reads changes.
+pub fn remeasure_on(track: impl Fn() + 'static) {
+    if let Some(Remeasure(trigger)) = use_context() {
+        Effect::new(move || {
+            track();
+            trigger.notify();
+        });
+    }
+}
+
+/// Fits the answer or its remedies into the height that CSS gives `.clamp`, by leaving out the last sentences. The box grows
+/// when the user asks for them, or if the rest does not fit either.
+#[component]
+pub fn Clamp(children: Children) -> impl IntoView {
+    let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let (folded, is_open, overflows) = (
+        RwSignal::new(0_usize),
+        RwSignal::new(false),
+        RwSignal::new(false),
+    );
+    let (remeasure, progress) = (Trigger::new(), lab.select(Session::progress));
+    let restore = move || {
+        lab.track_content();
+        remeasure.track();
+        progress.track();
+        let parts = node.get().map(|node| select_all(&node, "[data-folded]"));
+        for part in parts.unwrap_or_default() {
+            let _ = part.remove_attribute(FOLDED_ATTRIBUTE);
+        }
+        folded.set(0);
+        overflows.set(false);
+        !is_open.get()
+    };
+    let fold_last = move |element: &Element, _| {
+        let parts = select_all(element, OPTIONAL_PARTS);
+        let Some(last) = parts.iter().nth_back(folded.get_untracked()) else {
+            overflows.set(true);
+            return false;
+        };
+        folded.update(|count| *count += 1);
+        last.set_attribute(FOLDED_ATTRIBUTE, "").is_ok()
+    };
+    shrink_to_fit(node, restore, fold_last);
+    let label = move || {
+        if is_open.get() {
+            say!(text, VerdictCollapse)
+        } else {
+            say!(text, MoreCount, n = folded.get())
+        }
+    };
+    view! {
+        <div class="clamp" class:clamp-open=move || is_open.get() || overflows.get() node_ref=node>
+            <Provider value=Remeasure(remeasure)>{children()}</Provider>
+            <button
+                type="button"
+                class="link clamp-more"
+                hidden=move || folded.get() == 0 && !is_open.get()
+                aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.update(|open| *open = !*open)
+            >
+                {label}
+            </button>
+        </div>
+    }
+}
