@@ -215,7 +215,7 @@ test("Compare offers the timeout that the answer names", async ({ page }) => {
   await open(page, "?scenario=input-leader-crash&v=1");
   await button(page, "Compare").click();
   await button(page.getByRole("group", { name: "broker.session.timeout.ms" }), "vs 4.5 s").click();
-  await expect(verdict(page)).toContainText(/Reads differs.*A stopped for 9.5 s.*B stopped for 4/);
+  await expect(verdict(page)).toContainText(/Reads differs.*A stopped for 9.5\ss.*B stopped for 4/);
 });
 
 test("the matrix covers every combination and opens a cell as B", async ({ page }) => {

@@ -1,7 +1,7 @@
 //! The playback bar and the frame loop that drives it.
 
 use highwater_core::sim::Instant;
-use highwater_diagram::story;
+use highwater_diagram::{story, with_non_breaking_durations};
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::duration;
@@ -208,7 +208,7 @@ pub fn CaptionView() -> impl IntoView {
             {skipped.map(|time| view! { <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" " })}
         }),
     };
-    view! { {time}{sentence} }
+    view! { {time}{move || with_non_breaking_durations(&sentence())} }
 }
 
 /// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit` are left out of the title.

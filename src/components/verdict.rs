@@ -1,5 +1,6 @@
 //! Shows a run's outcome as four tiles (data, copies, writes, reads), a cause and an expandable explanation.
 
+use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::say;
 use highwater_lab::session::Session;
@@ -69,7 +70,7 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
         view! {
             <dd class=severity_class(words.severity)>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-                <strong>{words.value}</strong>" "<small>{words.note}</small>
+                <strong>{with_non_breaking_durations(&words.value)}</strong>" "<small>{with_non_breaking_durations(&words.note)}</small>
             </dd>
         }
     };
@@ -96,7 +97,7 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     view! {
         <p class="verdict-cause" class:verdict-own-line=move || !is_b && !is_shared.get() hidden=move || is_b && is_shared.get()>
             {move || (!is_shared.get()).then(|| view! { <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" " })}
-            {move || cause(is_b)}" "
+            {move || with_non_breaking_durations(&cause(is_b))}" "
         </p>
     }
 }
@@ -115,7 +116,7 @@ fn ExpandableVerdict() -> impl IntoView {
         view! {
             <p>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-                <strong>{headline.title}</strong>" "{text.sentences(headline.details)}
+                <strong>{with_non_breaking_durations(&headline.title)}</strong>" "{with_non_breaking_durations(&text.sentences(headline.details))}
             </p>
         }
     };

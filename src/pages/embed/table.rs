@@ -1,6 +1,7 @@
 //! The widget's table of outcomes. Clicking a run expands its timelines.
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading};
+use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::{answer, arg, say};
 use highwater_lab::export::shared_settings_for_display;
 use leptos::prelude::*;
@@ -59,7 +60,9 @@ fn OutcomeRowView(
             .get()
             .is_some_and(|open| runs.contains(&open))
     };
-    let cause = move || answer::explain_cause(text, widget.lab.run.read().answer());
+    let cause = move || {
+        with_non_breaking_durations(&answer::explain_cause(text, widget.lab.run.read().answer()))
+    };
     let cell = |OutcomeCell {
                     run,
                     value,

@@ -1,6 +1,7 @@
 //! A comparison of the outcomes of runs A and B. It is shown below a lesson step's figure.
 
 use highwater_core::sim::Instant;
+use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::{answer, say};
 use highwater_lessons::difference::parts_to_compare;
 use leptos::prelude::*;
@@ -23,8 +24,8 @@ pub fn RunOutcomeComparison(
             let words = answer::format_part(text, runs[side].answer(), *part);
             let line = say!(text, AnswerLine, name = words.name, value = words.value);
             // A note describes the end of the run, so omit it while the figure shows an earlier instant.
-            let note = has_ended.then(|| view! { " "<small>{words.note}</small> });
-            view! { <dd class=severity_class(words.severity)><strong>{line}</strong>{note}</dd> }
+            let note = has_ended.then(|| view! { " "<small>{with_non_breaking_durations(&words.note)}</small> });
+            view! { <dd class=severity_class(words.severity)><strong>{with_non_breaking_durations(&line)}</strong>{note}</dd> }
         });
         view! { <dl><dt>{letter}</dt>{lines.collect_view()}</dl> }
     };
