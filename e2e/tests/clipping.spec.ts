@@ -70,7 +70,7 @@ test("on a short screen Charts folds its fault bars and keeps the three timeline
   }
   const bar = timelines(page).getByText(/^ISR shrinks/);
   await expect(bar).toHaveCount(0);
-  await button(page, /^Faults and stops: \d+ more$/).first().click();
+  await button(page, /^Faults: \d+ more$/).first().click();
   await expect(bar).toHaveCount(2);
 });
 
