@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use highwater_diagram::part::Parts;
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::say;
 use highwater_lab::session::{Command, Session, query};
 use leptos::prelude::*;
@@ -58,14 +58,14 @@ pub fn Timelines(
 ) -> impl IntoView {
     let (lab, timelines) = (use_lab(), use_timelines());
     let options = lab.select(move |session| query::timeline_options(session, panels.get()));
-    let style = lab.select(query::style);
+    let timeline_view = lab.select(query::timeline_view);
     view! {
         <div class="timelines">
             <Show when=move || has_switch.get()><div class="timelines-bar"><TimelineStyleSwitch /></div></Show>
-            {move || match style.get() {
-                Style::Story => view! { <StoryView timelines options compact /> }.into_any(),
-                Style::Steps => view! { <StepsView timelines options /> }.into_any(),
-                Style::Charts => view! { <ChartsView timelines options compact on_expand /> }.into_any(),
+            {move || match timeline_view.get() {
+                TimelineView::Story => view! { <StoryView timelines options compact /> }.into_any(),
+                TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
+                TimelineView::Charts => view! { <ChartsView timelines options compact on_expand /> }.into_any(),
             }}
         </div>
     }
@@ -74,8 +74,13 @@ pub fn Timelines(
 #[component]
 pub fn TimelineStyleSwitch() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let style = lab.select(query::style);
-    let styles = Signal::stored(Style::ALL.map(|style| (style, style.label(text))).to_vec());
-    let choose = Callback::new(move |style| lab.dispatch(Command::SetStyle(style)));
-    view! { <Segmented label=say!(text, TimelineStyle) options=styles value=style.into() on_change=choose /> }
+    let timeline_view = lab.select(query::timeline_view);
+    let timeline_views = Signal::stored(
+        TimelineView::ALL
+            .map(|timeline_view| (timeline_view, timeline_view.label(text)))
+            .to_vec(),
+    );
+    let choose =
+        Callback::new(move |timeline_view| lab.dispatch(Command::SetTimelineView(timeline_view)));
+    view! { <Segmented label=say!(text, TimelineStyle) options=timeline_views value=timeline_view.into() on_change=choose /> }
 }

@@ -79,7 +79,7 @@ pub struct TimelineOptions {
 
 /// How the timelines are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Style {
+pub enum TimelineView {
     /// A table in which each row groups a script step or a timeout with its effects.
     #[default]
     Story,
@@ -89,33 +89,37 @@ pub enum Style {
     Charts,
 }
 
-impl Style {
-    /// All styles, in menu order.
-    pub const ALL: [Style; 3] = [Style::Story, Style::Steps, Style::Charts];
+impl TimelineView {
+    /// All views, in menu order.
+    pub const ALL: [TimelineView; 3] = [
+        TimelineView::Story,
+        TimelineView::Steps,
+        TimelineView::Charts,
+    ];
 
-    /// The style in which `run` is shown by default.
-    pub fn for_run(run: &Run) -> Style {
+    /// The view in which `run` is shown by default.
+    pub fn for_run(run: &Run) -> TimelineView {
         if has_steady_traffic(run) {
-            Style::Charts
+            TimelineView::Charts
         } else {
-            Style::Story
+            TimelineView::Story
         }
     }
 
     pub fn label(self, text: &Text) -> String {
         match self {
-            Style::Story => say!(text, StoryName),
-            Style::Steps => say!(text, TimelineSteps),
-            Style::Charts => say!(text, TimelineCharts),
+            TimelineView::Story => say!(text, StoryName),
+            TimelineView::Steps => say!(text, TimelineSteps),
+            TimelineView::Charts => say!(text, TimelineCharts),
         }
     }
 
-    /// The value of a link's `view` parameter that selects this style.
+    /// The value of a link's `view` parameter that selects this view.
     pub fn name(self) -> &'static str {
         match self {
-            Style::Story => "story",
-            Style::Steps => "steps",
-            Style::Charts => "charts",
+            TimelineView::Story => "story",
+            TimelineView::Steps => "steps",
+            TimelineView::Charts => "charts",
         }
     }
 }

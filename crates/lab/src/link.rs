@@ -15,7 +15,7 @@ pub mod widget;
 pub use v1::{read, write};
 
 use highwater_core::scenario::Expected;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
@@ -130,7 +130,7 @@ pub struct View {
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
     /// The timeline view: Story, Steps or Charts. With `None`, the number of sends in the run decides.
-    pub style: Option<Style>,
+    pub timeline_view: Option<TimelineView>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
 }

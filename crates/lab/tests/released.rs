@@ -5,7 +5,7 @@ use std::path::Path;
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::verdict::Verdict;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Locale, Text};
 use highwater_lab::open_file;
 use highwater_lab::session::outcomes::Outcomes;
@@ -174,16 +174,16 @@ fn links_of_ddd2747_keep_their_full_verdict() {
 
 #[test]
 fn links_of_ddd2747_keep_their_view() {
-    for (name, style) in [
-        ("traffic (opens in Charts)", Style::Charts),
-        ("traffic forced to Steps", Style::Steps),
-        ("A/B in Charts", Style::Charts),
-        ("short run forced to Charts, Korean", Style::Charts),
-        ("client defaults: librdkafka", Style::Steps),
-        ("charts.svg (dropped on the lab)", Style::Charts),
+    for (name, timeline_view) in [
+        ("traffic (opens in Charts)", TimelineView::Charts),
+        ("traffic forced to Steps", TimelineView::Steps),
+        ("A/B in Charts", TimelineView::Charts),
+        ("short run forced to Charts, Korean", TimelineView::Charts),
+        ("client defaults: librdkafka", TimelineView::Steps),
+        ("charts.svg (dropped on the lab)", TimelineView::Charts),
     ] {
         let session = Session::from_link(link(DDD2747, name));
-        assert_eq!(query::style(&session), style, "{name}");
+        assert_eq!(query::timeline_view(&session), timeline_view, "{name}");
     }
 }
 
@@ -212,7 +212,7 @@ fn links_of_bd2b9009_keep_their_outcome() {
     assert!((27_000..33_000).contains(&answer.writes.delay().0));
 
     let (pair, _) = open_listed(BD2B9009, "A/B in Story");
-    assert_eq!(query::style(&pair), Style::Story);
+    assert_eq!(query::timeline_view(&pair), TimelineView::Story);
     assert_eq!(pair.result().answer().data.lost_records(), [2]);
     assert!(
         pair.compared()
@@ -286,7 +286,7 @@ fn links_of_5091a75d_keep_their_outcome() {
     assert!(upgraded.result().answer().data.lost_records().is_empty());
 
     let (pair, options) = open_listed(R5091A75D, "cropped Charts, A beside B");
-    assert_eq!(query::style(&pair), Style::Charts);
+    assert_eq!(query::timeline_view(&pair), TimelineView::Charts);
     assert_eq!(options.end.map(|end| end.0), Some(665));
     let waits = [pair.result(), &pair.compared().unwrap().result].map(|result| {
         let m2 = result.impact.record(2).unwrap();

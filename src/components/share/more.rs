@@ -2,7 +2,7 @@
 
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Locale, say};
 use highwater_lab::link::widget::PredictionKind;
 use highwater_lab::question::default_prompt;
@@ -86,7 +86,7 @@ fn DiagramOptions() -> impl IntoView {
         };
         view! { <Checkbox label=toggle.label(text) checked on_change /> }
     });
-    let styles = Style::ALL.map(|style| style.label(text));
+    let timeline_views = TimelineView::ALL.map(|timeline_view| timeline_view.label(text));
     let mut questions = vec![say!(text, EmbedNoQuestion)];
     questions.extend(PredictionKind::ALL.map(|asks| default_prompt(asks, text)));
     let question = Signal::derive(move || {
@@ -101,9 +101,9 @@ fn DiagramOptions() -> impl IntoView {
         <fieldset><legend>{say!(text, EmbedViews)}</legend>{views.collect_view()}</fieldset>
         <Dropdown
             label=say!(text, TimelineStyle)
-            options=styles.into()
-            selected=Signal::derive(move || Some(form.read().style as usize))
-            on_change=move |index: usize| form.write().style = Style::ALL[index]
+            options=timeline_views.into()
+            selected=Signal::derive(move || Some(form.read().timeline_view as usize))
+            on_change=move |index: usize| form.write().timeline_view = TimelineView::ALL[index]
         />
         <fieldset><legend>{say!(text, EmbedToggles)}</legend>{toggles.collect_view()}</fieldset>
         <Dropdown label=say!(text, EmbedQuestion) options=questions selected=question on_change=ask />

@@ -2,7 +2,7 @@
 //! triple the cost of restyling.
 
 use highwater_diagram::part::{FigurePart, PartView};
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::Part;
 use highwater_lab::link::widget::Height;
 use highwater_lab::session::{Session, query};
@@ -19,13 +19,17 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
     let has_timelines = !is_table && parts.has_any(&[PartView::Timelines]);
     let has_cluster = !is_table && parts.has(FigurePart::Cluster);
     let has_two_diagrams = has_cluster && options.figure.has_timelines_or_messages();
-    let style = lab.select(move |session| has_timelines.then(|| query::style(session)));
+    let timeline_view =
+        lab.select(move |session| has_timelines.then(|| query::timeline_view(session)));
     let is_tree =
         lab.select(move |session| has_cluster && query::cluster_parts(session, parts).tree);
     let is_scene_open = lab.select(Session::is_scene_expanded);
     Memo::new(move |_| {
-        let (style, compared) = (style.get(), lab.run_b.get());
-        let (is_story, is_charts) = (style == Some(Style::Story), style == Some(Style::Charts));
+        let (timeline_view, compared) = (timeline_view.get(), lab.run_b.get());
+        let (is_story, is_charts) = (
+            timeline_view == Some(TimelineView::Story),
+            timeline_view == Some(TimelineView::Charts),
+        );
         let (is_collapsed, is_opened) = (
             !widget.expanded.get() && !is_table,
             is_story && is_scene_open.get(),
@@ -57,7 +61,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
             ("widget-two-diagrams", has_two_diagrams),
             ("widget-pair", compared.is_some()),
             ("widget-differs", differs),
-            // Hide the playback caption where the Charts or Story style already shows the state at the playhead.
+            // Hide the playback caption where the Charts or Story view already shows the state at the playhead.
             (
                 "widget-uncaptioned",
                 (is_charts && is_collapsed) || (is_story && !is_opened && !has_cluster),

@@ -84,7 +84,7 @@ pub fn synchronize(page: Page) {
             session.revision(),
             session.messages,
             session.idle,
-            session.style,
+            session.timeline_view,
             paused_at,
             session.selected(),
             session.unfolded().clone(),

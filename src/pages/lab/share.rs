@@ -40,7 +40,7 @@ pub fn LabShareDialog() -> impl IntoView {
     let mut form = EmbedForm::new(text.locale());
     form.choose_kind(kind, &session);
     if kind == FigureKind::Story {
-        form.style = session.style.unwrap_or(form.style);
+        form.timeline_view = session.timeline_view.unwrap_or(form.timeline_view);
     }
     let on_close = Callback::new(move |()| page.modal.set(None));
     let corrections = CORRECTIONS.lines().filter(|line| !line.starts_with('#'));

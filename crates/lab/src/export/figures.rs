@@ -4,7 +4,7 @@ use highwater_diagram::charts::ChartDrawing;
 use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::part::{FigurePart, Parts};
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};
@@ -87,14 +87,14 @@ pub fn draw(
         true => Parts::ALL,
         false => parts,
     };
-    match query::style(session) {
+    match query::timeline_view(session) {
         _ if !options.figure.has_timelines_or_messages() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
             let (figure, description) = messages::draw(text, session, side, parts, run_width);
             descriptions[side].push(description);
             figure
         })),
-        Style::Charts => {
+        TimelineView::Charts => {
             let charts = query::charts(text, session, panels);
             blocks.push(each_run(&mut |side| {
                 descriptions[side].push(charts.describe(side));
@@ -106,7 +106,7 @@ pub fn draw(
                 }
             }));
         }
-        Style::Story => {
+        TimelineView::Story => {
             blocks.push(figure::draw_story(
                 text,
                 &query::story_from_timelines(text, session, &query::timelines(session), parts),
@@ -115,7 +115,7 @@ pub fn draw(
             ));
             descriptions[0].push(say!(text, StoryInWords));
         }
-        Style::Steps => {
+        TimelineView::Steps => {
             let highlight = Highlight {
                 playhead: Some(session.playhead().at),
                 record: session.selected(),

@@ -1,6 +1,6 @@
 //! Links round-trip, survive mangling and report invalid parameters.
 
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use proptest::prelude::*;
 
 use super::fuzz::Mutator;
@@ -45,13 +45,22 @@ fn any_view() -> impl Strategy<Value = View> {
         prop::sample::select(vec![
             (false, None),
             (true, None),
-            (false, Some(Style::Steps)),
-            (false, Some(Style::Charts)),
+            (false, Some(TimelineView::Steps)),
+            (false, Some(TimelineView::Charts)),
         ]),
         language,
     )
         .prop_map(
-            |(content, settings, against, playhead, record, open, (messages, style), language)| {
+            |(
+                content,
+                settings,
+                against,
+                playhead,
+                record,
+                open,
+                (messages, timeline_view),
+                language,
+            )| {
                 View {
                     content,
                     settings,
@@ -61,7 +70,7 @@ fn any_view() -> impl Strategy<Value = View> {
                     open: open.0,
                     idle: open.1,
                     messages,
-                    style,
+                    timeline_view,
                     language: language.map(str::to_owned),
                 }
             },

@@ -4,7 +4,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 
 use super::query;
 use super::tracking::is_tracking;
@@ -130,7 +130,9 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
                 return wrong(Expected::OneOf(VIEWS));
             }
             view.messages = value == "messages";
-            view.style = Style::ALL.into_iter().find(|style| style.name() == value);
+            view.timeline_view = TimelineView::ALL
+                .into_iter()
+                .find(|timeline_view| timeline_view.name() == value);
         }
         "lang" => {
             if language(value).is_none() {
@@ -244,8 +246,8 @@ pub fn write(view: &View) -> String {
     }
     if view.messages {
         add("view", "messages");
-    } else if let Some(style) = view.style {
-        add("view", style.name());
+    } else if let Some(timeline_view) = view.timeline_view {
+        add("view", timeline_view.name());
     }
     if let Some(tag) = &view.language {
         add("lang", tag);

@@ -105,8 +105,8 @@ impl Session {
                 self.rebuild_clock();
             }
             Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
-            Command::SetStyle(style) => {
-                self.style = Some(style);
+            Command::SetTimelineView(timeline_view) => {
+                self.timeline_view = Some(timeline_view);
                 self.reset_playhead_unless_placed();
             }
             Command::ShowMatrix(shown) => {
@@ -194,7 +194,7 @@ impl Session {
     pub(super) fn open(&mut self, text: Arc<str>) {
         self.compared = None;
         self.unfolded = Set::default();
-        self.style = None;
+        self.timeline_view = None;
         self.parse_and_load_script(text);
         self.rebuild_clock();
         self.player.reset(false);

@@ -6,7 +6,7 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_summary::trial::SettingsChange;
 
 /// A user action, which [`Session::apply`](super::Session::apply) carries out.
@@ -117,5 +117,5 @@ pub enum Command {
     /// Expands (`true`) or collapses the idle period between two rows of the Steps view.
     ExpandPause(Range<Millis>, bool),
     /// Chooses the timeline view: Story, Steps or Charts.
-    SetStyle(Style),
+    SetTimelineView(TimelineView),
 }

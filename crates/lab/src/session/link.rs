@@ -14,7 +14,7 @@ use super::state::{Origin, Session};
 use super::{library, lines, query, rewrite};
 use crate::link::{self, Content, Link, Playhead, View};
 use highwater_diagram::clock::Segment;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 
 pub use super::origin::Opened;
 pub use crate::link::{LONGEST, LinkError};
@@ -64,11 +64,11 @@ impl Session {
         view.open = open.map(|pause| pause.from.0).collect();
         (view.messages, view.idle) = (self.messages, self.idle);
         // A link with a playhead or an expanded idle period opens in the Steps view by default, so write `view=story`.
-        let style = query::style(self);
+        let timeline_view = query::timeline_view(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
-        view.style = self
-            .style
-            .or((points_inside && style == Style::Story).then_some(style));
+        view.timeline_view = self
+            .timeline_view
+            .or((points_inside && timeline_view == TimelineView::Story).then_some(timeline_view));
         view.language = language.map(str::to_owned);
         view.against = (self.compared()).map(|b| b.shortest_overrides(&self.result.script));
         link::write(&view)
@@ -221,7 +221,7 @@ impl Session {
     /// Applies the link's view, comparison, playhead and selection.
     fn apply_link_view(&mut self, read: &mut Link) {
         (self.messages, self.idle) = (read.view.messages, read.view.idle);
-        self.style = read.view.style;
+        self.timeline_view = read.view.timeline_view;
         if read.view.playhead.is_some() || !read.view.open.is_empty() {
             self.prefer_steps_view();
         }
@@ -255,8 +255,8 @@ impl Session {
 
     /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly chosen view is kept.
     pub fn prefer_steps_view(&mut self) {
-        if self.style.is_none() && query::style(self) == Style::Story {
-            self.style = Some(Style::Steps);
+        if self.timeline_view.is_none() && query::timeline_view(self) == TimelineView::Story {
+            self.timeline_view = Some(TimelineView::Steps);
         }
     }
 

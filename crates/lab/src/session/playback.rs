@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_summary::scenes::{LONG_PAUSE, Scene};
 
 use super::hops::{Hop, Weight};
@@ -64,7 +64,7 @@ impl Session {
     /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](super::hops) in the Steps and
     /// Messages views, and while a scene is expanded.
     pub fn moves_by_scene(&self) -> bool {
-        !self.messages && !self.hop_by_hop && query::style(self) != Style::Steps
+        !self.messages && !self.hop_by_hop && query::timeline_view(self) != TimelineView::Steps
     }
 
     pub fn progress(&self) -> Progress {

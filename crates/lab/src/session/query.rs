@@ -6,16 +6,16 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StorySource};
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::{Source, Style, TimelineOptions};
+use highwater_diagram::view::{Source, TimelineOptions, TimelineView};
 use highwater_i18n::{Text, kafka_names};
 
 use super::state::Session;
 
 /// The session's timeline view: Story, Steps or Charts. The default is Charts if run A has many sends, and otherwise Story.
-pub fn style(session: &Session) -> Style {
+pub fn timeline_view(session: &Session) -> TimelineView {
     session
-        .style
-        .unwrap_or_else(|| Style::for_run(&session.result().run))
+        .timeline_view
+        .unwrap_or_else(|| TimelineView::for_run(&session.result().run))
 }
 
 /// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an unanswered question.

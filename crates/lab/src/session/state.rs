@@ -21,7 +21,7 @@ use super::run_result::RunResult;
 use crate::explain::ChangeRemark;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::mistake::{expected, mistake, with_suggestion};
 use highwater_i18n::{Text, say};
 
@@ -100,8 +100,8 @@ pub struct Session {
     pub messages: bool,
     /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
-    /// The timeline view that the user chose: Story, Steps or Charts. `None` means the run's [default](Style::for_run).
-    pub style: Option<Style>,
+    /// The timeline view that the user chose: Story, Steps or Charts. `None` means the run's [default](TimelineView::for_run).
+    pub timeline_view: Option<TimelineView>,
 }
 
 impl Default for Session {
@@ -150,7 +150,7 @@ impl Session {
             until: None,
             messages: false,
             idle: false,
-            style: None,
+            timeline_view: None,
         };
         session.focus_on_outcome();
         session
@@ -274,7 +274,7 @@ impl Session {
     }
 
     pub(super) fn shows_story(&self) -> bool {
-        !self.messages && super::query::style(self) == Style::Story
+        !self.messages && super::query::timeline_view(self) == TimelineView::Story
     }
 
     /// Returns the initial selection and playhead position. Selects the first lost record, preferring acknowledged

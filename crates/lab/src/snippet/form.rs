@@ -1,7 +1,7 @@
 //! The author's choices in the Share dialog.
 
 use highwater_diagram::part::{FigurePart, HIDDEN_IN_TREE, PartView, Parts};
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::Locale;
 
 use super::kind::{self, FigureKind};
@@ -31,7 +31,7 @@ pub struct EmbedForm {
     /// The figure's display options. A table's rows and columns are kept even if the author switches to another kind.
     pub figure: FigureSpec,
     /// The figure's timeline view: Story, Steps or Charts.
-    pub style: Style,
+    pub timeline_view: TimelineView,
     /// The instant that the cluster view, the Steps view or a question opens at. With `None`, the widget chooses one.
     pub playhead: Option<Playhead>,
     /// The `start` attribute: the simulated time at which the diagrams and playback start. May be empty.
@@ -77,7 +77,7 @@ impl EmbedForm {
                 () if figure.parts.has(FigurePart::Cluster) => FigureKind::Cluster,
                 () => FigureKind::of(&session),
             },
-            style: crate::session::query::style(&session),
+            timeline_view: crate::session::query::timeline_view(&session),
             playhead: link::read(&options.link).view.playhead,
             figure,
             start: typed("start"),
@@ -113,9 +113,9 @@ impl EmbedForm {
                 Parts::ALL.only(PartView::IN_SHOW_ATTRIBUTE, &[FigurePart::Cluster])
             }
         };
-        self.style = match kind {
-            FigureKind::Charts => Style::Charts,
-            _ => Style::Story,
+        self.timeline_view = match kind {
+            FigureKind::Charts => TimelineView::Charts,
+            _ => TimelineView::Story,
         };
         figure.answer = matches!(
             kind,
@@ -156,7 +156,9 @@ impl EmbedForm {
             PartView::Timelines | PartView::Diagrams => false,
             PartView::Nodes => is_run && parts.has_any(&[PartView::Diagrams]),
             PartView::Cluster => is_run && parts.has(FigurePart::Cluster),
-            PartView::Story => is_run && parts.has(FigurePart::Lag) && self.style == Style::Story,
+            PartView::Story => {
+                is_run && parts.has(FigurePart::Lag) && self.timeline_view == TimelineView::Story
+            }
             PartView::Table => self.kind == FigureKind::Table,
             PartView::Heading => !self.kind.is_lesson(),
         };
@@ -177,13 +179,13 @@ impl EmbedForm {
     /// the figure does not use, such as run B for a table.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
-            || self.style == Style::Steps
+            || self.timeline_view == TimelineView::Steps
             || self.figure.question.is_some();
         view.playhead = self.playhead.filter(|_| has_moment);
         view.messages = self.figure.parts.has(FigurePart::Requests);
-        view.style = Some(self.style);
+        view.timeline_view = Some(self.timeline_view);
         if self.kind == FigureKind::Table {
-            (view.against, view.style) = (None, None);
+            (view.against, view.timeline_view) = (None, None);
         }
     }
 

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Instant;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::Part;
@@ -49,10 +49,10 @@ impl FigureKind {
 
     /// The kind that matches the session's current view. The Steps view has no kind of its own and maps to `Story`.
     pub fn of(session: &Session) -> FigureKind {
-        match query::style(session) {
+        match query::timeline_view(session) {
             _ if session.messages => FigureKind::Messages,
-            Style::Charts => FigureKind::Charts,
-            Style::Story | Style::Steps => FigureKind::Story,
+            TimelineView::Charts => FigureKind::Charts,
+            TimelineView::Story | TimelineView::Steps => FigureKind::Story,
         }
     }
 
@@ -69,9 +69,9 @@ impl FigureKind {
             FigureKind::Step => say!(text, KindStep),
             FigureKind::Question => say!(text, KindQuestion),
             FigureKind::Lesson => say!(text, KindLesson),
-            FigureKind::Story => Style::Story.label(text),
+            FigureKind::Story => TimelineView::Story.label(text),
             FigureKind::Cluster => say!(text, KindCluster),
-            FigureKind::Charts => Style::Charts.label(text),
+            FigureKind::Charts => TimelineView::Charts.label(text),
             FigureKind::Messages => say!(text, TabMessages),
             FigureKind::Table => say!(text, KindTable),
         }

@@ -8,7 +8,7 @@ use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_diagram::part::Parts;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::Text;
 
 use crate::controls::{Control, Controls};
@@ -250,23 +250,23 @@ fn an_action_waits_for_the_playing_scene_but_not_for_a_paused_one() {
 
 #[test]
 fn a_link_that_points_inside_a_scene_and_names_no_view_keeps_steps() {
-    for (query, style) in [
-        ("scenario=state-e", Style::Story),
-        ("scenario=state-e&at=600", Style::Steps),
-        ("scenario=state-e&open=5000", Style::Steps),
-        ("scenario=state-e&start=1s", Style::Steps),
-        ("scenario=state-e&end=1s", Style::Steps),
-        ("scenario=state-e&at=600&view=story", Style::Story),
-        ("scenario=stalled-follower&at=600", Style::Charts),
+    for (query, timeline_view) in [
+        ("scenario=state-e", TimelineView::Story),
+        ("scenario=state-e&at=600", TimelineView::Steps),
+        ("scenario=state-e&open=5000", TimelineView::Steps),
+        ("scenario=state-e&start=1s", TimelineView::Steps),
+        ("scenario=state-e&end=1s", TimelineView::Steps),
+        ("scenario=state-e&at=600&view=story", TimelineView::Story),
+        ("scenario=stalled-follower&at=600", TimelineView::Charts),
     ] {
         let (session, _) = Session::of_widget(&format!("?{query}&v=1"));
-        assert_eq!(query::style(&session), style, "{query}");
+        assert_eq!(query::timeline_view(&session), timeline_view, "{query}");
     }
     let mut moved = Session::new("state-e");
     moved.apply(Command::Seek(moved.previous_button_target()));
     assert_eq!(
-        query::style(&Session::from_link(&moved.link(None))),
-        Style::Story
+        query::timeline_view(&Session::from_link(&moved.link(None))),
+        TimelineView::Story
     );
 }
 

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_diagram::part::Parts;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::TimelineView;
 
 use super::playback::{click, controls, finish, new_cluster, view};
 use super::set;
@@ -25,18 +25,18 @@ fn click_and_watch(session: &mut Session, clicks: &[(Node, &str)]) {
 }
 
 /// A cluster whose followers both hold up a record.
-fn stalled(acks: &str, style: Style) -> Session {
+fn stalled(acks: &str, timeline_view: TimelineView) -> Session {
     let mut session = new_cluster();
     session.apply(set("acks", acks));
-    session.apply(Command::SetStyle(style));
+    session.apply(Command::SetTimelineView(timeline_view));
     click_and_watch(&mut session, &[pause(2), pause(3), SEND]);
     session
 }
 
 #[test]
 fn the_leader_can_be_crashed_before_the_isr_shrinks() {
-    for style in Style::ALL {
-        let mut session = stalled("1", style);
+    for timeline_view in TimelineView::ALL {
+        let mut session = stalled("1", timeline_view);
         assert_eq!(view(&session).partition.isr.len(), 3);
         assert!(session.time_to_timeout() > Some(Millis(30_000)));
         click_and_watch(&mut session, &[CRASH_LEADER]);
@@ -59,7 +59,7 @@ fn a_follower_that_is_paused_during_a_wait_misses_the_next_record() {
 
 #[test]
 fn the_button_lets_one_timeout_pass_and_play_all_of_them() {
-    let mut session = stalled("all", Style::Story);
+    let mut session = stalled("all", TimelineView::Story);
     let mut played = session.clone();
     let mut waits = 0;
     while let Some(wait) = session.time_to_timeout() {
@@ -80,7 +80,7 @@ fn the_button_lets_one_timeout_pass_and_play_all_of_them() {
 
 #[test]
 fn a_toggle_keeps_the_wait_and_a_seek_ends_it() {
-    let mut session = stalled("1", Style::Story);
+    let mut session = stalled("1", TimelineView::Story);
     session.apply(set("min.insync.replicas", "1"));
     assert!(session.time_to_timeout().is_some());
     session.apply(Command::Seek(session.next_button_target()));
