@@ -15,7 +15,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::say;
-use highwater_lab::session::{Command, Session, query};
+use highwater_lab::session::{Command, Session, views};
 use leptos::prelude::*;
 
 use super::segmented::Segmented;
@@ -34,7 +34,7 @@ pub fn use_timelines() -> RunTimelines {
     let until = lab.select(Session::until);
     shared_memo(move || {
         let _ = (lab.run.get(), lab.run_b.get(), until.get());
-        lab.peek(query::timelines).into()
+        lab.peek(views::timelines).into()
     })
 }
 
@@ -57,8 +57,8 @@ pub fn Timelines(
     has_switch: Signal<bool>,
 ) -> impl IntoView {
     let (lab, timelines) = (use_lab(), use_timelines());
-    let options = lab.select(move |session| query::timeline_options(session, panels.get()));
-    let timeline_view = lab.select(query::timeline_view);
+    let options = lab.select(move |session| views::timeline_options(session, panels.get()));
+    let timeline_view = lab.select(views::timeline_view);
     view! {
         <div class="timelines">
             <Show when=move || has_switch.get()><div class="timelines-bar"><TimelineStyleSwitch /></div></Show>
@@ -74,7 +74,7 @@ pub fn Timelines(
 #[component]
 pub fn TimelineStyleSwitch() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let timeline_view = lab.select(query::timeline_view);
+    let timeline_view = lab.select(views::timeline_view);
     let timeline_views = Signal::stored(
         TimelineView::ALL
             .map(|timeline_view| (timeline_view, timeline_view.label(text)))

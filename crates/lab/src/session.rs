@@ -25,13 +25,13 @@ mod pace;
 pub mod playback;
 pub mod player;
 mod prompt;
-pub mod query;
 pub mod rewrite;
 mod run_cache;
 pub mod run_result;
 pub mod script;
 pub mod state;
 mod statements;
+pub mod views;
 mod waits;
 pub mod widget;
 

@@ -9,7 +9,7 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Locale, Text};
 use highwater_lab::open_file;
 use highwater_lab::session::outcomes::Outcomes;
-use highwater_lab::session::{Session, query};
+use highwater_lab::session::{Session, views};
 use highwater_summary::answer::Data;
 
 const C0CEB99: &str = include_str!("released/c0ceb99/links.txt");
@@ -183,7 +183,7 @@ fn links_of_ddd2747_keep_their_view() {
         ("charts.svg (dropped on the lab)", TimelineView::Charts),
     ] {
         let session = Session::from_link(link(DDD2747, name));
-        assert_eq!(query::timeline_view(&session), timeline_view, "{name}");
+        assert_eq!(views::timeline_view(&session), timeline_view, "{name}");
     }
 }
 
@@ -212,7 +212,7 @@ fn links_of_bd2b9009_keep_their_outcome() {
     assert!((27_000..33_000).contains(&answer.writes.delay().0));
 
     let (pair, _) = open_listed(BD2B9009, "A/B in Story");
-    assert_eq!(query::timeline_view(&pair), TimelineView::Story);
+    assert_eq!(views::timeline_view(&pair), TimelineView::Story);
     assert_eq!(pair.result().answer().data.lost_records(), [2]);
     assert!(
         pair.compared()
@@ -286,7 +286,7 @@ fn links_of_5091a75d_keep_their_outcome() {
     assert!(upgraded.result().answer().data.lost_records().is_empty());
 
     let (pair, options) = open_listed(R5091A75D, "cropped Charts, A beside B");
-    assert_eq!(query::timeline_view(&pair), TimelineView::Charts);
+    assert_eq!(views::timeline_view(&pair), TimelineView::Charts);
     assert_eq!(options.end.map(|end| end.0), Some(665));
     let waits = [pair.result(), &pair.compared().unwrap().result].map(|result| {
         let m2 = result.impact.record(2).unwrap();

@@ -6,7 +6,7 @@ use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, MessageRow, RowKind};
 use highwater_diagram::part::Parts;
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -111,7 +111,7 @@ fn RunDiagram(
             on:scroll=measure
         >
             <div class="messages-head">
-                <b>{move || lab.with_content(|session| query::run_name(text, session, usize::from(is_b)))}</b>
+                <b>{move || lab.with_content(|session| views::run_name(text, session, usize::from(is_b)))}</b>
                 <svg aria-hidden="true" height=move || diagram.read().draw_heading().height inner_html=move || diagram.read().draw_heading().markup />
             </div>
             <div class="messages-body">
@@ -133,12 +133,12 @@ fn RunDiagram(
 fn use_diagram(is_b: bool, timelines: RunTimelines, width: Memo<u32>) -> Memo<Arc<Diagram>> {
     let (lab, text) = (use_lab(), use_text());
     let parts = use_context::<Parts>().unwrap_or_default();
-    let layout = lab.select(move |session| query::message_layout(session, width.get(), parts));
+    let layout = lab.select(move |session| views::message_layout(session, width.get(), parts));
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
     shared_memo(move || {
         let (timelines, clock, layout) = (timelines.get(), clock.get(), layout.get());
         lab.peek(|session| {
-            let sources = query::sources(text, session, &timelines);
+            let sources = views::sources(text, session, &timelines);
             let source = sources.get(usize::from(is_b)).unwrap_or(&sources[0]);
             Arc::new(Diagram::new(
                 text,

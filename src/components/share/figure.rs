@@ -2,7 +2,7 @@
 
 use highwater_diagram::part::Parts;
 use highwater_i18n::say;
-use highwater_lab::session::{naming, query};
+use highwater_lab::session::{naming, views};
 use highwater_lab::snippet::{FigureKind, kind};
 use leptos::prelude::*;
 
@@ -89,7 +89,7 @@ fn ClusterFigureOptions() -> impl IntoView {
         move |index: usize| share.form.write().playhead = Some(moments.read_value()[index]);
     let mut parts = Parts::ALL;
     parts.tree = true;
-    let can_be_tree = query::cluster_parts(&share.session.read_value(), parts).tree;
+    let can_be_tree = views::cluster_parts(&share.session.read_value(), parts).tree;
     view! {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
         {can_be_tree.then(|| view! { <EmbedFormCheckbox label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}

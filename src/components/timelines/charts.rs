@@ -8,7 +8,7 @@ use highwater_diagram::charts::{self, ChartSize, Charts, LEFT, PlotSize, RIGHT};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, views};
 use leptos::ev::{KeyboardEvent, MouseEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -34,7 +34,7 @@ pub fn ChartsView(
     let charts = shared_memo(move || {
         let (timelines, options) = (timelines.get(), options.get());
         Arc::new(lab.peek(|session| {
-            Charts::new(&query::sources(text, session, &timelines), &options, text)
+            Charts::new(&views::sources(text, session, &timelines), &options, text)
         }))
     });
     let (scroller, resized) = (NodeRef::<Div>::new(), Trigger::new());

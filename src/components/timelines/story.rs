@@ -12,7 +12,7 @@ use highwater_diagram::story::{Role, Story};
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::say;
 use highwater_lab::session::playback::Progress;
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -54,7 +54,7 @@ fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Ar
     let parts = use_context::<Parts>().unwrap_or_default();
     shared_memo(move || {
         let (timelines, _) = (timelines.get(), range.get());
-        Arc::new(lab.peek(|session| query::story_from_timelines(text, session, &timelines, parts)))
+        Arc::new(lab.peek(|session| views::story_from_timelines(text, session, &timelines, parts)))
     })
 }
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::view::TimelineOptions;
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -47,7 +47,7 @@ impl StepsState {
         let steps = shared_memo(move || {
             let (timelines, options) = (timelines.get(), options.get());
             Arc::new(lab.peek(|session| {
-                Steps::new(&query::sources(text, session, &timelines), &options, text)
+                Steps::new(&views::sources(text, session, &timelines), &options, text)
             }))
         });
         StepsState {

@@ -2,7 +2,7 @@
 
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_i18n::say;
-use highwater_lab::session::query;
+use highwater_lab::session::views;
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
@@ -23,7 +23,7 @@ const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .messages-scroll";
 #[component]
 pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
     let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let cluster_parts = lab.select(move |session| query::cluster_parts(session, parts));
+    let cluster_parts = lab.select(move |session| views::cluster_parts(session, parts));
     let size = use_size(move || node.get().map(Element::from));
     // The cells stay small once they had to be, so that they do not change size during playback.
     let (is_tight, is_cut) = (RwSignal::new(false), RwSignal::new(false));

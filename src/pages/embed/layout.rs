@@ -5,7 +5,7 @@ use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::Part;
 use highwater_lab::link::widget::Height;
-use highwater_lab::session::{Session, query};
+use highwater_lab::session::{Session, views};
 use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
@@ -20,9 +20,9 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
     let has_cluster = !is_table && parts.has(FigurePart::Cluster);
     let has_two_diagrams = has_cluster && options.figure.has_timelines_or_messages();
     let timeline_view =
-        lab.select(move |session| has_timelines.then(|| query::timeline_view(session)));
+        lab.select(move |session| has_timelines.then(|| views::timeline_view(session)));
     let is_tree =
-        lab.select(move |session| has_cluster && query::cluster_parts(session, parts).tree);
+        lab.select(move |session| has_cluster && views::cluster_parts(session, parts).tree);
     let is_scene_open = lab.select(Session::is_scene_expanded);
     Memo::new(move |_| {
         let (timeline_view, compared) = (timeline_view.get(), lab.run_b.get());

@@ -10,7 +10,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::scenes::Scene;
 
 use crate::figure::FigureSpec;
-use crate::session::{Session, query};
+use crate::session::{Session, views};
 
 /// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
 pub const LONGEST: usize = 500;
@@ -60,7 +60,7 @@ pub(super) fn alt_text_sentences(
     };
     let scenes = result.scenes.all().iter();
     let shown = scenes.filter(|scene| from <= scene.end.at && scene.end <= limit);
-    let parts = query::cluster_parts(session, figure.parts);
+    let parts = views::cluster_parts(session, figure.parts);
     let has_offsets = figure.parts.has(FigurePart::Cluster)
         && (parts.has(FigurePart::Hw) || parts.has(FigurePart::Leo));
     let offsets = has_offsets.then(|| describe_offsets(text, run, session.playhead(), parts));

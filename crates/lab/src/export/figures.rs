@@ -15,7 +15,7 @@ use highwater_summary::prevention::Prevention;
 use super::messages;
 use super::options::ExportOptions;
 use crate::session::playback::Progress;
-use crate::session::{RunResult, Session, query};
+use crate::session::{RunResult, Session, views};
 
 /// The space between the sections of an exported picture, in pixels.
 const GAP: u32 = 12;
@@ -39,7 +39,7 @@ pub fn draw(
     let heading = |side| {
         Figure::paragraph(
             TextStyle::TITLE,
-            &query::run_name(text, session, side),
+            &views::run_name(text, session, side),
             run_width,
         )
     };
@@ -67,7 +67,7 @@ pub fn draw(
                 &results[side].script,
                 &results[side].run,
                 session.playhead(),
-                query::cluster_parts(session, parts),
+                views::cluster_parts(session, parts),
                 session.shows_messages_in_transit(),
                 run_width,
             );
@@ -87,7 +87,7 @@ pub fn draw(
         true => Parts::ALL,
         false => parts,
     };
-    match query::timeline_view(session) {
+    match views::timeline_view(session) {
         _ if !options.figure.has_timelines_or_messages() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
             let (figure, description) = messages::draw(text, session, side, parts, run_width);
@@ -95,7 +95,7 @@ pub fn draw(
             figure
         })),
         TimelineView::Charts => {
-            let charts = query::charts(text, session, panels);
+            let charts = views::charts(text, session, panels);
             blocks.push(each_run(&mut |side| {
                 descriptions[side].push(charts.describe(side));
                 let ChartDrawing { markup, height, .. } = charts.svg(side, run_width);
@@ -109,7 +109,7 @@ pub fn draw(
         TimelineView::Story => {
             blocks.push(figure::draw_story(
                 text,
-                &query::story_from_timelines(text, session, &query::timelines(session), parts),
+                &views::story_from_timelines(text, session, &views::timelines(session), parts),
                 panels,
                 width,
             ));
@@ -122,7 +122,7 @@ pub fn draw(
             };
             blocks.push(figure::draw_steps(
                 text,
-                &query::steps(text, session, panels),
+                &views::steps(text, session, panels),
                 highlight,
                 width,
             ));

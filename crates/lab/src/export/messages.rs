@@ -6,7 +6,7 @@ use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, say};
 
-use crate::session::{Session, query};
+use crate::session::{Session, views};
 
 /// The maximum number of sequence diagram rows in a picture. More could exceed a browser's canvas size limit.
 const MAX_ROWS: usize = 200;
@@ -19,11 +19,11 @@ pub fn draw(
     parts: Parts,
     width: u32,
 ) -> (Figure, String) {
-    let timelines = query::timelines(session);
-    let source = &query::sources(text, session, &timelines)[side];
+    let timelines = views::timelines(session);
+    let source = &views::sources(text, session, &timelines)[side];
     let (index, layout) = (
         MessageIndex::new(source.run),
-        query::message_layout(session, width, parts),
+        views::message_layout(session, width, parts),
     );
     let mut diagram = Diagram::new(text, source, &index, session.clock(), layout);
     let all = diagram.arrows().count();

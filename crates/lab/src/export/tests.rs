@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::figure::FigureSpec;
-use crate::session::query;
+use crate::session::views;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 use highwater_i18n::every_language;
@@ -156,7 +156,7 @@ fn every_label_is_drawn_within_the_requested_width() {
             "?scenario=four-toggles&view=steps",
             "?scenario=state-e&b.unclean=true&view=steps",
         ] {
-            let steps = query::steps(&text, &Session::from_link(link), Parts::ALL);
+            let steps = views::steps(&text, &Session::from_link(link), Parts::ALL);
             assert!(steps.rows().count() > 10);
             for width in [358, 480, 668, WIDTH_OF_TWO] {
                 let export = export_widget(&text, link, width);
@@ -184,7 +184,7 @@ fn the_default_picture_has_the_answer_and_every_scene() {
             "?scenario=four-toggles&b.elr=on&replication.factor=6",
         ] {
             let session = Session::from_link(link);
-            let story = query::story(&text, &session);
+            let story = views::story(&text, &session);
             let cause = highwater_i18n::answer::explain_cause(&text, session.result().answer());
             for width in [280, 368, 668, WIDTH] {
                 let export = export_widget(&text, link, width);

@@ -7,7 +7,7 @@ use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::part::Parts;
 
 use super::*;
-use crate::session::{Session, query};
+use crate::session::{Session, views};
 
 fn failover() -> Run {
     let script = include_str!("../../../../scenarios/acknowledged-by-one.hw");
@@ -83,14 +83,14 @@ fn a_produce_request_has_a_response_and_effects() {
 #[test]
 fn moves_visit_every_drawn_message_in_both_directions() {
     let (run, session) = (failover(), Session::new("acknowledged-by-one"));
-    let timelines = query::timelines(&session);
-    let source = &query::sources(&Text::english(), &session, &timelines)[0];
+    let timelines = views::timelines(&session);
+    let source = &views::sources(&Text::english(), &session, &timelines)[0];
     let diagram = Diagram::new(
         &Text::english(),
         source,
         &MessageIndex::new(&run),
         session.clock(),
-        query::message_layout(&session, 1072, Parts::ALL),
+        views::message_layout(&session, 1072, Parts::ALL),
     );
     let go = |step: Move, from| step.target(&run, &diagram, from, Millis(522));
     let walk =

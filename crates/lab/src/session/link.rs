@@ -11,7 +11,7 @@ use super::link_script::{
     changed_defaults, library_entry_of, required_overrides, resolve_script, split_off_settings,
 };
 use super::state::{Origin, Session};
-use super::{library, lines, query, rewrite};
+use super::{library, lines, rewrite, views};
 use crate::link::{self, Content, Link, Playhead, View};
 use highwater_diagram::clock::Segment;
 use highwater_diagram::view::TimelineView;
@@ -64,7 +64,7 @@ impl Session {
         view.open = open.map(|pause| pause.from.0).collect();
         (view.messages, view.idle) = (self.messages, self.idle);
         // A link with a playhead or an expanded idle period opens in the Steps view by default, so write `view=story`.
-        let timeline_view = query::timeline_view(self);
+        let timeline_view = views::timeline_view(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
         view.timeline_view = self
             .timeline_view
@@ -255,7 +255,7 @@ impl Session {
 
     /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly chosen view is kept.
     pub fn prefer_steps_view(&mut self) {
-        if self.timeline_view.is_none() && query::timeline_view(self) == TimelineView::Story {
+        if self.timeline_view.is_none() && views::timeline_view(self) == TimelineView::Story {
             self.timeline_view = Some(TimelineView::Steps);
         }
     }

@@ -8,9 +8,9 @@ use highwater_summary::scenes::{LONG_PAUSE, Scene};
 
 use super::hops::{Hop, Weight};
 use super::player::SPEEDS;
-use super::query;
 use super::run_result::RunResult;
 use super::state::Session;
+use super::views;
 
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
 /// simulated timeout fires.
@@ -64,7 +64,7 @@ impl Session {
     /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](super::hops) in the Steps and
     /// Messages views, and while a scene is expanded.
     pub fn moves_by_scene(&self) -> bool {
-        !self.messages && !self.hop_by_hop && query::timeline_view(self) != TimelineView::Steps
+        !self.messages && !self.hop_by_hop && views::timeline_view(self) != TimelineView::Steps
     }
 
     pub fn progress(&self) -> Progress {

@@ -274,7 +274,7 @@ impl Session {
     }
 
     pub(super) fn shows_story(&self) -> bool {
-        !self.messages && super::query::timeline_view(self) == TimelineView::Story
+        !self.messages && super::views::timeline_view(self) == TimelineView::Story
     }
 
     /// Returns the initial selection and playhead position. Selects the first lost record, preferring acknowledged

@@ -77,7 +77,7 @@ impl EmbedForm {
                 () if figure.parts.has(FigurePart::Cluster) => FigureKind::Cluster,
                 () => FigureKind::of(&session),
             },
-            timeline_view: crate::session::query::timeline_view(&session),
+            timeline_view: crate::session::views::timeline_view(&session),
             playhead: link::read(&options.link).view.playhead,
             figure,
             start: typed("start"),

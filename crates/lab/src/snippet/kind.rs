@@ -9,7 +9,7 @@ use highwater_summary::Part;
 use highwater_summary::trial::{AnswerDiff, SettingsChange};
 
 use crate::link::Playhead;
-use crate::session::{Session, query};
+use crate::session::{Session, views};
 use crate::toggle::Toggle;
 
 /// The size of the largest run that [`outcome_changing_toggles`] simulates again. A larger one would stall the Share dialog.
@@ -49,7 +49,7 @@ impl FigureKind {
 
     /// The kind that matches the session's current view. The Steps view has no kind of its own and maps to `Story`.
     pub fn of(session: &Session) -> FigureKind {
-        match query::timeline_view(session) {
+        match views::timeline_view(session) {
             _ if session.messages => FigureKind::Messages,
             TimelineView::Charts => FigureKind::Charts,
             TimelineView::Story | TimelineView::Steps => FigureKind::Story,
@@ -168,7 +168,7 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
 
 /// Lists the instants that a cluster figure can show, with menu labels: the default and the end of each Story row of run A.
 pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
-    let story = query::story(text, session);
+    let story = views::story(text, session);
     let scenes = story.rows.iter().filter(|row| row.heading.run != "B");
     let mut moments: Vec<_> = scenes
         .map(|row| {

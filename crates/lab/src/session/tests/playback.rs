@@ -13,7 +13,7 @@ use highwater_i18n::Text;
 
 use crate::controls::{Control, Controls};
 use crate::session::playback::{Caption, Progress};
-use crate::session::{Command, Session, library, query};
+use crate::session::{Command, Session, library, views};
 
 const LEADER: Node = Node::Broker(BrokerId(1));
 
@@ -260,12 +260,12 @@ fn a_link_that_points_inside_a_scene_and_names_no_view_keeps_steps() {
         ("scenario=stalled-follower&at=600", TimelineView::Charts),
     ] {
         let (session, _) = Session::of_widget(&format!("?{query}&v=1"));
-        assert_eq!(query::timeline_view(&session), timeline_view, "{query}");
+        assert_eq!(views::timeline_view(&session), timeline_view, "{query}");
     }
     let mut moved = Session::new("state-e");
     moved.apply(Command::Seek(moved.previous_button_target()));
     assert_eq!(
-        query::timeline_view(&Session::from_link(&moved.link(None))),
+        views::timeline_view(&Session::from_link(&moved.link(None))),
         TimelineView::Story
     );
 }
