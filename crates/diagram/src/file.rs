@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::figure::Figure;
+use crate::picture::Figure;
 use crate::style::{Theme, style_sheet};
 use crate::svg::escape;
 

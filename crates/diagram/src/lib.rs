@@ -9,13 +9,13 @@
 pub mod charts;
 pub mod clock;
 pub mod cluster;
-pub mod figure;
 pub mod file;
 pub mod marks;
 pub mod messages;
 pub mod outcomes;
 pub mod part;
 mod pause;
+pub mod picture;
 pub mod steps;
 pub mod story;
 pub mod style;

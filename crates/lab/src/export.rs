@@ -10,9 +10,9 @@ pub mod png;
 mod table;
 
 use highwater_core::scenario::{Scenario, print};
-use highwater_diagram::figure::{Figure, TextStyle};
 use highwater_diagram::file::SvgFile;
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::picture::{Figure, TextStyle};
 use highwater_diagram::view::Panel;
 use highwater_i18n::{Text, say};
 

@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::Millis;
 use super::incidents::LabelledBar;
 use super::series::{Chart, MAX_SENDS_DRAWN_AS_BARS, Point, Series, SeriesStyle};
 use super::{ChartSize, Charts, PlotSize};
-use crate::figure::{Font, TextStyle};
+use crate::picture::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
 

@@ -13,8 +13,8 @@ use highwater_i18n::{Text, say};
 use super::labels::{self, Label};
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 use super::zones::Zone;
-use crate::figure::{Figure, Font, draw_legend};
 use crate::part::{FigurePart, Parts};
+use crate::picture::{Figure, Font, draw_legend};
 use crate::svg::escape;
 
 const PADDING: i32 = 10;

@@ -10,8 +10,8 @@ use super::idle::MessageIndex;
 use super::rows::{Arrow, MessageRow, RowKind, build_rows};
 use crate::clock::Clock;
 use crate::cluster::labels;
-use crate::figure::{Font, wrap};
 use crate::part::Parts;
+use crate::picture::{Font, wrap};
 use crate::view::Source;
 
 /// The font of `Note` and `Pause` rows, role labels and times. At 12 px, it is legible when a phone shrinks the picture.

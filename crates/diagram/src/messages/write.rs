@@ -9,7 +9,7 @@ use super::changes::BrokerRoles;
 use super::layout::{BOLD_FONT, Diagram, FONT, LINE_HEIGHT, PADDING};
 use super::rows::{Arrow, ArrowEnd, MessageRow, RowKind};
 use crate::cluster::labels::Tone;
-use crate::figure::{Figure, Font};
+use crate::picture::{Figure, Font};
 use crate::svg::escape;
 
 /// The distance from the top of a line of text to its baseline.

@@ -3,7 +3,7 @@
 use highwater_i18n::{Text, say};
 
 use super::Story;
-use crate::figure::TextStyle;
+use crate::picture::TextStyle;
 
 impl Story {
     /// Describes the scenes between the row at `index` and the previous row that is not folded, such as "5 scenes: Broker 2

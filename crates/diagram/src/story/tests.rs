@@ -408,7 +408,7 @@ fn a_fold_names_faults_before_sends_in_one_line() {
             named == count || (named > 0 && line.ends_with('…')),
             "{line}"
         );
-        let width = crate::figure::TextStyle::BODY.font.width(&line);
+        let width = crate::picture::TextStyle::BODY.font.width(&line);
         assert!(width <= 640 || named == 1, "{line}");
     }
 }

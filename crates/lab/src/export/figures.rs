@@ -2,8 +2,8 @@
 
 use highwater_diagram::charts::ChartDrawing;
 use highwater_diagram::cluster;
-use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::picture::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
@@ -107,7 +107,7 @@ pub fn draw(
             }));
         }
         TimelineView::Story => {
-            blocks.push(figure::draw_story(
+            blocks.push(picture::draw_story(
                 text,
                 &views::story_from_timelines(text, session, &views::timelines(session), parts),
                 panels,
@@ -120,7 +120,7 @@ pub fn draw(
                 playhead: Some(session.playhead().at),
                 record: session.selected(),
             };
-            blocks.push(figure::draw_steps(
+            blocks.push(picture::draw_steps(
                 text,
                 &views::steps(text, session, panels),
                 highlight,
@@ -155,7 +155,7 @@ fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, widt
             prevention::format_remedy_lines(text, &found)
         });
     let mut blocks = vec![
-        figure::draw_result_tiles(&parts, width),
+        picture::draw_result_tiles(&parts, width),
         Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width),
     ];
     for paragraph in prevented_by.iter().chain([&warnings]) {

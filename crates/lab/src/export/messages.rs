@@ -1,9 +1,9 @@
 //! Draws the Messages view (the sequence diagram) for an exported picture.
 
-use highwater_diagram::figure::{Figure, TextStyle};
 use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::part::Parts;
+use highwater_diagram::picture::{Figure, TextStyle};
 use highwater_i18n::{Text, say};
 
 use crate::session::{Session, views};

@@ -1,7 +1,7 @@
 //! Draws a table of outcomes for an exported picture.
 
-use highwater_diagram::figure::{self, Figure, TextStyle};
 use highwater_diagram::part::Parts;
+use highwater_diagram::picture::{self, Figure, TextStyle};
 use highwater_i18n::answer::{self, Part, Severity};
 use highwater_i18n::{Text, say};
 
@@ -12,7 +12,7 @@ use crate::session::outcomes::Outcomes;
 pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
     let table = outcomes.table(text, parts);
     let blocks = [
-        figure::draw_outcome_table(&table, width),
+        picture::draw_outcome_table(&table, width),
         Figure::paragraph(TextStyle::BODY, &table.common, width),
     ];
     let runs = outcomes.labels(text).into_iter().zip(&outcomes.runs);

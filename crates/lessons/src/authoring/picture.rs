@@ -1,8 +1,8 @@
 //! The timelines of a step as a standalone SVG file.
 
 use highwater_core::sim::Instant;
-use highwater_diagram::figure::{self, Highlight};
 use highwater_diagram::file::SvgFile;
+use highwater_diagram::picture::{self, Highlight};
 use highwater_diagram::steps::Steps;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Source, TimelineOptions};
@@ -57,7 +57,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         ..link::View::default()
     });
     SvgFile {
-        figure: figure::draw_steps(text, &steps, highlight, WIDTH),
+        figure: picture::draw_steps(text, &steps, highlight, WIDTH),
         title: &lesson.prose[&text.locale()].sections[index]
             .heading
             .replace('`', ""),

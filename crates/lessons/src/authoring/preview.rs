@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use highwater_diagram::figure::{Font, wrap};
+use highwater_diagram::picture::{Font, wrap};
 use highwater_i18n::{Locale, Text, say};
 
 use super::lesson::Lesson;
