@@ -7,7 +7,7 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, say};
 use highwater_lab::session::playback::Caption;
-use highwater_lab::session::player::SPEEDS;
+use highwater_lab::session::playback::player::SPEEDS;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::ev;
 use leptos::prelude::*;

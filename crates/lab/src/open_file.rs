@@ -8,7 +8,7 @@ use highwater_i18n::{Text, say};
 use crate::export::metadata;
 use crate::recording;
 use crate::session::Command;
-use crate::session::script::exceeds_step_limit;
+use crate::session::editing::insert::exceeds_step_limit;
 
 /// The file size limit. It allows for exported pictures, which can be larger than the largest script.
 pub const MAX_FILE_BYTES: usize = 8_000_000;

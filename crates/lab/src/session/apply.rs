@@ -10,7 +10,7 @@ use highwater_core::sim::Instant;
 use highwater_summary::trial::SettingsChange;
 
 use super::command::Command;
-use super::history::UndoPoint;
+use super::editing::history::UndoPoint;
 use super::library;
 use super::matrix::Matrix;
 use super::run_result::RunResult;

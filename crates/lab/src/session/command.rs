@@ -100,9 +100,9 @@ pub enum Command {
     LetTimePass,
     /// Pauses playback, keeping any animation where it is.
     Pause,
-    /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
+    /// Sets the playback speed to one of [`SPEEDS`](super::playback::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes the Story and Charts views play one [captioned event](super::hops) at a time (`true`) instead of a whole scene
+    /// Makes the Story and Charts views play one [captioned event](super::playback::hops) at a time (`true`) instead of a whole scene
     /// at a time. The Story view sends `true` while the user has a scene expanded.
     ShowHops(bool),
 

@@ -11,9 +11,10 @@ use highwater_core::sim::matrix::Toggles;
 use highwater_diagram::clock::Clock;
 use highwater_summary::trial::SettingsChange;
 
+use super::editing::rewrite;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use super::{library, naming, rewrite};
+use super::{library, naming};
 use crate::explain::{ChangeRemark, same_outcome_remark};
 use crate::toggle::Toggle;
 

@@ -4,7 +4,7 @@ use highwater_core::scenario::{Script, names};
 use highwater_i18n::Key;
 use highwater_summary::trial::SettingsChange;
 
-use super::{lines, rewrite};
+use super::editing::{lines, rewrite};
 
 /// The script titles in earlier Highwater releases, by scenario id. Saved scripts and links still contain them.
 const FORMER_TITLES: [(&str, &str); 8] = [

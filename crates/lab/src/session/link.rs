@@ -7,11 +7,12 @@ use highwater_core::kafka::map::Set;
 use highwater_core::scenario::{Expected, Script, nearest};
 use highwater_core::sim::Instant;
 
+use super::editing::{lines, rewrite};
 use super::link_script::{
     changed_defaults, library_entry_of, required_overrides, resolve_script, split_off_settings,
 };
 use super::state::{Origin, Session};
-use super::{library, lines, rewrite, views};
+use super::{library, views};
 use crate::link::{self, Content, Link, Playhead, View};
 use highwater_diagram::clock::Segment;
 use highwater_diagram::view::TimelineView;

@@ -4,8 +4,8 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Expected, Script, names, nearest};
 use highwater_summary::trial::SettingsChange;
 
+use super::editing::{lines, rewrite};
 use super::library::{self, LibraryEntry};
-use super::{lines, rewrite};
 use crate::link::{Content, Link, frozen};
 
 pub(super) fn library_entry_of(content: &Content) -> Option<&'static LibraryEntry> {

@@ -1,4 +1,10 @@
-//! Plays a run back, either one scene at a time or one [hop](super::hops) (a captioned event) at a time.
+//! Plays a run back, either one scene at a time or one [hop](hops) (a captioned event) at a time.
+
+pub mod hops;
+pub mod moments;
+pub(super) mod pace;
+pub mod player;
+mod waits;
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
@@ -6,8 +12,8 @@ use highwater_diagram::cluster::Motion;
 use highwater_diagram::view::TimelineView;
 use highwater_summary::scenes::{LONG_PAUSE, Scene};
 
-use super::hops::{Hop, Weight};
-use super::player::SPEEDS;
+use self::hops::{Hop, Weight};
+use self::player::SPEEDS;
 use super::run_result::RunResult;
 use super::state::Session;
 use super::views;
@@ -28,7 +34,7 @@ pub enum Caption {
     /// `(scene index, whether the scene has ended)` at the playhead, for run A and run B. An entry is `None` if its run does
     /// not exist or has not reached its first scene.
     Scenes([Option<(usize, bool)>; 2]),
-    /// A caption for one event, when playback moves by [hop](super::hops) instead of by scene.
+    /// A caption for one event, when playback moves by [hop](hops) instead of by scene.
     Hop {
         /// The event to describe in run A and in run B. If their times differ, only the later one is set.
         events: [Option<EventId>; 2],
@@ -51,7 +57,7 @@ pub enum Progress {
 }
 
 impl Session {
-    /// Whether a scene of the Story view is expanded, or a lesson has asked for playback by [hop](super::hops).
+    /// Whether a scene of the Story view is expanded, or a lesson has asked for playback by [hop](hops).
     pub fn is_scene_expanded(&self) -> bool {
         self.hop_by_hop
     }
@@ -61,7 +67,7 @@ impl Session {
         self.player.speed
     }
 
-    /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](super::hops) in the Steps and
+    /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](hops) in the Steps and
     /// Messages views, and while a scene is expanded.
     pub fn moves_by_scene(&self) -> bool {
         !self.messages && !self.hop_by_hop && views::timeline_view(self) != TimelineView::Steps
@@ -175,12 +181,12 @@ impl Session {
             .unwrap_or_default()
     }
 
-    /// The last [hop](super::hops) of `run` at or before the playhead.
+    /// The last [hop](hops) of `run` at or before the playhead.
     fn current_hop(&self, run: &RunResult) -> Option<Hop> {
         run.hops.split(self.playhead).0.last().copied()
     }
 
-    /// The importance of the [hop](super::hops) just reached: the higher of runs A and B. `None` between hops.
+    /// The importance of the [hop](hops) just reached: the higher of runs A and B. `None` between hops.
     fn current_hop_weight(&self) -> Option<Weight> {
         let hops = self.runs().filter_map(|run| self.current_hop(run));
         hops.filter(|hop| hop.instant.at == self.playhead.at)
@@ -281,7 +287,7 @@ impl Session {
     }
 
     /// The real time in ms until playback stops by itself, or 0 if it is not running. Excludes the
-    /// [slowdowns](super::pace) at events such as leader changes, so playback can take longer.
+    /// [slowdowns](pace) at events such as leader changes, so playback can take longer.
     pub fn remaining_playback_ms(&self) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
@@ -312,7 +318,7 @@ impl Session {
         }
     }
 
-    /// The current frame's minimum real duration in ms, which [slows playback](super::pace) at events such as leader changes.
+    /// The current frame's minimum real duration in ms, which [slows playback](pace) at events such as leader changes.
     pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.min_playback_ms(from, to));

@@ -12,10 +12,10 @@ use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::scenes::Scenes;
 use highwater_summary::{Answer, RunIndex, Summary};
 
-use super::hops::Hops;
-use super::moments::Moments;
-use super::pace::PlaybackSlowdowns;
-use super::script;
+use super::editing::insert;
+use super::playback::hops::Hops;
+use super::playback::moments::Moments;
+use super::playback::pace::PlaybackSlowdowns;
 
 /// A simulated run, with its verdict and the data needed to play it back.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub struct RunResult {
     pub hops: Hops,
     /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which playback shows slowly.
     pub pace: PlaybackSlowdowns,
-    /// The simulated start time of each step. [`script::times`] estimates it for a step that never ran.
+    /// The simulated start time of each step. It is estimated for a step that never ran.
     pub times: Vec<Millis>,
 }
 
@@ -54,7 +54,7 @@ impl RunResult {
         let verdict = highwater_core::sim::verdict(&run);
         let impact = Impact::new(&run, &verdict);
         let moments = Moments::of(&run, &verdict.chain);
-        let times = script::times(&run.scenario, &run.steps);
+        let times = insert::times(&run.scenario, &run.steps);
         let summary = Summary::new(&run, &verdict, &impact);
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),

@@ -10,11 +10,11 @@ use highwater_core::scenario::{Scenario, Script};
 use highwater_core::sim::Instant;
 
 use super::compared_run::ComparedRun;
-use super::history::{History, UndoPoint};
+use super::editing::history::{History, UndoPoint};
 use super::library;
 use super::matrix::Matrix;
 use super::origin::Opened;
-use super::player::{Player, Window};
+use super::playback::player::{Player, Window};
 use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;

@@ -19,7 +19,7 @@ use highwater_core::scenario::{parse, print};
 use highwater_core::sim::Instant;
 use highwater_summary::trial::SettingsChange;
 
-use super::history::UndoPoint;
+use super::editing::history::UndoPoint;
 use super::state::{CommandError, Origin};
 use super::{Command, Session, library};
 

@@ -12,7 +12,7 @@ use crate::link::{self, LinkError, Playhead, widget};
 use crate::question;
 use highwater_diagram::svg::Tenths;
 
-pub use super::player::Window;
+pub use super::playback::player::Window;
 pub use super::prompt::Prompt;
 pub use crate::link::widget::WidgetOptions;
 

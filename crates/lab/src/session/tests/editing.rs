@@ -8,7 +8,8 @@ use proptest::test_runner::{Config, RngSeed};
 use highwater_summary::trial::SettingsChange;
 
 use super::{at, open, set};
-use crate::session::{Command, rewrite, script};
+use crate::session::Command;
+use crate::session::editing::{insert, rewrite};
 
 const TRAFFIC: &str = "repeat 10 after 100ms produce\n";
 const SCRIPT: &str = "# mine\nset client=sarama\nrepeat 10 after 100ms produce\n# faults\n\
@@ -62,7 +63,7 @@ fn a_rewritten_script_has_the_edited_steps_and_all_its_comments() {
     };
     proptest::proptest!(config, |(ms in 0..6_000_u64)| {
         let mut scenario = parse(&text).unwrap();
-        script::add(&mut scenario, times, Action::Check, Millis(ms));
+        insert::add(&mut scenario, times, Action::Check, Millis(ms));
         let edited = rewrite::with_steps(&text, &scenario.steps);
         assert_eq!(edited.matches('#').count(), 4, "{edited}");
         let expected = parse(&highwater_core::scenario::print(&scenario)).ok();

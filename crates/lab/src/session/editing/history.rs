@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_core::scenario::value::Scenario;
 use highwater_summary::trial::SettingsChange;
 
-use super::origin::Origin;
+use crate::session::origin::Origin;
 
 /// The state that undo restores.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +31,7 @@ pub struct History {
     past: Vec<UndoPoint>,
     future: Vec<UndoPoint>,
     /// Whether the user is still typing, so that the next keystroke joins the last edit instead of adding an undo point.
-    pub(super) is_typing: bool,
+    pub(in crate::session) is_typing: bool,
     revision: u64,
 }
 

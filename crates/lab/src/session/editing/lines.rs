@@ -3,7 +3,7 @@
 use highwater_core::scenario::{names, parse};
 use highwater_summary::trial::SettingsChange;
 
-use super::script::exceeds_step_limit;
+use super::insert::exceeds_step_limit;
 
 /// The maximum number of passes that remove invalid lines. Removing a line can make a later line invalid.
 const MAX_ROUNDS: u32 = 8;

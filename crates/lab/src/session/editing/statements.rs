@@ -20,7 +20,7 @@ struct TimedStatement {
 
 /// Inserts `action` at time `at`, after the statements that start at that time. Returns the new text and the index of
 /// the new statement.
-pub(super) fn insert_action(
+pub(in crate::session) fn insert_action(
     text: &str,
     script: &Script,
     times: &[Millis],

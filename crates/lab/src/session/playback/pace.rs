@@ -52,7 +52,7 @@ impl PlaybackSlowdowns {
 }
 
 /// Whether playback should pause on an event: a broker stop, a log truncation, a leader change or an ISR shrink.
-pub(super) fn is_turning_point(event: &Event) -> bool {
+pub(in crate::session) fn is_turning_point(event: &Event) -> bool {
     match &event.kind {
         EventKind::BrokerStopped { .. } => true,
         EventKind::Truncated { from, to, .. } => to < from,

@@ -3,24 +3,25 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Action, Scenario, Script, print_action};
 
-use super::state::{CommandError, Session};
-use super::{lines, naming, rewrite, script, statements};
+use super::{insert, lines, rewrite, statements};
+use crate::session::naming;
+use crate::session::state::{CommandError, Session};
 
 impl Session {
     /// Opens a healthy, empty cluster with the default settings and Kafka's own producer, which retries.
-    pub(super) fn new_cluster(&mut self) {
+    pub(in crate::session) fn new_cluster(&mut self) {
         self.open_text("set client=java\n".to_owned());
         self.seek(self.begin());
     }
 
     /// Adds a script step after the playhead, and plays the run from there.
-    pub(super) fn act(&mut self, action: Action) {
+    pub(in crate::session) fn act(&mut self, action: Action) {
         let at = self.action_time(matches!(action, Action::Produce(_)));
         if self.result.script.depends_on_placement() {
             return self.insert_and_play_action(print_action(&action), at);
         }
         let mut scenario = Scenario::clone(&self.scenario);
-        let index = script::add(&mut scenario, &self.result.times, action, at);
+        let index = insert::add(&mut scenario, &self.result.times, action, at);
         // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise the new step
         // would interrupt the wait, which would be reported as a timeout.
         if let Some(previous) = index.checked_sub(1)
@@ -34,7 +35,7 @@ impl Session {
     }
 
     /// Like [`Session::act`], for an action such as `kill zone:a`.
-    pub(super) fn act_on_zone(&mut self, action: String) {
+    pub(in crate::session) fn act_on_zone(&mut self, action: String) {
         self.insert_and_play_action(action, self.action_time(false));
     }
 

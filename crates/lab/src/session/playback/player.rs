@@ -15,7 +15,7 @@ pub struct Window {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Player {
+pub(in crate::session) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,

@@ -1,5 +1,12 @@
 //! Edits the settings and the text of a session's script.
 
+mod free_play;
+pub mod history;
+pub mod insert;
+pub mod lines;
+pub mod rewrite;
+mod statements;
+
 use std::sync::Arc;
 
 use highwater_core::clients::Client;
@@ -9,7 +16,7 @@ use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use super::{library, lines, naming, rewrite};
+use super::{library, naming};
 use crate::explain::{prevention_remark, same_outcome_remark};
 use crate::toggle::Toggle;
 

@@ -8,8 +8,8 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
-use super::run_result::RunResult;
-use super::state::Session;
+use crate::session::run_result::RunResult;
+use crate::session::state::Session;
 
 impl Session {
     /// The simulated time until the timeout before which playback has stopped. `None` if it has not stopped before one.
@@ -19,7 +19,7 @@ impl Session {
     }
 
     /// Plays through the current wait, up to the next one.
-    pub(super) fn let_time_pass(&mut self) {
+    pub(in crate::session) fn let_time_pass(&mut self) {
         if let Some(wait) = self.next_wait() {
             self.play(None, None);
             self.player.waits_after = Some(wait.end.at);
@@ -27,7 +27,7 @@ impl Session {
     }
 
     /// The wait at which playback stops or has stopped, from its beginning to its timeout.
-    pub(super) fn next_wait(&self) -> Option<Range<Instant>> {
+    pub(in crate::session) fn next_wait(&self) -> Option<Range<Instant>> {
         let after = self.player.waits_after?;
         let waits = self
             .runs()
