@@ -22,14 +22,14 @@ use highwater_core::sim::{self, Impact, Recovery, Run, Verdict};
 pub use crate::interval::Period;
 pub use copies::Copies;
 pub use data::Data;
-pub use details::FullVerdict;
+pub use details::Details;
 pub use json::AnswerJson;
 pub use service::Availability;
 
 use copies::WeakestAck;
 use service::ServiceDelays;
 
-use crate::cause::Cause;
+use crate::cause::WaitReason;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::outages::{ServiceOutage, ServiceOutages};
@@ -67,7 +67,7 @@ pub struct Answer {
     /// A short explanation of the worst problem, and of any outage that never ends. An uneventful run has at most one note.
     pub reasons: Vec<Finding>,
     /// The detailed findings: each problem with its causes, then notes.
-    pub full: FullVerdict,
+    pub full: Details,
 }
 
 /// The four aspects of a run that an [`Answer`] reports.
@@ -89,7 +89,7 @@ fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Ka
     let is_below_min_isr = outage.causes.iter().any(|found| {
         matches!(
             found.cause,
-            Cause::SmallIsr { .. } | Cause::ImpossibleMinIsr { .. }
+            WaitReason::SmallIsr { .. } | WaitReason::ImpossibleMinIsr { .. }
         )
     });
     let partition_outage = facts
@@ -166,7 +166,7 @@ impl Answer {
                 .is_some_and(|wait| wait.end.is_none())
                 && facts.run.outlook().records == Recovery::NeedsRepair,
             reasons: reason::choose_reasons(facts, record_problems.first(), &services, weakest),
-            full: FullVerdict::new(facts, &data, &record_problems, &services),
+            full: Details::new(facts, &data, &record_problems, &services),
             data,
         }
     }

@@ -20,7 +20,7 @@ use crate::limit::Limit;
 
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum WaitReason {
     /// The leader was down (if `dead`) or unresponsive until its session expired.
     LeaderSession {
         broker: BrokerId,
@@ -149,14 +149,14 @@ pub enum FollowerFault {
 /// One cause of a service outage or of a record's wait, with its timeout and duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
-    pub cause: Cause,
+    pub cause: WaitReason,
     /// The timeout that ended the blocking condition, or that will end it after the run.
     pub limit: Option<Limit>,
     /// How long this cause blocked the client. `None` if it is reported as the cause of the whole wait.
     pub share: Option<Millis>,
 }
 
-impl Cause {
+impl WaitReason {
     pub(crate) fn limited_by(self, limit: impl Into<Option<Limit>>) -> WaitCause {
         WaitCause {
             cause: self,
@@ -171,23 +171,23 @@ impl WaitCause {
     pub(crate) fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
-            Cause::WrongLeader { .. }
-                | Cause::Connecting(_)
-                | Cause::ConsumerUnanswered { .. }
-                | Cause::ConsumerConnecting(_)
-                | Cause::ConsumerAtDeposed(_)
+            WaitReason::WrongLeader { .. }
+                | WaitReason::Connecting(_)
+                | WaitReason::ConsumerUnanswered { .. }
+                | WaitReason::ConsumerConnecting(_)
+                | WaitReason::ConsumerAtDeposed(_)
         );
         self.limit.filter(|_| is_client).map(|limit| limit.value)
     }
 }
 
-impl From<Cause> for WaitCause {
-    fn from(cause: Cause) -> WaitCause {
+impl From<WaitReason> for WaitCause {
+    fn from(cause: WaitReason) -> WaitCause {
         cause.limited_by(None)
     }
 }
 
-/// Explains an interval in which the partition was unavailable or a record waited. `None` if no [`Cause`] fits its blocker.
+/// Explains an interval in which the partition was unavailable or a record waited. `None` if no [`WaitReason`] fits its blocker.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
         &Blocker::LeaderDown(broker) => {
@@ -200,17 +200,19 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
         Blocker::NoEligibleLeader(awaited) => {
             leader::explain_no_candidate(facts, interval, awaited)
         }
-        Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker).into(),
+        Blocker::LeaderChange(broker) => WaitReason::LateMetadata(*broker).into(),
         &Blocker::BelowMinIsr {
             ref isr,
             min,
             ref missing,
             ..
         } => match isr.len() + missing.len() {
-            replicas if replicas < min as usize => Cause::ImpossibleMinIsr { replicas, min }.into(),
+            replicas if replicas < min as usize => {
+                WaitReason::ImpossibleMinIsr { replicas, min }.into()
+            }
             _ => {
                 let missing = missing.clone();
-                Cause::SmallIsr { missing, min }.into()
+                WaitReason::SmallIsr { missing, min }.into()
             }
         },
         Blocker::Followers(brokers) if !brokers.is_empty() => {
@@ -225,17 +227,17 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             followers::explain_stale_follower_hw(facts, interval, broker)
         }
         Blocker::FetchWait(_) => {
-            Cause::ConsumerFetchWait.limited_by(clients::fetch_wait_limit(facts))
+            WaitReason::ConsumerFetchWait.limited_by(clients::fetch_wait_limit(facts))
         }
         &Blocker::WrongLeader(broker) => {
             clients::explain_send_to_former_leader(facts, interval, broker)
         }
-        Blocker::Unreachable(broker) => Cause::Unreachable(*broker).into(),
+        Blocker::Unreachable(broker) => WaitReason::Unreachable(*broker).into(),
         &Blocker::Connecting(broker) => {
-            Cause::Connecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT)
+            WaitReason::Connecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT)
         }
-        Blocker::PreviousTransaction(number) => Cause::PreviousTransaction(*number).into(),
-        Blocker::Network => Cause::Network.into(),
+        Blocker::PreviousTransaction(number) => WaitReason::PreviousTransaction(*number).into(),
+        Blocker::Network => WaitReason::Network.into(),
         Blocker::ProducerQueue => clients::explain_producer_queue(facts, interval),
         _ => return None,
     })
@@ -274,7 +276,7 @@ pub(crate) fn causes_of(
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()
-        .filter(|found| matches!(found.cause, Cause::LeaderSession { .. }));
+        .filter(|found| matches!(found.cause, WaitReason::LeaderSession { .. }));
     let election = elections.map(share).max().unwrap_or_default();
     causes.sort_by_key(|found| match found.client_timeout() {
         Some(_) => Reverse(share(found).plus(election)),
@@ -327,7 +329,7 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
                 && !leader::was_refused_registration(facts, previous)
                 && matches!(
                     explain(facts, interval).map(|found| found.cause),
-                    Some(Cause::NoCandidate { .. } | Cause::NoReplicaUp)
+                    Some(WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp)
                 )
         });
         deciding.push(Interval {

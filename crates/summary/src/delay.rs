@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
 use crate::cause::{
-    Cause, WaitCause, causes_of, explain, explain_consumer_fetch_wait, is_major_share,
+    WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, is_major_share,
 };
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period};
@@ -143,7 +143,7 @@ fn explain_delivery_delay(
 /// Like [`explain`], but an ISR below the minimum is reported as a frozen HW, because the record is already appended.
 fn explain_unreadable_record(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
-        Blocker::BelowMinIsr { min, .. } => Some(Cause::HwFrozen { min }.into()),
+        Blocker::BelowMinIsr { min, .. } => Some(WaitReason::HwFrozen { min }.into()),
         _ => explain(facts, interval),
     }
 }

@@ -23,7 +23,7 @@ use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
-pub use cause::{Cause, FollowerFault, WaitCause};
+pub use cause::{FollowerFault, WaitCause, WaitReason};
 use facts::Facts;
 pub use facts::NOTICEABLE;
 pub use finding::{Finding, LONG_WAIT, Records, Severity};

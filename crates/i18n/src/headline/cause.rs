@@ -1,6 +1,6 @@
 //! Describes why the partition was unavailable or why writes or reads were delayed.
 
-use highwater_summary::{Cause, FollowerFault, Limit, WaitCause};
+use highwater_summary::{FollowerFault, Limit, WaitCause, WaitReason};
 
 use crate::arg::broker_list;
 use crate::impact::duration;
@@ -40,15 +40,15 @@ pub fn describe_limit(text: &Text, limit: &Limit) -> String {
     words
 }
 
-fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
+fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
     match cause {
-        &Cause::LeaderSession { broker, dead: true } => say!(text, CauseDeadLeader, broker),
-        &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),
-        &Cause::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
-        &Cause::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker),
-        Cause::NoController { quorum: true } => say!(text, CauseNoQuorum),
-        Cause::NoController { .. } => say!(text, CauseNoController),
-        Cause::NoCandidate {
+        &WaitReason::LeaderSession { broker, dead: true } => say!(text, CauseDeadLeader, broker),
+        &WaitReason::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),
+        &WaitReason::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
+        &WaitReason::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker),
+        WaitReason::NoController { quorum: true } => say!(text, CauseNoQuorum),
+        WaitReason::NoController { .. } => say!(text, CauseNoController),
+        WaitReason::NoCandidate {
             awaited,
             out_of_sync,
         } => {
@@ -59,21 +59,21 @@ fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
                 _ => say!(text, CauseUncleanOff, brokers, others),
             }
         }
-        Cause::ControllerElection => say!(text, CauseControllerElection),
-        Cause::Connecting(broker) => say!(text, CauseConnecting, broker),
-        Cause::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
-        Cause::NoReplicaUp => say!(text, CauseNoReplicaUp),
-        Cause::NewDisk(broker) => say!(text, CauseNewDisk, broker),
-        Cause::UncleanTimer => say!(text, CauseUncleanTimer),
-        Cause::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
-        Cause::SmallIsr { missing, min } => {
+        WaitReason::ControllerElection => say!(text, CauseControllerElection),
+        WaitReason::Connecting(broker) => say!(text, CauseConnecting, broker),
+        WaitReason::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
+        WaitReason::NoReplicaUp => say!(text, CauseNoReplicaUp),
+        WaitReason::NewDisk(broker) => say!(text, CauseNewDisk, broker),
+        WaitReason::UncleanTimer => say!(text, CauseUncleanTimer),
+        WaitReason::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
+        WaitReason::SmallIsr { missing, min } => {
             say!(text, CauseSmallIsr, brokers = broker_list(missing), min)
         }
-        Cause::ImpossibleMinIsr { replicas, min } => {
+        WaitReason::ImpossibleMinIsr { replicas, min } => {
             say!(text, CauseImpossibleMin, n = replicas, min)
         }
-        Cause::HwFrozen { min } => say!(text, CauseHwFrozen, min),
-        Cause::Followers {
+        WaitReason::HwFrozen { min } => say!(text, CauseHwFrozen, min),
+        WaitReason::Followers {
             brokers,
             fault,
             removed,
@@ -92,62 +92,64 @@ fn describe_cause_without_limit(text: &Text, cause: &Cause) -> String {
                 }
             }
         }
-        Cause::JoiningFollowers(brokers) => {
+        WaitReason::JoiningFollowers(brokers) => {
             say!(text, CauseJoining, brokers = broker_list(brokers))
         }
-        Cause::RemovalNeededController(brokers) => say!(
+        WaitReason::RemovalNeededController(brokers) => say!(
             text,
             CauseRemovalNeededController,
             brokers = broker_list(brokers)
         ),
-        Cause::TooFarBehind(brokers) => say!(
+        WaitReason::TooFarBehind(brokers) => say!(
             text,
             CauseWithLimit,
             cause = say!(text, CauseRemoved, brokers = broker_list(brokers)),
             limit = "replica.lag.max.messages"
         ),
-        &Cause::Transaction {
+        &WaitReason::Transaction {
             number,
             offset,
             timed_out: true,
         } => say!(text, CauseTransactionTimeout, n = number, lso = offset),
-        &Cause::Transaction { number, offset, .. } => {
+        &WaitReason::Transaction { number, offset, .. } => {
             say!(text, CauseTransaction, n = number, lso = offset)
         }
-        &Cause::MarkerLost {
+        &WaitReason::MarkerLost {
             number,
             offset,
             broker,
         } => say!(text, CauseMarkerLost, broker, n = number, lso = offset),
-        &Cause::HangingTransaction { number, offset } => {
+        &WaitReason::HangingTransaction { number, offset } => {
             say!(text, CauseHangingTransaction, n = number, lso = offset)
         }
-        Cause::PreviousTransaction(n) => say!(text, CausePreviousTransaction, n),
-        Cause::FollowerHw(broker) => say!(text, CauseFollowerHw, broker),
-        Cause::ConsumerAtStalledFollower(broker) => {
+        WaitReason::PreviousTransaction(n) => say!(text, CausePreviousTransaction, n),
+        WaitReason::FollowerHw(broker) => say!(text, CauseFollowerHw, broker),
+        WaitReason::ConsumerAtStalledFollower(broker) => {
             say!(text, CauseConsumerAtStalledFollower, broker)
         }
-        &Cause::WrongLeader {
+        &WaitReason::WrongLeader {
             broker,
             timed_out: true,
         } => say!(text, CauseRequestTimeout, broker),
-        &Cause::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
-        Cause::Unreachable(broker) => say!(text, CauseUnreachable, broker),
-        Cause::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker),
-        &Cause::ConsumerUnanswered {
+        &WaitReason::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
+        WaitReason::Unreachable(broker) => say!(text, CauseUnreachable, broker),
+        WaitReason::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker),
+        &WaitReason::ConsumerUnanswered {
             broker,
             timed_out: true,
         } => say!(text, CauseConsumerTimeout, broker),
-        &Cause::ConsumerUnanswered { broker, .. } => say!(text, CauseConsumerUnanswered, broker),
-        Cause::ConsumerCutOff(broker) => say!(text, CauseConsumerCutOff, broker),
-        &Cause::ConsumerStopped {
+        &WaitReason::ConsumerUnanswered { broker, .. } => {
+            say!(text, CauseConsumerUnanswered, broker)
+        }
+        WaitReason::ConsumerCutOff(broker) => say!(text, CauseConsumerCutOff, broker),
+        &WaitReason::ConsumerStopped {
             position,
             exception,
         } => say!(text, CauseConsumerStopped, position, exception),
-        Cause::ConsumerEpochAhead => say!(text, CauseConsumerEpochAhead),
-        Cause::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
-        Cause::RetryBackoff => say!(text, CauseRetryBackoff),
-        Cause::Network => say!(text, CauseNetwork),
-        Cause::ProducerQueue => say!(text, CauseProducerQueue),
+        WaitReason::ConsumerEpochAhead => say!(text, CauseConsumerEpochAhead),
+        WaitReason::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
+        WaitReason::RetryBackoff => say!(text, CauseRetryBackoff),
+        WaitReason::Network => say!(text, CauseNetwork),
+        WaitReason::ProducerQueue => say!(text, CauseProducerQueue),
     }
 }

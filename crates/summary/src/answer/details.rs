@@ -1,4 +1,4 @@
-//! Builds the [`FullVerdict`], which lists each problem of a run with its causes, the most serious first.
+//! Builds the [`Details`], which lists each problem of a run with its causes, the most serious first.
 
 use super::failures::failed_send_findings;
 use super::leader_changes::{is_handover, leader_lost_contact_findings};
@@ -7,7 +7,7 @@ use super::reason::{cause_findings, outlook_finding};
 use super::record_problem::RecordProblem;
 use super::service::ServiceDelays;
 use super::{Data, Part, notes};
-use crate::cause::Cause;
+use crate::cause::WaitReason;
 use crate::delay::longest_wait_outside_outages;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT};
@@ -18,7 +18,7 @@ const MAX_LISTED_OUTAGES: usize = 8;
 
 /// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FullVerdict {
+pub struct Details {
     /// The headline: a statement that nothing was lost, where true, followed by the worst problem. If the only disruptions were
     /// planned leader changes, [`Finding::NoOutage`] takes the problem's place.
     pub title: Vec<Finding>,
@@ -26,13 +26,13 @@ pub struct FullVerdict {
     pub details: Vec<Finding>,
 }
 
-impl FullVerdict {
+impl Details {
     pub(super) fn new(
         facts: Facts<'_>,
         data: &Data,
         record_problems: &[RecordProblem],
         services: &[ServiceDelays<'_>; 2],
-    ) -> FullVerdict {
+    ) -> Details {
         let [writes, reads] = services;
         let of_problem = |problem: &RecordProblem| {
             let (first, others) = problem.statements.split_at(1);
@@ -70,7 +70,7 @@ impl FullVerdict {
                 details.push(finding);
             }
         }
-        FullVerdict { title, details }
+        Details { title, details }
     }
 }
 
@@ -164,6 +164,6 @@ fn controller_down_finding(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Opti
         .last()
         .into_iter()
         .flat_map(|outage| &outage.causes);
-    let is_reported = causes.any(|found| matches!(found.cause, Cause::NoController { .. }));
+    let is_reported = causes.any(|found| matches!(found.cause, WaitReason::NoController { .. }));
     (facts.index.last().controller_down && !is_reported).then_some(Finding::ControllerDown)
 }

@@ -10,7 +10,7 @@ use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, ServiceDelays};
-use crate::cause::{Cause, WaitCause};
+use crate::cause::{WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, LONG_WAIT};
 use crate::interval::Period;
@@ -135,7 +135,7 @@ fn explain_delay(
         let other = other.filter_map(|(_, causes)| causes.first());
         let mut own_limit =
             other.filter(|other| other.limit.is_some() && other.limit != only.limit);
-        let is_failover = matches!(only.cause, Cause::LeaderSession { .. });
+        let is_failover = matches!(only.cause, WaitReason::LeaderSession { .. });
         reasons.extend(match own_limit.next() {
             Some(other) => Some(Finding::Because(WaitCause {
                 share: None,

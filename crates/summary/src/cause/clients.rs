@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
-use super::{Cause, WaitCause, explain};
+use super::{WaitCause, WaitReason, explain};
 use crate::facts::Facts;
 use crate::interval::Interval;
 use crate::limit::Limit;
@@ -28,7 +28,7 @@ pub fn explain_send_to_former_leader(
         .filter(uses_setting)
         .map(|_| Limit::new("request.timeout.ms", setting));
     let timed_out = timeout.is_some();
-    Cause::WrongLeader { broker, timed_out }.limited_by(limit)
+    WaitReason::WrongLeader { broker, timed_out }.limited_by(limit)
 }
 
 /// Explains an interval in which a batch waited in the producer although the partition had a leader.
@@ -42,13 +42,13 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
         (Some(event.at.plus(backoff)) == interval.end).then_some(backoff)
     });
     let limit = match backoff {
-        None => return Cause::ProducerQueue.into(),
+        None => return WaitReason::ProducerQueue.into(),
         Some(time) if time == settings.retry_backoff_max && time != settings.retry_backoff => {
             Limit::new("retry.backoff.max.ms", time)
         }
         Some(_) => Limit::new("retry.backoff.ms", settings.retry_backoff),
     };
-    Cause::RetryBackoff.limited_by(limit)
+    WaitReason::RetryBackoff.limited_by(limit)
 }
 
 /// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
@@ -61,7 +61,7 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
             // Until the broker learns that it was replaced, only the consumer's periodic metadata refresh can end the wait.
             let refreshes = |end| facts.index.at(end).replaced.contains(broker);
             let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_MAX_AGE);
-            return Some(Cause::ConsumerAtDeposed(broker).limited_by(limit));
+            return Some(WaitReason::ConsumerAtDeposed(broker).limited_by(limit));
         }
         _ => return explain(facts, interval),
     };
@@ -69,7 +69,7 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
         EventKind::ConsumerStopped {
             position,
             truncated,
-        } => Some(Cause::ConsumerStopped {
+        } => Some(WaitReason::ConsumerStopped {
             position,
             exception: match truncated {
                 true => "LogTruncationException",
@@ -81,28 +81,30 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
     let status = facts.index.at(interval.middle());
     let cut_off =
         (status.partition.leader).filter(|id| status.is_link_blocked(Node::Consumer, *id));
-    if let Some(cause) = stopped.or(cut_off.map(Cause::ConsumerCutOff)) {
+    if let Some(cause) = stopped.or(cut_off.map(WaitReason::ConsumerCutOff)) {
         return Some(cause.into());
     }
     let state = facts.state_at(interval.middle().min(facts.run.end));
     let (consumer, partition) = (&state.cluster().consumer, &status.partition);
     if consumer.in_flight.is_none() && consumer.position_epoch > Some(partition.leader_epoch) {
-        return Some(Cause::ConsumerEpochAhead.into());
+        return Some(WaitReason::ConsumerEpochAhead.into());
     } else if let Some(broker) = consumer.connecting_to() {
-        return Some(Cause::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT));
+        return Some(
+            WaitReason::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT),
+        );
     }
     let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
     let timeout = facts.settings().consumer_request_timeout;
     let limit = (timed_out || interval.end.is_none())
         .then(|| Limit::new("consumer.request.timeout.ms", timeout));
-    Some(Cause::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
+    Some(WaitReason::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
 }
 
 /// Explains why a readable record reached the consumer late, if the broker held the fetch for all of `fetch.max.wait.ms`.
 pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let limit = fetch_wait_limit(facts);
     (limit.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Consumer))
-        .then(|| Cause::ConsumerFetchWait.limited_by(limit))
+        .then(|| WaitReason::ConsumerFetchWait.limited_by(limit))
 }
 
 pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Limit {

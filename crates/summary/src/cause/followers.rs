@@ -7,7 +7,7 @@ use highwater_core::kafka::message::Node;
 
 use super::clients::has_fetch_wait_expired;
 use super::leader::{session_limit, waited_for_session};
-use super::{Cause, FollowerFault, WaitCause};
+use super::{FollowerFault, WaitCause, WaitReason};
 use crate::facts::Facts;
 use crate::interval::Interval;
 use crate::limit::Limit;
@@ -17,10 +17,10 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     let settings = facts.settings();
     let are_outside_isr = |at| brokers.minus(&facts.index.at(at).partition.isr) == brokers;
     if are_outside_isr(interval.start) {
-        return Cause::JoiningFollowers(brokers).into();
+        return WaitReason::JoiningFollowers(brokers).into();
     }
     if let Some(broker) = leader_with_expired_session(facts, interval) {
-        let cause = Cause::LeaderSession {
+        let cause = WaitReason::LeaderSession {
             broker,
             dead: false,
         };
@@ -32,11 +32,11 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
     // Only KRaft needs the controller to shrink the ISR. Under ZooKeeper, the leader writes the change itself.
     if was_due && !facts.uses_zookeeper() && was_controller_mostly_down(facts, interval) {
-        return Cause::RemovalNeededController(brokers).into();
+        return WaitReason::RemovalNeededController(brokers).into();
     }
     let removal = match shrink {
         _ if !interval.end.is_some_and(are_outside_isr) => None,
-        Some(Rule::LagMessages) => return Cause::TooFarBehind(brokers).into(),
+        Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),
         _ if waited_for_session(facts, interval) => Some(session_limit(facts, interval)),
         Some(_) => Some(Limit::replica_lag_time(settings)),
         None => None,
@@ -45,7 +45,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         let mut running = brokers.iter().filter(|_| fault == FollowerFault::Slow);
         running.find_map(|id| timeout_that_delayed_fetch(facts, interval, id))
     });
-    let cause = Cause::Followers {
+    let cause = WaitReason::Followers {
         brokers,
         fault,
         removed: removal.is_some(),
@@ -61,9 +61,9 @@ pub fn explain_stale_follower_hw(
 ) -> WaitCause {
     let timeout = timeout_that_delayed_fetch(facts, interval, broker);
     if timeout.is_none() && ends_when_read_replica_expires(facts, interval) {
-        return Cause::ConsumerAtStalledFollower(broker).limited_by(Limit::METADATA_MAX_AGE);
+        return WaitReason::ConsumerAtStalledFollower(broker).limited_by(Limit::METADATA_MAX_AGE);
     }
-    Cause::FollowerHw(broker).limited_by(timeout)
+    WaitReason::FollowerHw(broker).limited_by(timeout)
 }
 
 /// Whether the interval lasts until the consumer's preferred read replica expires, which sends it back to the leader.

@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 
-use super::{Cause, WaitCause};
+use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
 use crate::limit::Limit;
@@ -17,8 +17,10 @@ pub fn explain_unavailable_leader(
     dead: bool,
 ) -> WaitCause {
     match waited_for_session(facts, interval) {
-        true => Cause::LeaderSession { broker, dead }.limited_by(session_limit(facts, interval)),
-        false => Cause::LeaderAway { broker, dead }.into(),
+        true => {
+            WaitReason::LeaderSession { broker, dead }.limited_by(session_limit(facts, interval))
+        }
+        false => WaitReason::LeaderAway { broker, dead }.into(),
     }
 }
 
@@ -44,10 +46,10 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
     if controller_election_time(facts, interval).is_some()
         && Limit::QUORUM_FETCH_TIMEOUT.can_explain(interval)
     {
-        return Cause::ControllerElection.limited_by(Limit::QUORUM_FETCH_TIMEOUT);
+        return WaitReason::ControllerElection.limited_by(Limit::QUORUM_FETCH_TIMEOUT);
     }
     let quorum = !facts.uses_zookeeper();
-    Cause::NoController { quorum }.into()
+    WaitReason::NoController { quorum }.into()
 }
 
 /// Whether a finished interval was spent waiting for a blocking broker's session to time out. The evidence is an expiry that the
@@ -113,15 +115,15 @@ pub fn explain_no_candidate(
     // The timer did not decide the length of a wait that something else ended first.
     let pending_timer = Some(timer).filter(|_| timer_elects && interval.end.is_none());
     if let Some(broker) = new_disk {
-        return Cause::NewDisk(broker).limited_by(fired_timer.or(pending_timer));
+        return WaitReason::NewDisk(broker).limited_by(fired_timer.or(pending_timer));
     } else if fired_timer.is_some()
         || (timer_elects && (interval.end.is_none() || !active.minus(awaited).is_empty()))
     {
-        return Cause::UncleanTimer.limited_by(fired_timer.or(pending_timer));
+        return WaitReason::UncleanTimer.limited_by(fired_timer.or(pending_timer));
     } else if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
-        return Cause::NoReplicaUp.into();
+        return WaitReason::NoReplicaUp.into();
     }
-    let cause = Cause::NoCandidate {
+    let cause = WaitReason::NoCandidate {
         awaited: awaited.clone(),
         out_of_sync: match is_unclean {
             true => BrokerSet::new(),

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::{Recovery, Run};
 
-use super::{Cause, WaitCause};
+use super::{WaitCause, WaitReason};
 use crate::facts::Facts;
 use crate::interval::{FOREVER, Interval};
 use crate::limit::Limit;
@@ -58,7 +58,7 @@ impl HangingTransaction {
 
 impl LostMarker {
     pub fn cause(self) -> WaitCause {
-        WaitCause::from(Cause::MarkerLost {
+        WaitCause::from(WaitReason::MarkerLost {
             number: self.number,
             offset: self.offset,
             broker: self.winner,
@@ -78,7 +78,7 @@ pub fn explain_held_lso(
         .open_transaction
         .filter(|_| interval.end.is_none());
     let has_ended = open.is_some_and(|open| open.expires.is_none());
-    let hanging = Cause::HangingTransaction { number, offset };
+    let hanging = WaitReason::HangingTransaction { number, offset };
     if has_ended && facts.run.outlook().transaction == Recovery::ByItself {
         let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
         return hanging
@@ -93,7 +93,7 @@ pub fn explain_held_lso(
             && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
     });
     let limit = (timed_out || open.is_some()).then(|| Limit::transaction_timeout(facts.settings()));
-    let cause = Cause::Transaction {
+    let cause = WaitReason::Transaction {
         number,
         offset,
         timed_out,

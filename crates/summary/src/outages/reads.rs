@@ -8,7 +8,7 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
 use super::{Service, ServiceOutage};
-use crate::cause::{Cause, HangingTransaction, explain_read_outage};
+use crate::cause::{HangingTransaction, WaitReason, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
     FOREVER, Gap, Interval, Period, intervals_of_waits, remove_overlaps, subtract_intervals,
@@ -61,7 +61,10 @@ fn hanging_transaction_outage(
         Some(marker) => (marker.at, marker.cause()),
         None => {
             let (ended, _) = facts.index.transaction_ends.get(&number)?;
-            (*ended, Cause::HangingTransaction { number, offset }.into())
+            (
+                *ended,
+                WaitReason::HangingTransaction { number, offset }.into(),
+            )
         }
     };
     Some(ServiceOutage {

@@ -4,7 +4,7 @@ use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 use super::*;
-use crate::{Cause, NOTICEABLE, Summary};
+use crate::{NOTICEABLE, Summary, WaitReason};
 
 fn summarize(run: &Run) -> (Summary, Verdict) {
     let verdict = sim::verdict(run);
@@ -75,7 +75,7 @@ fn too_few_replicas_stop_writes_for_good_but_not_reads() {
     assert!(outage.endless && outage.period.end.is_none());
     assert!(matches!(
         outage.causes[0].cause,
-        Cause::SmallIsr { min: 2, .. }
+        WaitReason::SmallIsr { min: 2, .. }
     ));
     assert_eq!(outages.reads, []);
 }

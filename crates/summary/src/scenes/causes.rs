@@ -9,7 +9,7 @@ use highwater_core::sim::{Impact, Instant, Run, Verdict};
 use super::{Role, Scenes};
 use crate::answer::{Availability, Data, Period};
 use crate::losses::loss_event;
-use crate::{Answer, Cause, Finding, Part, Severity, Summary};
+use crate::{Answer, Finding, Part, Severity, Summary, WaitReason};
 
 pub fn assign_roles(
     scenes: &mut Scenes,
@@ -75,17 +75,17 @@ fn outage_or_wait(service: Availability) -> Option<Period> {
 fn root_cause_events<'a>(
     run: &'a Run,
     answer: &Answer,
-    cause: &'a Cause,
+    cause: &'a WaitReason,
 ) -> impl Iterator<Item = EventId> + 'a {
     let (brokers, is_origin): (_, fn(&EventKind, BrokerId) -> bool) = match cause {
-        Cause::SmallIsr {
+        WaitReason::SmallIsr {
             missing: brokers, ..
         }
-        | Cause::NoCandidate {
+        | WaitReason::NoCandidate {
             out_of_sync: brokers,
             ..
         } => (Some(brokers), leaves_isr),
-        Cause::Followers { brokers, .. } | Cause::TooFarBehind(brokers) => {
+        WaitReason::Followers { brokers, .. } | WaitReason::TooFarBehind(brokers) => {
             (Some(brokers), is_fetch_pause_of)
         }
         _ => (None, leaves_isr),
