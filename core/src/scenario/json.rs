@@ -149,7 +149,7 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
             }
             Some(item) => form = form.with(param.name, item.value(param.kind)?),
             None if matches!(param.syntax, Syntax::Required | Syntax::RequiredNamed) => {
-                item.need(param.name)?;
+                item.required_field(param.name)?;
             }
             None => {}
         }
@@ -168,7 +168,7 @@ fn read_start(item: &Item<'_>) -> Read<super::value::Start> {
 }
 
 fn read_step(item: &Item<'_>, before: &[Step]) -> Read<Step> {
-    let what = item.need("do")?;
+    let what = item.required_field("do")?;
     let word = what.text()?;
     let verb = verbs::find(&normalize::keyword(word)).ok_or_else(|| JsonError {
         instead: nearest(word, VERBS.iter().map(|v| v.word)).map(str::to_owned),

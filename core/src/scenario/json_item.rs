@@ -131,7 +131,7 @@ impl<'a> Item<'a> {
     }
 
     /// The value of a required key.
-    pub(crate) fn need(&self, key: &'static str) -> Read<Item<'a>> {
+    pub(crate) fn required_field(&self, key: &'static str) -> Read<Item<'a>> {
         self.maybe(key).ok_or_else(|| JsonError {
             path: self.path.clone(),
             found: String::new(),

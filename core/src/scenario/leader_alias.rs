@@ -24,7 +24,7 @@ pub(super) fn position(words: &[Word]) -> Option<usize> {
 }
 
 /// Returns the text of a step that does nothing and has the same timing as the step in `words`.
-pub(super) fn placeholder(words: &[Word]) -> String {
+pub(super) fn no_op_step(words: &[Word]) -> String {
     let when = words.iter().take(informal::verb_index(words).unwrap_or(0));
     when.map(|word| format!("{} ", word.text))
         .collect::<String>()

@@ -125,8 +125,8 @@ fn parse_informal(text: &str) -> Result<Script, Vec<ScriptError>> {
             leader_alias::position(&words).filter(|_| aliases < leader_alias::MAX_USES)
         {
             aliases += 1;
-            let placeholder = leader_alias::placeholder(&words);
-            match parse_exact(&format!("{exact}{placeholder}")) {
+            let no_op = leader_alias::no_op_step(&words);
+            match parse_exact(&format!("{exact}{no_op}")) {
                 Ok(before) => {
                     if let Some(leader) = leader_alias::resolve(&words, before.scenario()) {
                         words[index] = words[index].replaced(&leader);

@@ -93,7 +93,7 @@ pub struct Mark {
 }
 
 /// The shortest and the longest latency in a group of records.
-pub type Waits = (Millis, Millis);
+pub type LatencyRange = (Millis, Millis);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
@@ -106,10 +106,10 @@ pub enum MarkKind {
     /// An attempt failed, and the producer tries again.
     Retried(Outcome),
     /// The write was acknowledged. Holds the latency since the `send` call.
-    Acked(Waits),
+    Acked(LatencyRange),
     /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery timeout) and the
     /// latency.
-    NotAcked(Missing, Option<Outcome>, Waits),
+    NotAcked(NoLatency, Option<Outcome>, LatencyRange),
     /// Records were lost after being acknowledged, becoming readable or being sent with `acks=0`.
     Lost,
     /// Log entries without a record name were lost: entries of the initial state, or a transaction marker.
@@ -135,7 +135,7 @@ pub enum MarkKind {
     /// Records are in the log but not yet readable by consumers. Holds the reason, if it is already known.
     Hidden(Option<Blocker>),
     /// The records became readable by consumers. Holds the latency since they were appended.
-    Readable(Waits),
+    Readable(LatencyRange),
     /// The records were dropped or aborted before they became readable.
     Discarded(Blocker),
     /// The consumer read these offsets (the end is exclusive).
@@ -214,16 +214,16 @@ pub struct SendLatency {
     /// When the application sent the batch.
     pub at: Millis,
     /// The time from the send to its acknowledgement, or the reason that there is none.
-    pub ack: Result<Millis, Missing>,
+    pub ack: Result<Millis, NoLatency>,
     /// The time from the send until consumers could read the batch, or the reason that there is none.
-    pub readable: Result<Millis, Missing>,
+    pub readable: Result<Millis, NoLatency>,
     /// Whether the batch's records were later lost from the log.
     pub lost: bool,
 }
 
 /// Why a send has no acknowledgement latency or no read latency to plot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Missing {
+pub enum NoLatency {
     /// The timeline ends before the result is known.
     Pending,
     /// The write was sent with `acks=0`.
@@ -413,7 +413,7 @@ impl Mark {
             (None, None) => None,
             _ => return false,
         };
-        let both = |a: &Waits, b: &Waits| (a.0.min(b.0), a.1.max(b.1));
+        let both = |a: &LatencyRange, b: &LatencyRange| (a.0.min(b.0), a.1.max(b.1));
         self.kind = match (&self.kind, &next.kind) {
             _ if self.times != next.times => return false,
             (Event, Event) if self.event != next.event => return false,

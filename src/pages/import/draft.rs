@@ -26,7 +26,11 @@ pub struct Draft {
 }
 
 #[derive(Clone, Serialize, Deserialize)]
-pub struct Backup(String, Vec<Source>, Vec<Edit>);
+pub struct Backup {
+    content: String,
+    attachments: Vec<Source>,
+    edits: Vec<Edit>,
+}
 
 impl Draft {
     pub fn new(text: &'static Text) -> Draft {
@@ -53,7 +57,11 @@ impl Draft {
     }
 
     fn snapshot(self) -> Backup {
-        untrack(|| Backup(self.content.get(), self.attachments.get(), self.edits.get()))
+        untrack(|| Backup {
+            content: self.content.get(),
+            attachments: self.attachments.get(),
+            edits: self.edits.get(),
+        })
     }
 
     /// Stores the draft so that it survives a reload of this tab. Returns false if storing fails and the user has entered text.
@@ -128,7 +136,11 @@ impl Draft {
         if self.is_user_input.get_value() {
             self.backup.set(Some(self.snapshot()));
         }
-        self.load(Backup(content.to_owned(), Vec::new(), Vec::new()));
+        self.load(Backup {
+            content: content.to_owned(),
+            attachments: Vec::new(),
+            edits: Vec::new(),
+        });
         self.is_user_input.set_value(false);
     }
 
@@ -153,7 +165,14 @@ impl Draft {
         }
     }
 
-    fn load(self, Backup(content, attachments, edits): Backup) {
+    fn load(
+        self,
+        Backup {
+            content,
+            attachments,
+            edits,
+        }: Backup,
+    ) {
         self.scroll_requested.set_value(!content.is_empty());
         self.type_text(content);
         self.attachments.set(attachments);

@@ -111,7 +111,7 @@ pub fn synchronize(page: Page) {
         false,
     );
     on_window(ev::popstate, move |_| {
-        // The skip link changes only the fragment.
+        // The skip link changes only the fragment, which must not reopen the scenario.
         if query() != current_query.get_value() {
             lab.dispatch(Command::OpenLink(link::query_or_front_page(&query())));
             if link::opens_front_page(&query()) {

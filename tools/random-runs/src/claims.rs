@@ -215,7 +215,7 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     };
     let writes = before.summary.answer.writes;
     let (
-        Some(HypotheticalSend::Waits),
+        Some(HypotheticalSend::LatencyRange),
         Some(Period {
             start,
             end: Some(end),

@@ -71,15 +71,15 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
         let items = root.maybe(name).map(|item| item.list()).transpose()?;
         Ok(items.unwrap_or_default())
     };
-    let kafka = root.need("kafka")?;
-    let start = observation(&root.need("start")?)?;
+    let kafka = root.required_field("kafka")?;
+    let start = observation(&root.required_field("start")?)?;
     let mut settings = read_settings(root, &kafka, &start)?;
     let history = list("partition_history")?;
-    let steps = root.need("steps")?.list()?;
+    let steps = root.required_field("steps")?.list()?;
     let mut steps = steps.iter().map(read_step).collect::<Read<Vec<_>>>()?;
     acks_as_setting(&mut settings, &mut steps);
     Ok(Trace {
-        id: root.need("id")?.text()?.to_owned(),
+        id: root.required_field("id")?.text()?.to_owned(),
         title: match root.maybe("title") {
             Some(title) => title.text()?.trim().to_owned(),
             None => String::new(),
@@ -130,10 +130,10 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
         ("broker_session_timeout_ms", "broker.session.timeout.ms"),
         ("fetch", "fetch"),
     ];
-    let config = root.need("config")?;
+    let config = root.required_field("config")?;
     let known: Vec<&'static str> = NAMES.iter().map(|(key, _)| *key).collect();
     config.only(&known)?;
-    config.need("replicas")?;
+    config.required_field("replicas")?;
     for (key, name) in NAMES {
         if let Some(item) = config.maybe(key) {
             let text = as_text(item.value, ':').unwrap_or_default();
@@ -152,7 +152,7 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
     let brokers: Vec<BrokerId> = brokers.union(&others).union(&fenced).iter().collect();
     if brokers.len() > names::MAX_BROKERS {
         let expected = Kind::Brokers.expected();
-        return Err(root.need("start")?.wrong(expected));
+        return Err(root.required_field("start")?.wrong(expected));
     }
     settings.brokers = brokers;
     Ok(settings)

@@ -10,9 +10,9 @@ use crate::scenario::{Scenario, parse, print_action};
 
 pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
     root.only(&["id", "title", "kafka", "script", "start", "steps"])?;
-    let scenario = script(&root.need("script")?)?;
-    let start = observation(&root.need("start")?)?;
-    let list = root.need("steps")?;
+    let scenario = script(&root.required_field("script")?)?;
+    let start = observation(&root.required_field("start")?)?;
+    let list = root.required_field("steps")?;
     let items = list.list()?;
     if items.len() != scenario.steps.len() {
         return Err(list.wrong(Expected::Json("one entry for each step of the script")));
@@ -36,7 +36,7 @@ pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
             index: steps.len() as u64,
             word: print_action(&step.action).split(' ').take(1).collect(),
             actions: vec![step.action.clone()],
-            at: Millis(item.need("t_ms")?.number(OFFSET_MAX)?),
+            at: Millis(item.required_field("t_ms")?.number(OFFSET_MAX)?),
             observed,
             varies,
             result: item
@@ -48,9 +48,9 @@ pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
         });
     }
     Ok(Trace {
-        id: root.need("id")?.text()?.to_owned(),
-        title: root.need("title")?.text()?.to_owned(),
-        kafka: root.need("kafka")?.text()?.to_owned(),
+        id: root.required_field("id")?.text()?.to_owned(),
+        title: root.required_field("title")?.text()?.to_owned(),
+        kafka: root.required_field("kafka")?.text()?.to_owned(),
         recorded: 1,
         settings: scenario.settings,
         start,

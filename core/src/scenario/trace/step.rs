@@ -65,7 +65,7 @@ const EVERY_STEP: &[&str] = &["step", "do", "t_ms", "observed", "varies", "resul
 
 /// Parses one step of a recording from its JSON object.
 pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
-    let what = item.need("do")?;
+    let what = item.required_field("do")?;
     let word = what.text()?;
     let words = || SHAPES.iter().map(|s| s.word);
     let shape = SHAPES
@@ -87,7 +87,7 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
         varies.extend(not_recorded(&observed)?);
     }
     Ok(TraceStep {
-        index: item.need("step")?.number(INT_MAX)?,
+        index: item.required_field("step")?.number(INT_MAX)?,
         word: word.to_owned(),
         actions: actions(item, word)?,
         at: match item.maybe("t_ms") {
@@ -143,13 +143,13 @@ fn maybe_broker(item: &Item<'_>, name: &str) -> Read<Option<BrokerId>> {
 
 fn actions(item: &Item<'_>, word: &str) -> Read<Vec<Action>> {
     if word == "set_config" {
-        return config_changes(&item.need("set")?);
+        return config_changes(&item.required_field("set")?);
     }
     action(item, word).map(|action| vec![action])
 }
 
 fn action(item: &Item<'_>, word: &str) -> Read<Action> {
-    let broker = || broker(&item.need("broker")?);
+    let broker = || broker(&item.required_field("broker")?);
     Ok(match word {
         "produce" => Action::Produce(produce(item)?),
         "txn_produce" => Action::Produce(Produce {
@@ -173,7 +173,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         "kill" => Action::Kill(broker()?),
         "power_loss" => Action::PowerLoss {
             broker: broker()?,
-            keep: offset(&item.need("keep_leo")?)?,
+            keep: offset(&item.required_field("keep_leo")?)?,
         },
         // A recorded `fence` step does not force fencing. It waits for the broker's session to expire.
         "fence" => Action::AwaitFenced(broker()?),
@@ -190,13 +190,13 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         "start_controller" => Action::StartController,
         "delay_alter_partition" => Action::HoldAlterPartition(broker()?),
         "release_alter_partition" => Action::ReleaseAlterPartition(broker()?),
-        "isr_shrink" | "await_isr" => Action::AwaitIsr(broker_set(&item.need("to")?)?),
-        "await_ack" => Action::AwaitAck(item.need("id")?.text()?.to_owned()),
+        "isr_shrink" | "await_isr" => Action::AwaitIsr(broker_set(&item.required_field("to")?)?),
+        "await_ack" => Action::AwaitAck(item.required_field("id")?.text()?.to_owned()),
         "await_unfenced" => Action::AwaitUnfenced(broker()?),
         "elect" => Action::Elect(election(item)?),
-        "wait" => Action::Wait(millis(&item.need("ms")?)?),
+        "wait" => Action::Wait(millis(&item.required_field("ms")?)?),
         "consume" => Action::Consume {
-            offset: offset(&item.need("offset")?)?,
+            offset: offset(&item.required_field("offset")?)?,
             from: maybe_broker(item, "from_broker")?,
             leader_epoch: match item.maybe("leader_epoch") {
                 Some(epoch) => Some(LeaderEpoch(narrow(epoch.number(INT_MAX)?))),
@@ -208,12 +208,12 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
             isolation: isolation(item)?,
         },
         "end_offset_for_epoch" => Action::EpochEnd {
-            epoch: LeaderEpoch(narrow(item.need("epoch")?.number(INT_MAX)?)),
+            epoch: LeaderEpoch(narrow(item.required_field("epoch")?.number(INT_MAX)?)),
             broker: maybe_broker(item, "broker")?,
         },
         "txn_begin" => Action::TransactionBegin,
         "txn_end" => Action::TransactionEnd {
-            commit: item.need("commit")?.truth()?,
+            commit: item.required_field("commit")?.truth()?,
         },
         // The step must be `check`: every other kind of step in `SHAPES` is matched above.
         _ => Action::Check,
@@ -265,7 +265,7 @@ fn election(item: &Item<'_>) -> Read<ElectionKind> {
     if let Some(winner) = maybe_broker(item, "winner")? {
         return Ok(ElectionKind::Named(winner));
     }
-    let kind = item.need("type")?;
+    let kind = item.required_field("type")?;
     match kind.text()? {
         "preferred" => Ok(ElectionKind::Preferred),
         "unclean" => Ok(ElectionKind::Unclean),
@@ -317,7 +317,7 @@ fn result(item: &Item<'_>, word: &str) -> Read<StepResult> {
     if item.value.is_string() {
         return error_name(item).map(StepResult::Done);
     }
-    let error = error_name(&item.need("error")?)?;
+    let error = error_name(&item.required_field("error")?)?;
     let epoch = |item: &Item<'_>| -> Read<Option<LeaderEpoch>> {
         Ok(known(item.maybe("epoch"))?.map(|epoch| LeaderEpoch(narrow(epoch))))
     };

@@ -81,14 +81,14 @@ pub(super) fn partition_record(item: &Item<'_>) -> Read<PartitionRecord> {
         "recovery",
     ])?;
     Ok(PartitionRecord {
-        kind: item.need("record")?.text()?.to_owned(),
-        leader: leader(&item.need("leader")?)?,
-        leader_epoch: LeaderEpoch(epoch_number(&item.need("leader_epoch")?)?),
-        partition_epoch: PartitionEpoch(epoch_number(&item.need("partition_epoch")?)?),
-        isr: broker_set(&item.need("isr")?)?,
-        elr: broker_set(&item.need("elr")?)?,
-        last_known_elr: brokers(&item.need("last_known_elr")?)?,
-        recovery: recovery(&item.need("recovery")?)?,
+        kind: item.required_field("record")?.text()?.to_owned(),
+        leader: leader(&item.required_field("leader")?)?,
+        leader_epoch: LeaderEpoch(epoch_number(&item.required_field("leader_epoch")?)?),
+        partition_epoch: PartitionEpoch(epoch_number(&item.required_field("partition_epoch")?)?),
+        isr: broker_set(&item.required_field("isr")?)?,
+        elr: broker_set(&item.required_field("elr")?)?,
+        last_known_elr: brokers(&item.required_field("last_known_elr")?)?,
+        recovery: recovery(&item.required_field("recovery")?)?,
     })
 }
 

@@ -132,7 +132,7 @@ impl Report {
         self.steps.iter().filter(|step| !step.observed).count()
     }
 
-    /// Summarizes each step.
+    /// Lists, for each step, where the simulation differs from the recorded cluster.
     pub fn comparisons(&self) -> Vec<StepComparison> {
         let difference = |ComparedValue {
                               name,

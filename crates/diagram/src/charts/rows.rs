@@ -7,13 +7,13 @@ use highwater_i18n::{Text, say};
 use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
 use super::series::missing_latency_label;
 use crate::steps::labels::{duration, hw_lag_label, of_broker};
-use crate::timeline::{Missing, SendLatency, Timeline};
+use crate::timeline::{NoLatency, SendLatency, Timeline};
 use crate::view::Panel;
 
 /// Returns a bar for each send, as long as its `latency` and labelled like "m1: 5 ms". `class` styles successful sends.
 pub fn send_rows(
     sends: &[&SendLatency],
-    latency: fn(&SendLatency) -> Result<Millis, Missing>,
+    latency: fn(&SendLatency) -> Result<Millis, NoLatency>,
     class: &'static str,
     text: &Text,
 ) -> Vec<LabelledBar> {

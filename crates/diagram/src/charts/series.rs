@@ -6,7 +6,7 @@ use highwater_i18n::{Arg, Text, say};
 use super::incidents::LabelledBar;
 use super::{rows, stops};
 use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{Missing, SendLatency, SpanKind, Timeline};
+use crate::timeline::{NoLatency, SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source};
 
 /// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
@@ -82,13 +82,13 @@ const DIAMOND: &str = "m0-3l3 3l-3 3l-3-3z";
 const TICK: &str = "m0-3v6";
 
 /// Returns a short label that says why a latency could not be measured.
-pub fn missing_latency_label(text: &Text, why: Missing) -> String {
+pub fn missing_latency_label(text: &Text, why: NoLatency) -> String {
     match why {
-        Missing::Pending => say!(text, ChartPending),
-        Missing::NotRequested => say!(text, TimelineNoAck),
-        Missing::Rejected => say!(text, ChartRejected),
-        Missing::Unknown => say!(text, ChartUnknown),
-        Missing::NeverReadable => say!(text, TimelineNeverReadable),
+        NoLatency::Pending => say!(text, ChartPending),
+        NoLatency::NotRequested => say!(text, TimelineNoAck),
+        NoLatency::Rejected => say!(text, ChartRejected),
+        NoLatency::Unknown => say!(text, ChartUnknown),
+        NoLatency::NeverReadable => say!(text, TimelineNeverReadable),
     }
 }
 
@@ -173,7 +173,7 @@ impl Chart {
     fn add_latencies(
         &mut self,
         sends: &[&SendLatency],
-        latency: fn(&SendLatency) -> Result<Millis, Missing>,
+        latency: fn(&SendLatency) -> Result<Millis, NoLatency>,
         class: &str,
         text: &Text,
     ) {
@@ -198,11 +198,11 @@ impl Chart {
 
         let failures = [
             (None, CROSS, "chart-lost"),
-            (Some(Missing::Rejected), SQUARE, "chart-rejected"),
-            (Some(Missing::NeverReadable), SQUARE, "chart-rejected"),
-            (Some(Missing::Unknown), DIAMOND, "chart-unknown"),
-            (Some(Missing::Pending), TICK, "chart-pending"),
-            (Some(Missing::NotRequested), TICK, "chart-pending"),
+            (Some(NoLatency::Rejected), SQUARE, "chart-rejected"),
+            (Some(NoLatency::NeverReadable), SQUARE, "chart-rejected"),
+            (Some(NoLatency::Unknown), DIAMOND, "chart-unknown"),
+            (Some(NoLatency::Pending), TICK, "chart-pending"),
+            (Some(NoLatency::NotRequested), TICK, "chart-pending"),
         ];
         for (why, symbol, class) in failures {
             let failed = sends

@@ -212,8 +212,7 @@ fn build_section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsS
         let [row, next] = &mut rows[index - 1..=index] else {
             continue;
         };
-        // Text cannot overflow into the next row if an idle period's label or "What happens" text may be in the way. On
-        // narrow screens, "What happens" takes its own line between the two rows.
+        // A long label may extend into the cell below, unless the next row has its own text above its cells.
         if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
             continue;
         }

@@ -17,7 +17,7 @@ use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::{BrokerFault, RunIndex};
 
 use super::{Label, Tone};
-use crate::timeline::{Mark, MarkKind, Missing, Span, SpanKind, Waits};
+use crate::timeline::{LatencyRange, Mark, MarkKind, NoLatency, Span, SpanKind};
 use crate::view::Source;
 
 pub struct Labeller<'a> {
@@ -51,7 +51,7 @@ pub fn is_space_in_duration(text: &str, index: usize) -> bool {
 }
 
 /// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends are equal after rounding.
-pub fn format_latency_range((shortest, longest): Waits) -> String {
+pub fn format_latency_range((shortest, longest): LatencyRange) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
         (a, b) => format!("{a}–{b}"),
@@ -204,8 +204,8 @@ impl<'a> Labeller<'a> {
                 within(wait),
             ),
             MarkKind::NotAcked(why, _, wait) => match why {
-                Missing::NotRequested => plain_label(say!(text, TimelineNoAck)),
-                Missing::Rejected => label(
+                NoLatency::NotRequested => plain_label(say!(text, TimelineNoAck)),
+                NoLatency::Rejected => label(
                     Tone::Warning,
                     say!(text, TimelineRejected, records),
                     within(wait),

@@ -14,7 +14,7 @@ use crate::steps::labels::{
     unnamed_loss_label,
 };
 use crate::steps::{Label, Line, Tone};
-use crate::timeline::{Lane, MarkKind, Missing, Waits};
+use crate::timeline::{Lane, LatencyRange, MarkKind, NoLatency};
 
 /// The shortest latency that is worth showing for a failed write or a newly readable record.
 const MIN_NOTABLE_LATENCY: Millis = Millis(200);
@@ -59,7 +59,7 @@ pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
 #[derive(Default)]
 struct RecordGroup {
     records: Vec<u64>,
-    waits: Option<Waits>,
+    waits: Option<LatencyRange>,
 }
 
 impl RecordGroup {
@@ -125,7 +125,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     } else {
         say!(text, StoryWithin, wait)
     };
-    let unconfirmed = without_ack(Missing::NotRequested);
+    let unconfirmed = without_ack(NoLatency::NotRequested);
     let lost = group(&|kind| *kind == MarkKind::Lost);
     let (no_ack, silently) = (say!(text, TimelineNoAck), say!(text, StorySilently));
     let (waiting, _) = waiting_records(context, |record, write| {
@@ -134,8 +134,8 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let records = Arg::RecordList(&waiting);
     let labels = [
         acked.to_label(text, Tone::Acked, Key::StoryAcked, &within),
-        failed(Missing::Rejected, Key::TimelineRejected),
-        failed(Missing::Unknown, Key::StoryUnknown),
+        failed(NoLatency::Rejected, Key::TimelineRejected),
+        failed(NoLatency::Unknown, Key::StoryUnknown),
         unconfirmed.to_label(text, Tone::Record, Key::StoryRecords, &no_ack),
         lost.to_label(text, Tone::Lost, Key::TimelineLost, &silently),
         (!waiting.is_empty()).then(|| strong_label(Tone::Wait, say!(text, StoryWaits, records))),

@@ -8,7 +8,7 @@ use highwater_summary::losses::loss_event;
 
 use super::producer::ProduceCall;
 use super::{
-    Lane, Mark, MarkKind, Missing, RecordRange, SendLatency, Span, SpanKind, Timeline, VisibleRun,
+    Lane, Mark, MarkKind, NoLatency, RecordRange, SendLatency, Span, SpanKind, Timeline, VisibleRun,
 };
 
 pub(super) fn add_record_visibility(
@@ -40,10 +40,10 @@ pub(super) fn add_record_visibility(
         };
         let readable = add_visibility(timeline, visible_run, write, record, records).unwrap_or(
             match call.ack {
-                Err(Missing::Pending) => Err(Missing::Pending),
-                Err(Missing::Rejected) => Err(Missing::NeverReadable),
-                _ if visible_run.hidden_from.is_some() => Err(Missing::Pending),
-                _ => Err(Missing::NeverReadable),
+                Err(NoLatency::Pending) => Err(NoLatency::Pending),
+                Err(NoLatency::Rejected) => Err(NoLatency::NeverReadable),
+                _ if visible_run.hidden_from.is_some() => Err(NoLatency::Pending),
+                _ => Err(NoLatency::NeverReadable),
             },
         );
         // While the end of the run is hidden, a record that no broker stored may still arrive, so do not mark it as lost.
@@ -103,7 +103,7 @@ fn add_visibility(
     write: &Write,
     record: &RecordVerdict,
     records: RecordRange,
-) -> Option<Result<Millis, Missing>> {
+) -> Option<Result<Millis, NoLatency>> {
     let hidden = write.hidden.as_ref()?;
     visible_run.event(record.appended.first()?.since.event)?;
     let exposure = record
@@ -156,5 +156,5 @@ fn add_visibility(
             ..mark(at, kind)
         });
     }
-    Some(readable.ok_or(discarded.map_or(Missing::Pending, |_| Missing::NeverReadable)))
+    Some(readable.ok_or(discarded.map_or(NoLatency::Pending, |_| NoLatency::NeverReadable)))
 }

@@ -6,12 +6,12 @@ use highwater_core::sim::Verdict;
 use highwater_core::sim::impact::{Blocker, Hold};
 use highwater_summary::rejection::is_rejected_by;
 
-use super::{Lane, Mark, MarkKind, Missing, RecordRange, Span, SpanKind, Timeline, VisibleRun};
+use super::{Lane, Mark, MarkKind, NoLatency, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
 /// A produce call and its result so far.
 pub(super) struct ProduceCall {
     pub at: Millis,
-    pub ack: Result<Millis, Missing>,
+    pub ack: Result<Millis, NoLatency>,
     records: RecordRange,
     /// The index of the call's `Wait` interval in `Timeline::spans`.
     span: usize,
@@ -47,7 +47,7 @@ pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -
         };
         let call = calls.get_mut(send.0 as usize);
         match (
-            call.filter(|call| call.ack == Err(Missing::Pending)),
+            call.filter(|call| call.ack == Err(NoLatency::Pending)),
             outcome,
         ) {
             (Some(call), Some(outcome)) if retry => call.retry(timeline, event, outcome),
@@ -68,7 +68,7 @@ impl ProduceCall {
         timeline.spans.push(Span::open(lane, at, SpanKind::Wait));
         ProduceCall {
             at,
-            ack: Err(Missing::Pending),
+            ack: Err(NoLatency::Pending),
             records,
             span,
             retried: Vec::new(),
@@ -76,13 +76,13 @@ impl ProduceCall {
     }
 
     /// `last` is the outcome of the last attempt, or `None` for a delivery timeout.
-    fn why_not_acked(&self, verdict: &Verdict, event: &Event, last: Option<Outcome>) -> Missing {
+    fn why_not_acked(&self, verdict: &Verdict, event: &Event, last: Option<Outcome>) -> NoLatency {
         let records = &verdict.records;
         let first = records.get(records.partition_point(|r| r.record < self.records.first));
         match last.zip(first) {
-            Some((Outcome::NoAnswerExpected, _)) => Missing::NotRequested,
-            Some((last, record)) if is_rejected_by(record, last, event.id) => Missing::Rejected,
-            _ => Missing::Unknown,
+            Some((Outcome::NoAnswerExpected, _)) => NoLatency::NotRequested,
+            Some((last, record)) if is_rejected_by(record, last, event.id) => NoLatency::Rejected,
+            _ => NoLatency::Unknown,
         }
     }
 

@@ -12,7 +12,7 @@ use super::diagnostic::{Diagnostics, Source};
 use super::lesson::Lesson;
 use super::narration;
 use super::outline::OutlineRow;
-use super::question::Pick;
+use super::question::ChoiceValue;
 use crate::query::{Mismatch, anchor};
 
 #[derive(Deserialize)]
@@ -117,16 +117,16 @@ fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), 
     Ok(())
 }
 
-fn is_named(pick: &Pick, name: &str, result: &RunResult) -> bool {
+fn is_named(pick: &ChoiceValue, name: &str, result: &RunResult) -> bool {
     match pick {
-        Pick::Offset(offset) => name.parse() == Ok(*offset),
-        Pick::Record(None) | Pick::Broker(None) => name == "none",
-        Pick::Record(record) => anchor::record_number(name) == *record,
-        Pick::Broker(Some(broker)) => name.parse() == Ok(broker.0),
-        Pick::Kept => name == "kept",
-        Pick::Lost => name == "lost",
-        Pick::Literal(word) => name == word,
-        Pick::Duration(duration) => time::read(name) == Some(*duration),
-        Pick::Event(id) => anchor::event(result, name) == Ok(*id),
+        ChoiceValue::Offset(offset) => name.parse() == Ok(*offset),
+        ChoiceValue::Record(None) | ChoiceValue::Broker(None) => name == "none",
+        ChoiceValue::Record(record) => anchor::record_number(name) == *record,
+        ChoiceValue::Broker(Some(broker)) => name.parse() == Ok(broker.0),
+        ChoiceValue::Kept => name == "kept",
+        ChoiceValue::Lost => name == "lost",
+        ChoiceValue::Literal(word) => name == word,
+        ChoiceValue::Duration(duration) => time::read(name) == Some(*duration),
+        ChoiceValue::Event(id) => anchor::event(result, name) == Ok(*id),
     }
 }

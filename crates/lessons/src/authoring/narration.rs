@@ -13,7 +13,7 @@ use highwater_lab::session::RunResult;
 
 use super::feedback::offsets::offset_name;
 use super::feedback::reason::Reason;
-use super::question::{AnswerKey, Pick, QuestionKind};
+use super::question::{AnswerKey, ChoiceValue, QuestionKind};
 use crate::content::{Link, TraceLine};
 use crate::query::{Mismatch, Value, response_label};
 
@@ -117,7 +117,8 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
         Reason::Message(message) => Some(message.localized(text)),
         Reason::TooEarly { event, after } => {
             let [event, after] = [event, after].map(|id| {
-                let caption = choice_label(text, result, &QuestionKind::Order, &Pick::Event(*id));
+                let caption =
+                    choice_label(text, result, &QuestionKind::Order, &ChoiceValue::Event(*id));
                 caption.trim_end_matches(['.', '。']).to_owned()
             });
             Some(say!(text, FeedbackTooEarly, a = event, b = after))
@@ -137,27 +138,32 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
     }
 }
 
-fn choice_label(text: &Text, result: &RunResult, kind: &QuestionKind, pick: &Pick) -> String {
+fn choice_label(
+    text: &Text,
+    result: &RunResult,
+    kind: &QuestionKind,
+    pick: &ChoiceValue,
+) -> String {
     match pick {
-        Pick::Offset(offset) => match kind {
+        ChoiceValue::Offset(offset) => match kind {
             QuestionKind::Offset(query) => format!("{} {offset}", offset_name(query)),
             _ => offset.to_string(),
         },
-        Pick::Record(Some(record)) => format!("m{record}"),
-        Pick::Record(None) => say!(text, QuestionNone),
-        Pick::Kept => say!(text, ChoiceKept),
-        Pick::Lost => say!(text, ChoiceLost),
-        Pick::Literal(word) => response_label(text, word),
-        Pick::Duration(time) => say!(
+        ChoiceValue::Record(Some(record)) => format!("m{record}"),
+        ChoiceValue::Record(None) => say!(text, QuestionNone),
+        ChoiceValue::Kept => say!(text, ChoiceKept),
+        ChoiceValue::Lost => say!(text, ChoiceLost),
+        ChoiceValue::Literal(word) => response_label(text, word),
+        ChoiceValue::Duration(time) => say!(
             text,
             ChoiceAbout,
             time = Value::Millis(*time).localized(text)
         ),
-        Pick::Event(id) => result
+        ChoiceValue::Event(id) => result
             .event(*id)
             .map(|event| Narrator::new(text, &result.run).caption(event))
             .unwrap_or_default(),
-        Pick::Broker(Some(broker)) => Arg::Node(Node::Broker(*broker)).write(text),
-        Pick::Broker(None) => say!(text, QuestionNobody),
+        ChoiceValue::Broker(Some(broker)) => Arg::Node(Node::Broker(*broker)).write(text),
+        ChoiceValue::Broker(None) => say!(text, QuestionNobody),
     }
 }

@@ -12,7 +12,7 @@ use super::course::Course;
 use super::lesson::Lesson;
 use super::outline::OutlineRow;
 use super::prose::Section;
-use super::question::{AnswerKey, Pick, QuestionKind};
+use super::question::{AnswerKey, ChoiceValue, QuestionKind};
 use super::step::Step;
 use super::{comparison, narration, recap};
 use crate::clip::LessonClip;
@@ -289,7 +289,7 @@ fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
     let draggable = step.clip.spoilers.is_empty()
         && leader.is_some_and(|id| key.kind == QuestionKind::Offset(format!("hw of {id}")));
     let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
-        Pick::Offset(offset) if draggable => Some(offset),
+        ChoiceValue::Offset(offset) if draggable => Some(offset),
         _ => None,
     });
     offsets.collect()

@@ -40,7 +40,7 @@ pub enum QuestionKind {
 
 /// The meaning of a choice.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Pick {
+pub enum ChoiceValue {
     Offset(u64),
     Record(Option<u64>),
     Kept,
@@ -53,7 +53,7 @@ pub enum Pick {
 }
 
 pub struct Candidate {
-    pub pick: Pick,
+    pub pick: ChoiceValue,
     correct: bool,
     /// The feedback for a reader who gets it wrong.
     pub reasons: Vec<Reason>,
@@ -87,7 +87,7 @@ impl AnswerKey {
             .filter(|index| self.choices[*index].correct)
             .collect();
         solution.sort_by_key(|index| match self.choices[*index].pick {
-            Pick::Event(id) => Some(id),
+            ChoiceValue::Event(id) => Some(id),
             _ => None,
         });
         solution
@@ -200,7 +200,7 @@ struct Builder<'a> {
     among: &'a [Expression],
 }
 
-fn candidate(pick: Pick, correct: bool, reasons: Vec<Reason>) -> Candidate {
+fn candidate(pick: ChoiceValue, correct: bool, reasons: Vec<Reason>) -> Candidate {
     Candidate {
         pick,
         correct,
@@ -248,7 +248,7 @@ impl Builder<'_> {
             let reasons = (guess != actual)
                 .then(|| reason::offset(self.result, self.at, query, guess, actual));
             candidate(
-                Pick::Offset(guess),
+                ChoiceValue::Offset(guess),
                 guess == actual,
                 reasons.unwrap_or_default(),
             )
@@ -281,11 +281,15 @@ impl Builder<'_> {
                 proof.clone(),
             ]
             .concat();
-            candidate(Pick::Record(Some(record.record)), holds(record), reasons)
+            candidate(
+                ChoiceValue::Record(Some(record.record)),
+                holds(record),
+                reasons,
+            )
         });
         let direct = actual.map(|record| Reason::Message(records::counterexample(record, fact)));
         let reasons = direct.into_iter().chain(proof.clone()).collect();
-        let none = candidate(Pick::Record(None), actual.is_none(), reasons);
+        let none = candidate(ChoiceValue::Record(None), actual.is_none(), reasons);
         let decided = event.map_or(self.at, |event| self.result.run.after(event));
         Ok((
             QuestionKind::Record,
@@ -319,8 +323,8 @@ impl Builder<'_> {
         let direct = records::kept_or_lost(self.result, record).map(Reason::Message);
         let reasons: Vec<Reason> = direct.into_iter().chain(reasons).collect();
         let choices = vec![
-            candidate(Pick::Kept, !lost, reasons.clone()),
-            candidate(Pick::Lost, lost, reasons),
+            candidate(ChoiceValue::Kept, !lost, reasons.clone()),
+            candidate(ChoiceValue::Lost, lost, reasons),
         ];
         Ok((QuestionKind::Fate, choices, decided))
     }
@@ -392,7 +396,7 @@ impl Builder<'_> {
         let nearest = guesses.iter().map(distance).min();
         let choices = guesses.iter().map(|guess| {
             candidate(
-                Pick::Duration(*guess),
+                ChoiceValue::Duration(*guess),
                 Some(distance(guess)) == nearest,
                 vec![reason::wrong_duration(*guess, actual)],
             )
@@ -421,7 +425,7 @@ impl Builder<'_> {
             .into_iter()
             .map(|word| {
                 Ok(candidate(
-                    Pick::Literal(word.to_owned()),
+                    ChoiceValue::Literal(word.to_owned()),
                     word == actual,
                     reasons(word)?,
                 ))
@@ -454,7 +458,7 @@ impl Builder<'_> {
                 after: *after,
             });
             let reasons = too_early.into_iter().chain([Reason::Event(*id)]);
-            candidate(Pick::Event(*id), true, reasons.collect())
+            candidate(ChoiceValue::Event(*id), true, reasons.collect())
         });
         // The second event reveals which one came first.
         Ok((
@@ -486,7 +490,7 @@ impl Builder<'_> {
         };
         let choices = offered.into_iter().map(Some).chain([None]).map(|pick| {
             candidate(
-                Pick::Broker(pick),
+                ChoiceValue::Broker(pick),
                 pick == actual,
                 reason::leader(self.result, self.at, pick, actual),
             )
@@ -500,7 +504,7 @@ impl Builder<'_> {
         };
         let choices = self.result.run.scenario.settings.replicas.iter().map(|id| {
             candidate(
-                Pick::Broker(Some(*id)),
+                ChoiceValue::Broker(Some(*id)),
                 actual.contains(*id),
                 reason::member(self.result, self.at, query, *id),
             )

@@ -36,7 +36,7 @@ fn unknown(text: &str) -> Mismatch {
     Mismatch::new(text, FORMS)
 }
 
-/// The event that an expression names.
+/// Finds the event that an expression such as `m2.committed` or `leader 2 #2` names.
 pub fn event(result: &RunResult, text: &str) -> Result<EventId, Mismatch> {
     let text = text.trim();
     let (what, nth) = match text.rsplit_once('#') {

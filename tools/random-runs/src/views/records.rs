@@ -13,7 +13,7 @@ use highwater_core::sim::{self, Instant};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, SendState};
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::story::LogBlock;
-use highwater_diagram::timeline::Missing;
+use highwater_diagram::timeline::NoLatency;
 use highwater_i18n::Text;
 use highwater_i18n::describe::record_line;
 use highwater_summary::Finding;
@@ -204,7 +204,7 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
         .timeline
         .sends
         .iter()
-        .filter(|send| send.ack == Err(Missing::Rejected));
+        .filter(|send| send.ack == Err(NoLatency::Rejected));
     let rejected: BTreeSet<u64> = sends
         .flat_map(|send| (send.records.first..).take(send.records.count as usize))
         .collect();
