@@ -289,7 +289,9 @@ fn brokers_that_die_one_after_the_other_are_fenced_in_that_order() {
             {"step": 2, "do": "kill", "broker": 1, "t_ms": 8804, "observed": {"running": [2]}},
             {"step": 3, "do": "fence", "broker": 1, "t_ms": 10508, "observed": {"leader": 2, "leader_epoch": 2}}
         ]}"#;
-    for step in replay(&read(text).unwrap()) {
+    let steps = replay(&read(text).unwrap());
+    assert_eq!(steps.last().and_then(|last| last.step), Some(3));
+    for step in steps {
         assert_eq!(step.differences, [], "step {:?}", step.step);
     }
 }

@@ -40,10 +40,13 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
 fn the_text_of_a_step_that_plays_ends_with_an_explanation() {
     for text in highwater_i18n::every_language() {
         let pages = super::COURSE.pages(&text);
+        let mut playing = 0;
         for step in lessons(&pages).flat_map(|lesson| &lesson.steps) {
             let plays = step.prediction.is_none() && step.action.is_some();
             assert_eq!(plays, !step.after_html.is_empty(), "{}", step.heading);
+            playing += usize::from(plays);
         }
+        assert!(playing > 10, "{playing}");
     }
 }
 

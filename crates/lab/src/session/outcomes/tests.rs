@@ -245,10 +245,9 @@ fn rows_that_are_all_alike_keep_every_column() {
 
 #[test]
 fn columns_without_rows_become_the_rows() {
-    assert_eq!(
-        table("", "acks=1 | acks=all"),
-        table("acks=1 | acks=all", "")
-    );
+    let turned = table("", "acks=1 | acks=all");
+    assert_eq!(turned.rows.len(), 2);
+    assert_eq!(turned, table("acks=1 | acks=all", ""));
 }
 
 #[test]
