@@ -6,7 +6,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::story::{Story, StorySource};
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::Source;
-use highwater_i18n::{Text, say};
+use highwater_i18n::Text;
 use highwater_summary::Summary;
 use highwater_summary::scenes::Scenes;
 
@@ -33,9 +33,9 @@ pub fn format_scenes(
     };
     let story = Story::new(&[source], None, None, Parts::ALL, text);
     let mut out = String::new();
-    for row in &story.rows {
-        if row.omitted > 0 {
-            out.push_str(&format!("({})\n", say!(text, StoryMore, n = row.omitted)));
+    for (index, row) in story.rows.iter().enumerate() {
+        if let Some(fold) = story.describe_fold(text, index, |_| false, 0) {
+            out.push_str(&format!("({fold})\n"));
         }
         out.push_str(&row.describe(text, &story.brokers).join("\n   "));
         out.push('\n');
