@@ -13,8 +13,8 @@ use highwater_i18n::answer;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{WarningSeverity, script_warnings, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
+use highwater_summary::Analysis;
 use highwater_summary::prevention::{Prevention, PreventionJson};
-use highwater_summary::{Answer, Summary};
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};
@@ -109,9 +109,11 @@ impl Args {
         if !title.is_empty() {
             out.push_str(&format!("{title}\n\n"));
         }
-        let verdict = sim::verdict(run);
-        let impact = sim::Impact::new(run, &verdict);
-        let summary = Summary::new(run, &verdict, &impact);
+        let Analysis {
+            verdict,
+            impact,
+            summary,
+        } = Analysis::of(run);
         if self.story {
             out.push_str(&story::format_scenes(
                 &text, script, run, &verdict, &impact, &summary,
@@ -184,8 +186,10 @@ impl Args {
 /// `object` is a serialized JSON object whose last character must be `}`.
 fn add_answer_to_json(mut object: String, script: &Script, run: &sim::Run) -> String {
     object.pop();
-    let verdict = sim::verdict(run);
-    let answer = Answer::with_verdict(run, &verdict);
+    let Analysis {
+        verdict, summary, ..
+    } = Analysis::of(run);
+    let answer = summary.answer;
     let prevention = Prevention::of(script, &verdict, &answer);
     let answer = json!(PreventionJson::new(&answer, prevention.as_ref()));
     format!("{object},\"answer\":{answer}}}\n")

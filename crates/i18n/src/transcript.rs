@@ -2,8 +2,8 @@
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::map::Map;
-use highwater_core::sim::{self, Impact, Run};
-use highwater_summary::{Prominence, Summary};
+use highwater_core::sim::Run;
+use highwater_summary::{Analysis, Prominence};
 
 use super::Text;
 use super::arg::millis;
@@ -124,9 +124,12 @@ pub fn line(narrator: &Narrator<'_>, event: &Event) -> String {
 
 /// Formats the verdict: its title, one line per detail, and one line per record.
 pub fn verdict_text(text: &Text, run: &Run) -> String {
-    let verdict = sim::verdict(run);
-    let impact = Impact::new(run, &verdict);
-    let headline = headline(text, &Summary::new(run, &verdict, &impact).answer);
+    let Analysis {
+        verdict,
+        impact,
+        summary,
+    } = Analysis::of(run);
+    let headline = headline(text, &summary.answer);
     let records = verdict
         .records
         .iter()

@@ -191,7 +191,8 @@ fn a_stop_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it() {
         ),
     ] {
         assert_answer(script, settings, phrases);
-        let harm = Harm::of(&Answer::of(&run(script, settings)));
+        let analysis = highwater_summary::Analysis::of(&run(script, settings));
+        let harm = Harm::of(&analysis.summary.answer, &analysis.verdict);
         assert_eq!(harm.is_some(), needs_repair, "{script} {settings}");
     }
 }

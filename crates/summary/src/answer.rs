@@ -17,7 +17,7 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
-use highwater_core::sim::{self, Impact, Recovery, Run, Verdict};
+use highwater_core::sim::{Recovery, Run};
 
 pub use crate::interval::Period;
 pub use copies::Copies;
@@ -33,7 +33,7 @@ use crate::cause::WaitReason;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::outages::{ServiceOutage, ServiceOutages};
-use crate::{NOTICEABLE, Summary};
+use crate::{Analysis, NOTICEABLE};
 
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -115,14 +115,9 @@ fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
 }
 
 impl Answer {
-    /// Computes a whole [`Summary`] of `run` and keeps only `answer`. If you already have the `Summary`, read that field instead.
+    /// Computes a whole [`Analysis`] of `run` and keeps only the answer.
     pub fn of(run: &Run) -> Answer {
-        Answer::with_verdict(run, &sim::verdict(run))
-    }
-
-    /// Like [`Answer::of`], for a caller that has already computed `sim::verdict(run)`.
-    pub fn with_verdict(run: &Run, verdict: &Verdict) -> Answer {
-        Summary::new(run, verdict, &Impact::new(run, verdict)).answer
+        Analysis::of(run).summary.answer
     }
 
     pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages) -> Answer {

@@ -20,7 +20,7 @@ pub mod scenes;
 pub mod trial;
 
 use highwater_core::kafka::ids::EventId;
-use highwater_core::sim::{Impact, Run, Verdict};
+use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
 pub use cause::{FollowerFault, WaitCause, WaitReason};
@@ -32,6 +32,29 @@ pub use limit::Limit;
 use losses::UnnamedLoss;
 pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
 pub use prominence::Prominence;
+
+/// Everything that is derived from a run's events, before any view is built.
+#[derive(Clone, Debug)]
+pub struct Analysis {
+    /// The outcome of each record.
+    pub verdict: Verdict,
+    /// The partition's outages, and how long each send and read waited.
+    pub impact: Impact,
+    pub summary: Summary,
+}
+
+impl Analysis {
+    pub fn of(run: &Run) -> Analysis {
+        let verdict = sim::verdict(run);
+        let impact = Impact::new(run, &verdict);
+        let summary = Summary::new(run, &verdict, &impact);
+        Analysis {
+            verdict,
+            impact,
+            summary,
+        }
+    }
+}
 
 /// What happened in a run, to the cluster (`index`) and to the application (`answer`).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +70,7 @@ pub struct Summary {
 }
 
 impl Summary {
-    pub fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
+    fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
         let index = RunIndex::new(run);
         let facts = Facts {
             run,

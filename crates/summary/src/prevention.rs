@@ -18,7 +18,7 @@ pub use harm::Harm;
 pub use json::PreventionJson;
 
 use crate::trial::SettingsChange;
-use crate::{Answer, Severity};
+use crate::{Analysis, Answer, Severity};
 use candidates::{Candidate, candidates};
 
 /// The event limit for one run in the search for remedies. It is low because a run blocks the browser page.
@@ -159,8 +159,10 @@ impl PreventionSearch {
             self.found.is_complete = false;
             return None;
         }
-        let verdict = sim::verdict(&run);
-        let answer = Answer::with_verdict(&run, &verdict);
+        let Analysis {
+            verdict, summary, ..
+        } = Analysis::of(&run);
+        let answer = summary.answer;
         let is_harmless = answer.data.severity() < Severity::Loss
             && self.found.harm.is_absent_from(&answer, &verdict);
         is_harmless.then_some((answer, verdict))

@@ -215,7 +215,7 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     };
     let writes = before.summary.answer.writes;
     let (
-        Some(HypotheticalSend::LatencyRange),
+        Some(HypotheticalSend::Waits),
         Some(Period {
             start,
             end: Some(end),

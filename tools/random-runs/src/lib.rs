@@ -10,8 +10,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use highwater_core::check::{Property, random, same_again, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
-use highwater_core::sim::{self, Impact, Run, Verdict};
-use highwater_summary::Summary;
+use highwater_core::sim::{Impact, Run, Verdict};
+use highwater_summary::{Analysis, Summary};
 
 /// The maximum number of candidates to try when shrinking a failing scenario.
 const SHRINK_BUDGET: usize = 600;
@@ -32,9 +32,11 @@ struct SummarizedRun {
 
 impl SummarizedRun {
     fn new(run: Run) -> SummarizedRun {
-        let verdict = sim::verdict(&run);
-        let impact = Impact::new(&run, &verdict);
-        let summary = Summary::new(&run, &verdict, &impact);
+        let Analysis {
+            verdict,
+            impact,
+            summary,
+        } = Analysis::of(&run);
         SummarizedRun {
             run,
             verdict,

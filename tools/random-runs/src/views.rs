@@ -26,7 +26,7 @@ use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 use highwater_summary::answer::Data;
 use highwater_summary::scenes::Scenes;
-use highwater_summary::{ServiceOutage, Summary};
+use highwater_summary::{Analysis, ServiceOutage, Summary};
 
 use crate::MOST_EVENTS;
 
@@ -300,9 +300,11 @@ struct ViewInputs {
 
 impl ViewInputs {
     fn of(run: Run) -> ViewInputs {
-        let verdict = sim::verdict(&run);
-        let impact = Impact::new(&run, &verdict);
-        let summary = Summary::new(&run, &verdict, &impact);
+        let Analysis {
+            verdict,
+            impact,
+            summary,
+        } = Analysis::of(&run);
         ViewInputs {
             timeline: Timeline::new(&run, &verdict, &impact, &summary, None),
             run,

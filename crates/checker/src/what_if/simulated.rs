@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, Run, Verdict};
-use highwater_summary::{Answer, Part};
+use highwater_summary::{Analysis, Answer, Part};
 
 use super::harm::{DataHarm, Interruption};
 
@@ -34,8 +34,10 @@ impl SimulatedRun {
     /// Runs a script. Returns `None` if it is invalid.
     pub fn of(script: &str) -> Option<SimulatedRun> {
         let run = sim::run(Script::parse(script).ok()?.scenario());
-        let verdict = sim::verdict(&run);
-        let answer = Answer::with_verdict(&run, &verdict);
+        let Analysis {
+            verdict, summary, ..
+        } = Analysis::of(&run);
+        let answer = summary.answer;
         Some(SimulatedRun {
             script: script.to_owned(),
             keeps_losing_for: time_between_last_lost_sends(&verdict, &answer),

@@ -117,7 +117,7 @@ fn assert_has_shape(now: &serde_json::Value, released: &serde_json::Value, path:
         "{path}"
     );
     for (key, value) in released.as_object().into_iter().flatten() {
-        assert_has_shape(now.get(key).unwrap(), value, &format!("{path}.{key}"));
+        assert_has_shape(now.get(key).expect(key), value, &format!("{path}.{key}"));
     }
     for (index, value) in released.as_array().into_iter().flatten().enumerate() {
         assert_has_shape(&now[index], value, &format!("{path}[{index}]"));

@@ -5,9 +5,9 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::scenario::parse;
-use highwater_core::sim::{Run, impact, run, verdict};
+use highwater_core::sim::{Run, run};
 use highwater_i18n::{Locale, Text};
-use highwater_summary::Summary;
+use highwater_summary::Analysis;
 
 use super::idle::{MessageIndex, loss};
 use super::layout::{BOLD_FONT, FONT};
@@ -39,8 +39,11 @@ fn of(script: &str) -> (Run, MessageIndex) {
 }
 
 fn draw(text: &Text, run: &Run, layout: Layout, expanded: &Set<Millis>) -> Diagram {
-    let (verdict, impact) = (verdict(run), impact(run));
-    let summary = Summary::new(run, &verdict, &impact);
+    let Analysis {
+        verdict,
+        impact,
+        summary,
+    } = Analysis::of(run);
     let index = &summary.index;
     let timeline = &Timeline::new(run, &verdict, &impact, &summary, layout.until);
     let source = Source {

@@ -3,7 +3,7 @@ use highwater_core::kafka::ids::Offset;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run};
 use highwater_i18n::every_language;
-use highwater_summary::Summary;
+use highwater_summary::Analysis;
 
 use super::*;
 use crate::marks::LegendSample;
@@ -23,8 +23,11 @@ fn story_in(text: &Text, runs: &[&Run], until: Option<Instant>) -> Story {
 fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[FigurePart]) -> Story {
     let facts: Vec<_> = (runs.iter())
         .map(|run| {
-            let (verdict, impact) = (sim::verdict(run), sim::impact(run));
-            let summary = Summary::new(run, &verdict, &impact);
+            let Analysis {
+                verdict,
+                impact,
+                summary,
+            } = Analysis::of(run);
             let script = run.scenario.clone().into();
             let scenes = Scenes::new(&script, run, &verdict, &impact, &summary);
             let timeline = Timeline::new(run, &verdict, &impact, &summary, until);

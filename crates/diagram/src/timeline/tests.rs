@@ -9,6 +9,7 @@ use super::*;
 use crate::charts::Charts;
 use crate::steps::Steps;
 use crate::view::{Source, TimelineOptions};
+use highwater_summary::Analysis;
 
 const FOUR_TOGGLES: &str = include_str!("../../../../scenarios/four-toggles.hw");
 
@@ -17,7 +18,7 @@ fn run(script: &str) -> Run {
 }
 
 fn summary(run: &Run) -> Summary {
-    Summary::new(run, &sim::verdict(run), &sim::impact(run))
+    Analysis::of(run).summary
 }
 
 fn timeline(run: &Run, until: Option<Instant>) -> Timeline {

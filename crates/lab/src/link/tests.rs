@@ -174,7 +174,9 @@ proptest! {
         let mut found = link.view;
         if how == 12 {
             // The order of the parameters means nothing.
-            let reversed = |settings: &SettingsChange| Vec::from_iter(settings.pairs()).into_iter().rev().collect();
+            fn reversed(settings: &SettingsChange) -> SettingsChange {
+                Vec::from_iter(settings.pairs()).into_iter().rev().collect()
+            }
             found.settings = reversed(&found.settings);
             found.against = found.against.as_ref().map(reversed);
         }

@@ -10,7 +10,7 @@ use highwater_core::sim::{Impact, Instant, Run};
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::scenes::Scenes;
-use highwater_summary::{Answer, RunIndex, Summary};
+use highwater_summary::{Analysis, Answer, RunIndex, Summary};
 
 use super::editing::insert;
 use super::playback::hops::Hops;
@@ -51,11 +51,13 @@ impl RunResult {
     /// Simulates a script, and computes everything that the views need from its run.
     pub fn of_script(script: Script) -> Arc<RunResult> {
         let run = highwater_core::sim::run(script.scenario());
-        let verdict = highwater_core::sim::verdict(&run);
-        let impact = Impact::new(&run, &verdict);
+        let Analysis {
+            verdict,
+            impact,
+            summary,
+        } = Analysis::of(&run);
         let moments = Moments::of(&run, &verdict.chain);
         let times = insert::times(&run.scenario, &run.steps);
-        let summary = Summary::new(&run, &verdict, &impact);
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             hops: Hops::new(&run, &verdict.chain),

@@ -1,17 +1,16 @@
 use highwater_core::check::random;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::parse;
-use highwater_core::sim::{self, Impact, Run, Verdict};
+use highwater_core::sim::{self, Run, Verdict};
 
 use super::*;
-use crate::{NOTICEABLE, Summary, WaitReason};
+use crate::{Analysis, NOTICEABLE, Summary, WaitReason};
 
 fn summarize(run: &Run) -> (Summary, Verdict) {
-    let verdict = sim::verdict(run);
-    (
-        Summary::new(run, &verdict, &Impact::new(run, &verdict)),
-        verdict,
-    )
+    let Analysis {
+        verdict, summary, ..
+    } = Analysis::of(run);
+    (summary, verdict)
 }
 
 fn outages(script: &str) -> (ServiceOutages, Verdict) {

@@ -4,17 +4,16 @@ use highwater_core::sim;
 
 use super::builder::is_wait_step;
 use super::*;
+use crate::Analysis;
 
 fn scenes(run: &Run) -> Scenes {
-    let (verdict, impact) = (sim::verdict(run), sim::impact(run));
+    let Analysis {
+        verdict,
+        impact,
+        summary,
+    } = Analysis::of(run);
     let script = run.scenario.clone().into();
-    Scenes::new(
-        &script,
-        run,
-        &verdict,
-        &impact,
-        &Summary::new(run, &verdict, &impact),
-    )
+    Scenes::new(&script, run, &verdict, &impact, &summary)
 }
 
 #[test]
