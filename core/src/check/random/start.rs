@@ -57,7 +57,8 @@ pub(super) fn start(draft: &mut Draft) -> Start {
             Recovery::Recovered
         },
         replicas,
-        open_transaction: draft.random.maybe(8, |r| Offset(r.below(longest + 1))),
+        open_transaction: (draft.random.maybe(8, |r| Offset(r.below(longest + 1))))
+            .filter(|_| draft.settings.rules.transactions),
     }
 }
 
