@@ -62,8 +62,13 @@ impl SummarizedRun {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
         let is_ordinary = |send: &Produce| {
-            send.to.is_none()
-                && !send.lose_request
+            let plain = Produce {
+                records: send.records,
+                acks: send.acks,
+                id: send.id.clone(),
+                ..Produce::default()
+            };
+            *send == plain
                 && send.acks.unwrap_or(self.run.scenario.settings.acks)
                     == self.acks_setting_for_write_outage()
         };
