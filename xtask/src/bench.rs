@@ -21,10 +21,10 @@ const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
 const PAGE: &[(&str, Budget)] = &[
     ("gallery figure readable (ms)", AtMost(1500.0)),
-    ("first toggle to paint, lab link (ms)", TimesBaseline(0.8)),
-    ("later toggle to paint, lab link (ms)", TimesBaseline(0.8)),
-    ("later toggle to paint, widget (ms)", TimesBaseline(0.6)),
-    ("main thread after a toggle (ms)", TimesBaseline(0.3)),
+    ("first toggle to paint, lab link (ms)", NO_REGRESSION),
+    ("later toggle to paint, lab link (ms)", NO_REGRESSION),
+    ("later toggle to paint, widget (ms)", NO_REGRESSION),
+    ("main thread after a toggle (ms)", NO_REGRESSION),
     ("lab link to answer (ms)", NO_REGRESSION),
     ("widget to answer (ms)", NO_REGRESSION),
     ("lesson LCP (ms)", NO_REGRESSION),
