@@ -73,14 +73,25 @@ impl CommandError {
 }
 
 /// An open scenario and the state of its view.
+///
+/// Every [`Command`](super::Command) keeps these invariants:
+///
+/// - `text` is the source of truth, and `errors` are its parse errors. If there are none, `result` is the run of `text`.
+///   Otherwise `result` is the run of the last valid script or of the text's valid lines, so the views always have a run.
+/// - `scenario` is the scenario that `result` ran.
+/// - `compared` and `matrix` derive from `result.script`. Only `run_script` replaces `result`, and it updates them.
+/// - A command that changes `text`, `origin` or B's settings first calls `begin_edit`, which records the undo point.
+/// - `playhead` is within run A or B, and never past `until`.
 #[derive(Clone, Debug)]
 pub struct Session {
     pub(super) origin: Origin,
     pub(super) text: Arc<str>,
     pub(super) errors: Arc<Vec<ScriptError>>,
     pub(super) scenario: Arc<Scenario>,
+    /// Run A.
     pub(super) result: Arc<RunResult>,
     pub(super) cache: RunCache,
+    /// Run B, during a comparison.
     pub(super) compared: Option<Arc<ComparedRun>>,
     pub(super) matrix: Option<Matrix>,
     pub(super) remark: Option<ChangeRemark>,
@@ -92,9 +103,12 @@ pub struct Session {
     pub(super) selected: Option<u64>,
     pub(super) unfolded: Set<Millis>,
     pub(super) clock: Arc<Clock>,
+    /// The link that opened the session, with its errors.
     pub(super) opened: Option<Arc<Opened>>,
+    /// The part of the run that a widget shows.
     pub(super) window: Window,
     pub(super) question: Option<Prompt>,
+    /// The last instant that the views may show while a question is open.
     pub(super) until: Option<Instant>,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
