@@ -29,9 +29,10 @@ impl Session {
     /// The wait at which playback stops or has stopped, from its beginning to its timeout.
     pub(in crate::session) fn next_wait(&self) -> Option<Range<Instant>> {
         let after = self.player.waits_after?;
-        let waits = self
-            .runs()
-            .filter_map(|result| first_wait(result, after, self.playhead));
+        let waits = self.runs().filter_map(|result| {
+            first_wait(result, after, self.playhead)
+                .or_else(|| wait_after_last_scene(result, after, self.playhead))
+        });
         waits.min_by_key(|wait| wait.start)
     }
 }
@@ -61,6 +62,16 @@ fn first_wait(result: &RunResult, after: Millis, playhead: Instant) -> Option<Ra
         .end
         .min(result.settle(last_action.plus(LONG_PAUSE)));
     Some(start..timeout.start)
+}
+
+/// A run can end by waiting for a timeout that opens no scene, such as that of a replaced leader's followers.
+fn wait_after_last_scene(
+    result: &RunResult,
+    after: Millis,
+    playhead: Instant,
+) -> Option<Range<Instant>> {
+    let (start, end) = (result.scenes.all().last()?.end, result.end());
+    (end > playhead && end.at > after && end.at.since(start.at) >= LONG_PAUSE).then_some(start..end)
 }
 
 fn timer_event<'a>(result: &'a RunResult, scene: &Scene) -> Option<&'a EventKind> {
