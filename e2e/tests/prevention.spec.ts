@@ -36,7 +36,6 @@ test("it gives away neither the front page's puzzle nor a question", async ({ pa
 for (const [scenario, lang, change] of [
   ["empty-disk", "ko", "ELR 켬"],
   ["gc-pause", "zh", "acks=all"],
-  ["input-lost-response", "en", "enable.idempotence=true + retries≥1"],
 ]) {
   test(`the default widget of ${scenario} names ${change}, and nothing moves @mobile`, async ({ page, site }) => {
     await site.visit(site.lab(`lang="${lang}"`, `?scenario=${scenario}&v=1`), COLUMN);
@@ -53,6 +52,14 @@ for (const [scenario, lang, change] of [
     expect(filled).toBe(empty);
   });
 }
+
+test("a widget shows its first remedy even if that needs a third line @mobile", async ({ page, site }) => {
+  await site.visit(site.lab("", "?scenario=input-lost-response&v=1"), COLUMN);
+  await fits(page);
+  await expect(button(line(widget(page)), "enable.idempotence=true + retries≥1")).toBeInViewport({ ratio: 0.99 });
+  await expect(line(widget(page)).getByText("no cost in this run")).toBeInViewport({ ratio: 0.99 });
+  expect(await height(page)).toBe(640);
+});
 
 test("a widget keeps the height that its snippet reserves @mobile", async ({ page, site }) => {
   await site.visit(site.lab(`height="460,540"`, "?scenario=four-toggles&v=1"), COLUMN);

@@ -54,7 +54,8 @@ pub fn Clamp(children: Children) -> impl IntoView {
     };
     let fold_last = move |element: &Element, _| {
         let parts = select_all(element, OPTIONAL_PARTS);
-        let Some(last) = parts.iter().nth_back(folded.get_untracked()) else {
+        // The first part stays, because "1 more" alone would not say what it hides.
+        let Some(last) = parts.iter().skip(1).nth_back(folded.get_untracked()) else {
             overflows.set(true);
             return false;
         };
