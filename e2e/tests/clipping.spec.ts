@@ -31,7 +31,7 @@ async function expectWholeLab(page: Page, query: string): Promise<void> {
   }
 }
 
-for (const query of [LOSS, `${LOSS}&b.acks=all&lang=ko`, "scenario=crash-or-shutdown&lang=zh"]) {
+for (const query of [LOSS, `${LOSS}&b.acks=all&lang=ko`, "scenario=crash-or-shutdown&lang=zh", "scenario=four-toggles&b.eligible.leader.replicas=on"]) {
   test(`nothing is cut off in the lab with ${query}`, ({ page }) => expectWholeLab(page, query));
 }
 
@@ -51,14 +51,15 @@ test("the check notices a sentence in a small scroll box", async ({ page }) => {
   expect((await clippedText(page)).join()).toMatch(/cut by verdict.*: Full verdict/);
 });
 
-test("remedies that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
+test("sentences that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  await open(page, `?${LOSS}&v=1`);
+  await open(page, `?${LOSS}&b.acks=all&v=1`);
   await expectWhole(page, "folded");
   const hidden = page.locator(".clamp [data-folded]");
+  await expect(hidden.first()).toBeAttached();
   await button(page, `${await hidden.count()} more`).click();
   await expect(hidden).toHaveCount(0);
-  await expect(page.getByText("enable.idempotence is not in force")).toBeVisible();
+  await expect(page.getByText("enable.idempotence is not in force").first()).toBeVisible();
   await expectWhole(page, "unfolded");
 });
 

@@ -361,11 +361,8 @@ fn shrinking_charts_counts_the_folded_incidents_and_keeps_every_timeline() {
     }
     let smallest = drawings.last().unwrap();
     assert_eq!(smallest.folded_incidents, incident_count(smallest));
-    assert!(
-        smallest.folded_incidents > 0 && smallest.height < 290,
-        "{}",
-        smallest.height
-    );
+    assert!(smallest.folded_incidents > 0);
+    assert!(smallest.height < drawings[0].height * 2 / 3);
 }
 
 #[test]
