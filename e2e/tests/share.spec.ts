@@ -45,7 +45,7 @@ test("a copied figure shows on another origin what the preview showed", async ({
   await expect(inside.getByRole("heading")).toHaveText(words);
   await expect(verdict(inside)).toContainText("records lost");
   await expect(inside.getByRole("radiogroup", { name: "Unclean election" })).toBeVisible();
-  await expect(inside.getByText(/^\d+ more/)).toHaveCount(0);
+  await expect(inside.getByText(/^\d+ scenes?:/)).toHaveCount(0);
 });
 
 for (const [kind, platform, path, tags] of [

@@ -21,7 +21,7 @@ async function expectReadable(page: Page, query: string): Promise<number> {
     for (const width of [390, 700, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       // The charts are redrawn a frame after their width changes.
-      await page.waitForFunction(() => [...document.querySelectorAll(".tl-plot")].every((plot) => plot.querySelector("svg")?.width.baseVal.value === plot.clientWidth));
+      await page.waitForFunction(() => [...document.querySelectorAll(".tl-plot")].every((plot) => !plot.checkVisibility() || plot.querySelector("svg")?.width.baseVal.value === plot.clientWidth));
       expect.soft(await labelFaults(page), `${query}, ${view} at ${width} px`).toEqual([]);
     }
   }
