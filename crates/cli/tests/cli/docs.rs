@@ -1,4 +1,4 @@
-//! Runs the `console` examples of the documentation.
+//! Runs the examples of the documentation.
 
 use crate::support::{highwater, repository, success};
 
@@ -36,6 +36,19 @@ fn examples_show_the_real_output() {
             lines[0]
         );
     }
+}
+
+#[test]
+fn the_readme_shows_the_real_answer_to_its_script() {
+    let page = std::fs::read_to_string(repository().join("README.md")).expect("the page");
+    let blocks: Vec<&str> = (page.split("```text\n").skip(1))
+        .filter_map(|rest| rest.split("```").next())
+        .collect();
+    let [script, answer] = blocks[..] else {
+        panic!("expected a script and its answer, found {blocks:?}");
+    };
+    let output = success(highwater("run", &["-", "--story"], script));
+    assert_eq!(output.rsplit("\n\n").next(), Some(answer));
 }
 
 #[test]
