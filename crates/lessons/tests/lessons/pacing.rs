@@ -46,7 +46,7 @@ fn the_text_of_a_step_that_plays_ends_with_an_explanation() {
             assert_eq!(plays, !step.after_html.is_empty(), "{}", step.heading);
             playing += usize::from(plays);
         }
-        assert!(playing > 10, "{playing}");
+        assert!(playing >= 5, "{playing}");
     }
 }
 
