@@ -64,7 +64,7 @@ impl Puzzle {
         }
     }
 
-    /// Returns the feedback for a state. It names no setting, so that it does not give the solution away.
+    /// Returns the feedback for a state. Until the puzzle is solved it names no setting, so that it does not give the solution away.
     pub fn message(&self, text: &Text, state: &PuzzleState) -> String {
         let records = Arg::RecordList(self.loss.records());
         match state {
@@ -81,6 +81,7 @@ impl Puzzle {
 
 #[cfg(test)]
 mod tests {
+    use highwater_core::kafka::event::EventKind;
     use highwater_core::sim::matrix::combinations;
 
     use super::*;
@@ -118,7 +119,19 @@ mod tests {
                 has_endless_outage && !is_lost,
                 "{place}"
             );
-            assert!(!message.contains("ELR"), "{place}");
+            assert_eq!(
+                message.contains("ELR"),
+                state == PuzzleState::Solved,
+                "{place}"
+            );
+            let is_elected_from_elr = run.run.events.iter().any(|event| {
+                matches!(&event.kind, EventKind::PartitionChanged { before, after, .. }
+                    if after.leader.is_some_and(|leader| before.elr.contains(leader)))
+            });
+            assert!(
+                is_elected_from_elr || state != PuzzleState::Solved,
+                "{place}"
+            );
             solutions.extend((state == PuzzleState::Solved).then(|| values.join(" ")));
         }
         solutions.sort();

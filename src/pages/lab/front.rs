@@ -41,7 +41,10 @@ pub fn FrontPage() -> impl IntoView {
     };
     view! {
         <main id="main" class="front" class:front-watching=is_watching tabindex="-1">
-            <h1>{say!(text, FrontQuestion)}</h1>
+            <header class="front-title">
+                <h1>{say!(text, FrontQuestion)}</h1>
+                <p>{say!(text, FrontAbout)}</p>
+            </header>
             <p class="front-setup">{say!(text, FrontSetup)}</p>
             <div class="front-controls">
                 <Toggles in_full=true />
