@@ -2,8 +2,8 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::message::Node;
-use highwater_core::sim::waits::waits;
-use highwater_i18n::arg::millis;
+use highwater_core::sim::waits::{Fact, Wait, waits};
+use highwater_i18n::arg::{broker_list, millis};
 use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::waits::sentence;
@@ -129,7 +129,16 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
         Reason::Wait { record, fact, at } => find(record).and_then(|verdict| {
             let waits = waits(&result.run, verdict, *at);
             let (_, wait) = waits.iter().find(|(missing, _)| missing == fact)?;
-            Some(sentence(text, *record, *fact, wait))
+            Some(match wait {
+                // The lab's sentence also lists the ISR, which the lesson may not have introduced yet.
+                Wait::Lacking { brokers, .. } if *fact == Fact::Committed => say!(
+                    text,
+                    FeedbackNotFetched,
+                    record = format!("m{record}"),
+                    brokers = broker_list(brokers)
+                ),
+                _ => sentence(text, *record, *fact, wait),
+            })
         }),
     };
     TraceLine {
@@ -161,9 +170,19 @@ fn choice_label(
         ),
         ChoiceValue::Event(id) => result
             .event(*id)
-            .map(|event| Narrator::new(text, &result.run).caption(event))
+            .map(|event| without_details(&Narrator::new(text, &result.run).caption(event)))
             .unwrap_or_default(),
         ChoiceValue::Broker(Some(broker)) => Arg::Node(Node::Broker(*broker)).write(text),
         ChoiceValue::Broker(None) => say!(text, QuestionNobody),
+    }
+}
+
+/// Removes the parenthesis that ends an event's caption, such as "(offset 1, LEO 2)". A choice needs only the event.
+fn without_details(caption: &str) -> String {
+    let sentence = caption.trim_end_matches(['.', '。']);
+    let details = sentence.strip_suffix([')', '）']);
+    match details.and_then(|details| details.rsplit_once(['(', '（'])) {
+        Some((event, _)) => format!("{}{}", event.trim_end(), &caption[sentence.len()..]),
+        None => caption.to_owned(),
     }
 }

@@ -139,3 +139,28 @@ fn the_table_of_clients_names_the_releases_that_the_model_uses() {
         assert!(table.contains(client.name()), "{}", client.name());
     }
 }
+
+#[test]
+fn feedback_fits_the_whole_picture_and_uses_no_term_of_a_later_step() {
+    let choice = |slug, number: usize, index: usize| {
+        let prediction = lesson(slug).steps[number - 1].prediction.as_ref().unwrap();
+        prediction.question.choices[index].clone()
+    };
+    // Broker 1 is down, with a longer log.
+    let beyond = choice("unclean-election", 2, 3).reason;
+    assert!(
+        beyond.ends_with("the leader, broker 2, ends at LEO 1."),
+        "{beyond}"
+    );
+    let unfetched = choice("first-ten-minutes", 5, 3).reason;
+    assert!(
+        unfetched.ends_with("broker 3 has not fetched it yet."),
+        "{unfetched}"
+    );
+    let outside = choice("unclean-election", 3, 1).reason;
+    assert!(outside.ends_with("the ISR was {1}."), "{outside}");
+    assert_eq!(
+        choice("the-fetch-is-the-ack", 2, 2).label,
+        "Leader 1 learns that follower 2 is at LEO 1."
+    );
+}

@@ -61,6 +61,13 @@ pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Opti
     let eligible = sets.isr.contains(picked) || sets.elr.contains(picked);
     (!eligible).then(|| {
         let (isr, elr) = (members(&sets.isr), members(&sets.elr));
+        // An empty ELR explains nothing, and the lesson may not have introduced it yet.
+        if sets.elr.is_empty() {
+            return Message::new(
+                Key::FeedbackNotInIsr,
+                [broker_slot(picked), (slot::isr, isr)],
+            );
+        }
         Message::new(
             Key::FeedbackNotEligible,
             [broker_slot(picked), (slot::isr, isr), (slot::elr, elr)],

@@ -33,14 +33,20 @@ impl Guess<'_> {
     }
 }
 
-/// The guess is past the end of every log.
+/// The guess is past the end of every running broker's log. A broker that is down may have a longer one.
 pub fn beyond(result: &RunResult, at: Instant, guess: &Guess<'_>) -> Option<Message> {
     let state = result.run.at(at);
     let broker = longest(&state)?;
     let missing = guess.offset.checked_sub(broker.leo().0)?;
+    let leader = state.cluster().acting_leader();
+    let key = if leader.is_some_and(|leader| leader.id == broker.id) {
+        Key::FeedbackBeyondLeader
+    } else {
+        Key::FeedbackBeyond
+    };
     (missing > 0).then(|| {
         Message::new(
-            Key::FeedbackBeyond,
+            key,
             [
                 (slot::what, guess.name()),
                 (slot::missing, Value::Number(missing)),
