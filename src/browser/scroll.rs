@@ -39,13 +39,17 @@ pub fn window_height() -> f64 {
         .unwrap_or_default()
 }
 
-/// The distance in px from the viewport's top to the bottom of the lowest element that matches `selector`. At least 0.
-pub fn lowest_bottom_edge(selector: &str) -> f64 {
+/// The distance in px from the viewport's top to the bottom of the lowest element that matches `selector` and begins
+/// left of `right`. At least 0.
+pub fn lowest_bottom_edge(selector: &str, right: f64) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;
     };
     let elements = (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into().ok());
-    let edges = elements.map(|element: Element| element.get_bounding_client_rect().bottom());
+    let boxes = elements.map(|element: Element| element.get_bounding_client_rect());
+    let edges = boxes
+        .filter(|area| area.left() < right)
+        .map(|area| area.bottom());
     edges.fold(0.0, f64::max)
 }
 

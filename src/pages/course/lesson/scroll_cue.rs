@@ -1,4 +1,4 @@
-//! A scroll-down button that the pager shows on a phone while part of the step is below the screen.
+//! A scroll-down button that the pager shows while part of the step is below the screen.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -13,34 +13,34 @@ use crate::i18n::use_text;
 pub enum ScrollCueTarget {
     /// The question, down to its buttons.
     Question,
-    /// The step's text, figure and score. This is the target if the step has no question and no start button.
+    /// The step's text, figure, explanation and score. This is the target once the step has played.
     Content,
 }
 
 impl ScrollCueTarget {
     /// The distance in px to scroll down to reach the target's bottom edge. Zero or negative if no scrolling is needed.
     fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
+        let pager = pager.try_get_untracked()??.get_bounding_client_rect();
+        // In two columns, the pager cannot cover the figure.
+        let bottom_of = |parts| scroll::lowest_bottom_edge(parts, pager.right());
         Some(match self {
             // Leave no room for the pager, because it stops sticking to the bottom of the screen once the question's
             // buttons are in view.
-            ScrollCueTarget::Question => {
-                scroll::lowest_bottom_edge(".question-actions") - scroll::window_height()
-            }
+            ScrollCueTarget::Question => bottom_of(".question-actions") - scroll::window_height(),
             ScrollCueTarget::Content => {
-                let parts = ".lesson-text .lesson-prose > *, .lesson-ending, \
+                let parts = ".lesson-text .lesson-prose > *, .question > *, .lesson-afterword, .lesson-ending, \
                     .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view)";
-                let pager = pager.try_get_untracked()??.get_bounding_client_rect();
-                scroll::lowest_bottom_edge(parts) - pager.top()
+                bottom_of(parts) - pager.top()
             }
         })
     }
 }
 
-/// A button that scrolls to `target`, then focuses the question's choices or Next. CSS shows it only in the one-column
-/// layout, and never if the page is embedded or shows one step alone.
+/// A button that scrolls to `target`, then focuses the question's choices or Next. CSS hides it if the page is embedded
+/// or shows one step alone, and beside a question's own button in two columns.
 #[component]
 pub fn ScrollCue(
-    /// The content to scroll to. `None` if the step has a start button, or if its question has been answered.
+    /// The content to scroll to. `None` until a step's start button is pressed, and during playback.
     target: Signal<Option<ScrollCueTarget>>,
     pager: NodeRef<html::Div>,
     /// The number of the lesson step, counted from 1.
@@ -61,6 +61,7 @@ pub fn ScrollCue(
     };
     Effect::new(move || {
         target.track();
+        was_read.set_value(false);
         request_animation_frame(measure);
     });
     on_window(ev::resize, move |_| measure());

@@ -70,9 +70,11 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         || asked
             .as_ref()
             .is_some_and(|(prediction, _)| prediction.optional);
-    let cue = Signal::derive(move || match answer {
-        Some(_) => unanswered.get().then_some(ScrollCueTarget::Question),
-        None => (!has_watch_button).then_some(ScrollCueTarget::Content),
+    let cue = Signal::derive(move || {
+        if unanswered.get() {
+            return Some(ScrollCueTarget::Question);
+        }
+        finished.get().then_some(ScrollCueTarget::Content)
     });
     let ending =
         (number == lesson.steps.len()).then(|| view! { <ScoreSummary navigator finished /> });

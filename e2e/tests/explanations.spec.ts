@@ -1,0 +1,96 @@
+// After a wrong answer, Next is offered only once the whole explanation has been in view.
+import type { Page } from "@playwright/test";
+import { clippedText } from "../helpers/clipping";
+import { expect, open, test } from "../helpers/page";
+
+const DESKTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 664 };
+
+/** The steps with the longest explanations, an order and a step without a question. */
+const SAMPLE = [
+  "last-stable-offset/?step=1",
+  "min-isr-is-a-threshold/?step=2",
+  "leader-epochs/?step=1",
+  "committed-but-not-yet-visible/?step=1",
+  "what-an-operator-sees/?step=2",
+  "first-ten-minutes/?step=6",
+  "first-ten-minutes/?step=10",
+];
+
+const nextFrames = (page: Page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+
+/** Answers the step's question wrongly, or else presses its start button, if it has one. */
+async function playWrongly(page: Page): Promise<void> {
+  const question = page.locator(".question");
+  if (await question.count()) {
+    // An order starts shuffled, and a set in which every broker belongs is wrong with only one.
+    const [wrong, any] = [question.locator("input:not([data-correct])"), question.locator("input")];
+    if (await any.count()) await ((await wrong.count()) ? wrong : any).last().check();
+    await question.locator(".btn.main").click();
+    await expect(question.locator(".question-wrong")).toBeVisible();
+  } else if (await page.locator(".lesson-watch").count()) {
+    await page.locator(".lesson-pager .lesson-live").click();
+    await expect(page.locator(".lesson-afterword p").first()).toBeVisible();
+  }
+  await nextFrames(page);
+}
+
+/** Lists the step's text that is under the pager or below the screen. */
+const unreadText = (page: Page) =>
+  page.getByRole("main").evaluate((main) => {
+    const limit = Math.min(innerHeight, main.querySelector(".lesson-pager")?.getBoundingClientRect().top ?? 0);
+    const texts = main.querySelectorAll(":is(.lesson-text, .question, .lesson-afterword, .lesson-ending) :is(p, li, td, summary, button)");
+    const isUnread = (text: Element) => text.checkVisibility() && text.getBoundingClientRect().bottom > limit + 1;
+    return [...texts].filter(isUnread).map((text) => text.textContent);
+  });
+
+async function expectUncoveredStep(page: Page): Promise<void> {
+  await playWrongly(page);
+  const cue = page.locator(".lesson-cue");
+  while (await cue.isVisible()) {
+    await expect(page.locator(".btn.main:visible")).toHaveCount(1);
+    await cue.click();
+    await nextFrames(page);
+  }
+  await expect(page.locator(".lesson-pager a.main")).toBeInViewport();
+  expect.soft(await unreadText(page), page.url()).toEqual([]);
+  expect.soft(await clippedText(page), page.url()).toEqual([]);
+  if (page.viewportSize()?.width !== DESKTOP.width) return;
+  for (const part of await page.locator(".lesson-picture:has(.lesson-lanes) :is(.cl-boards, .lesson-lanes)").all()) {
+    await expect.soft(part, page.url()).toBeInViewport({ ratio: 0.99 });
+  }
+}
+
+for (const viewport of [DESKTOP, PHONE]) {
+  test.describe(`on a ${viewport.width}×${viewport.height} screen`, () => {
+    test.use({ viewport });
+    test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
+
+    test("the button covers no text of the longest explanations", async ({ page }) => {
+      test.slow();
+      for (const step of SAMPLE) {
+        await open(page, `lessons/en/${step}`);
+        await expectUncoveredStep(page);
+      }
+    });
+
+    for (const language of ["en", "ko", "zh"]) {
+      test(`the button covers no text of any step in ${language} @full`, async ({ page }) => {
+        test.setTimeout(900_000);
+        await open(page, `lessons/${language}/`);
+        const paths = await page.locator(".course-card a").evaluateAll((links) => links.map((a) => a.getAttribute("href")));
+        let steps = 0;
+        for (const path of new Set(paths)) {
+          await open(page, `lessons/${language}/${path}`);
+          for (const link of await page.locator(".lesson-steps a").all()) {
+            await link.click();
+            await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+            await expectUncoveredStep(page);
+            steps++;
+          }
+        }
+        expect(steps).toBeGreaterThan(170);
+      });
+    }
+  });
+}
