@@ -22,6 +22,9 @@ impl Command {
         let course = Course::load(Path::new("."), slug.as_deref())
             .map_err(|errors| Error::lines(errors.0.iter().map(ToString::to_string)))?;
         for lesson in &course.lessons {
+            for warning in &lesson.warnings {
+                terminal::warn(&warning.to_string());
+            }
             terminal::print(&format!(
                 "{}: {} steps, {} questions\n",
                 lesson.slug,

@@ -6,7 +6,7 @@ use std::path::Path;
 use serde::de::DeserializeOwned;
 use toml::Spanned;
 
-/// One error in a file of the course.
+/// One error or warning in a file of the course.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Diagnostic {
     /// The path from the repository root.
@@ -71,6 +71,15 @@ impl Source {
 
     pub fn error_at<T>(&mut self, at: &Spanned<T>, message: impl Display) {
         self.error_on_line(self.line_of(at.span().start), message);
+    }
+
+    /// Returns a warning, which does not fail the check. Without a position, it is about the whole file.
+    pub fn warning<T>(&self, at: Option<&Spanned<T>>, message: impl Display) -> Diagnostic {
+        Diagnostic {
+            file: self.file.clone(),
+            line: at.map(|at| self.line_of(at.span().start)),
+            message: format!("warning: {message}"),
+        }
     }
 
     /// Returns the value, or records the error at a position.

@@ -11,7 +11,7 @@ use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
 use super::claim::{self, Runs};
 use super::comparison::{self, Titles};
-use super::diagnostic::{Diagnostics, Source};
+use super::diagnostic::{Diagnostic, Diagnostics, Source};
 use super::narration;
 use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose, Section};
@@ -23,6 +23,8 @@ use crate::query::Mismatch;
 pub struct Lesson {
     /// The name of its folder.
     pub slug: String,
+    /// Faults that do not stop the build, because folders written for earlier releases may have them.
+    pub warnings: Vec<Diagnostic>,
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
@@ -74,6 +76,7 @@ impl Lesson {
         source.check()?;
         Ok(Lesson {
             slug: slug.to_owned(),
+            warnings: overrun_warnings(&spec, &steps, source),
             runs,
             titles: spec.title,
             steps,
@@ -109,6 +112,21 @@ impl Lesson {
             .filter(|step| step.question.is_some())
             .count()
     }
+}
+
+/// Warns about each step that shows what a later step is about to play.
+fn overrun_warnings(spec: &spec::Lesson, steps: &[Step], source: &Source) -> Vec<Diagnostic> {
+    let overrun = |(index, written): (usize, &spec::Step)| {
+        let mut later = (1..).zip(steps).skip(index + 1);
+        let (number, _) = later.find(|(_, later)| steps[index].runs_into(later))?;
+        let message = format!(
+            "step {} plays past the start of step {number}; end it sooner with `until`, `at`, `reveal` or the lanes' `to`",
+            index + 1
+        );
+        Some(source.warning(written.until.as_ref().or(written.press.as_ref()), message))
+    };
+    let written = spec.steps.iter().take(steps.len());
+    written.enumerate().filter_map(overrun).collect()
 }
 
 /// Loads a script from the folder of a lesson or challenge.

@@ -1,6 +1,7 @@
 //! Resolves a step of `lesson.toml` against its runs.
 
 use highwater_core::kafka::ids::EventId;
+use highwater_core::sim::Instant;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
@@ -134,6 +135,14 @@ impl Step {
             optional: spec.ask.as_ref().is_some_and(|ask| ask.get_ref().optional),
             press,
         })
+    }
+
+    /// Whether the reader can play this step past the instant at which the step `later` takes the same run up again.
+    pub fn runs_into(&self, later: &Step) -> bool {
+        let [pause, end, opening] =
+            [self.clip.pause, self.clip.end, later.clip.pause].map(Instant::from);
+        let plays = later.clip.pause != later.clip.outcome;
+        plays && self.show.contains(&later.show[0]) && pause < opening && opening < end
     }
 }
 

@@ -181,6 +181,27 @@ fn a_comparison_that_asks_for_timelines_gets_two_clusters() {
 }
 
 #[test]
+fn a_step_that_plays_into_a_later_one_is_only_a_warning() {
+    let repository = repository("overrun");
+    let path = repository.join(format!("lessons/{LESSON}/lesson.toml"));
+    let original = fs::read_to_string(&path).unwrap();
+    let warnings = |reveal: &str| {
+        let changed = original.replace("reveal = \"m1.known@3\"", &format!("reveal = '{reveal}'"));
+        assert_ne!(changed, original);
+        fs::write(&path, changed).unwrap();
+        let course = Course::load(&repository, None).unwrap();
+        let warnings = course.lessons[0].warnings.iter();
+        warnings.map(ToString::to_string).collect::<String>()
+    };
+    assert_eq!(warnings("m1.known@3"), "");
+    let warning = warnings("end");
+    assert!(
+        warning.contains("warning: step 2 plays past the start of step 3"),
+        "{warning}"
+    );
+}
+
+#[test]
 fn a_wrong_claim_on_the_settings_card_is_an_error() {
     let repository = repository("card");
     let folder = repository.join("lessons/settings-card");

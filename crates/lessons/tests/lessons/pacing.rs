@@ -37,6 +37,18 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
 }
 
 #[test]
+fn no_step_plays_what_belongs_to_a_later_one() {
+    let warnings = super::COURSE
+        .lessons
+        .iter()
+        .flat_map(|lesson| &lesson.warnings);
+    let warnings: Vec<_> = warnings.map(ToString::to_string).collect();
+    assert_eq!(warnings.join("\n"), "");
+    let step = &lesson("eligible-leader-replicas").steps[0];
+    assert_eq!(read(&step.clip.session(true), "running"), "1");
+}
+
+#[test]
 fn the_text_of_a_step_that_plays_ends_with_an_explanation() {
     for text in highwater_i18n::every_language() {
         let pages = super::COURSE.pages(&text);
