@@ -1,6 +1,6 @@
 //! The producer, broker and consumer timelines of one or two runs, drawn as Story, Steps or Charts.
 
-mod charts;
+pub mod charts;
 mod explanation;
 mod row;
 mod run_choice;

@@ -4,6 +4,7 @@
 
 mod draw;
 mod incidents;
+mod lanes;
 mod rows;
 mod series;
 mod size;
@@ -17,7 +18,9 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source, TimelineOptions};
 pub use draw::{ChartDrawing, LEFT, RIGHT};
+pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
+pub use lanes::Lanes;
 use series::Chart;
 pub use size::{ChartSize, PlotSize};
 
@@ -26,7 +29,19 @@ pub use size::{ChartSize, PlotSize};
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
     pub range: (Millis, Millis),
+    form: Form,
+    /// Whether the time axis has ticks and labels.
+    has_scale: bool,
     sides: Vec<RunCharts>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Form {
+    Full,
+    /// A lesson's [`Lanes`]. A wait that has not ended reaches to `now`.
+    Lanes {
+        now: Millis,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,14 +67,16 @@ impl Charts {
                 .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
-                incidents: incident_bars(source, range, text),
+                incidents: incident_bars(source, range, &|_| true, text),
                 charts: panels
-                    .map(|panel| Chart::new(panel, source, range, text))
+                    .map(|panel| Chart::new(panel, source, range, Form::Full, text))
                     .collect(),
             }
         };
         Charts {
             range,
+            form: Form::Full,
+            has_scale: true,
             sides: sources.iter().map(side).collect(),
         }
     }

@@ -10,6 +10,7 @@ mod comparison;
 mod course;
 mod diagnostic;
 mod feedback;
+mod lanes;
 mod lesson;
 mod markdown;
 mod narration;

@@ -10,6 +10,8 @@ use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
+use crate::lanes::StepLanes;
+
 /// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many wall-clock ms.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 
@@ -58,6 +60,8 @@ pub struct LessonClip {
     pub outcome: Cue,
     /// The last instant that the reader can play to. Until the reader answers or starts playback, the limit is `pause`.
     pub end: Cue,
+    /// The lanes under the cluster.
+    pub lanes: Option<StepLanes>,
     /// The highlighted record.
     pub record: Option<u64>,
     /// The main view, then the views that start collapsed.

@@ -10,5 +10,6 @@ pub mod challenge;
 pub mod clip;
 pub mod content;
 pub mod difference;
+pub mod lanes;
 pub mod progress;
 pub mod query;

@@ -9,7 +9,7 @@ use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use highwater_lab::session::{Command, views};
-use leptos::ev::{KeyboardEvent, MouseEvent};
+use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -71,8 +71,9 @@ pub fn ChartsView(
     }
 }
 
+/// The charts of run A (`side` 0) or B (1), as a slider that moves the playhead.
 #[component]
-fn RunCharts(
+pub fn RunCharts(
     side: usize,
     charts: Memo<Arc<Charts>>,
     size: Memo<ChartSize>,
@@ -80,15 +81,21 @@ fn RunCharts(
     /// The simulated time at the pointer's position, shared so that the charts of both runs mark it.
     pointer: RwSignal<Option<Millis>>,
     /// Notified when the width changes, because labels then wrap differently.
+    #[prop(default = Trigger::new())]
     resized: Trigger,
     /// Shows the incidents that `size` leaves out.
+    #[prop(default = Callback::new(|()| {}))]
     on_unfold: Callback<()>,
+    /// Makes the charts a plain picture.
+    #[prop(default = Signal::stored(false))]
+    is_still: Signal<bool>,
+    #[prop(default = STATIC_WIDTH)] static_width: u32,
 ) -> impl IntoView {
     let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
     let measured = use_width(node);
     let width = move || {
         if measured.get() == 0 {
-            STATIC_WIDTH
+            static_width
         } else {
             measured.get()
         }
@@ -110,7 +117,8 @@ fn RunCharts(
     });
 
     let time_of = move |event: &MouseEvent| {
-        let area = node.get_untracked()?.get_bounding_client_rect();
+        let plot = node.get_untracked().filter(|_| !is_still.get_untracked())?;
+        let area = plot.get_bounding_client_rect();
         let x = f64::from(event.client_x() - LEFT) - area.left();
         Some(
             charts
@@ -141,18 +149,24 @@ fn RunCharts(
             ));
         }
     };
+    let drag = move |event: PointerEvent| {
+        let at = time_of(&event);
+        point(at);
+        seek(at.filter(|_| event.buttons() == 1));
+    };
     let keydown = move |event: KeyboardEvent| {
         let (timelines, (from, to), now) = (timelines.get(), charts.get().range, playhead());
-        let mut sends = timelines
-            .iter()
-            .skip(side)
-            .take(1)
-            .flat_map(|timeline| &timeline.sends)
-            .map(|send| send.at);
+        let sends = timelines
+            .get(side)
+            .into_iter()
+            .flat_map(|timeline| &timeline.sends);
+        let stops = (sends.map(|send| send.at))
+            .chain(charts.read().bar_edges())
+            .filter(|at| (from..=to).contains(at));
         let at = match event.key().as_str() {
             _ if event.alt_key() || event.ctrl_key() || event.meta_key() => return,
-            "ArrowRight" | "ArrowUp" => sends.find(|at| *at > now).unwrap_or(to),
-            "ArrowLeft" | "ArrowDown" => sends.rfind(|at| *at < now).unwrap_or(from),
+            "ArrowRight" | "ArrowUp" => stops.filter(|at| *at > now).min().unwrap_or(to),
+            "ArrowLeft" | "ArrowDown" => stops.filter(|at| *at < now).max().unwrap_or(from),
             "Home" => from,
             "End" => to,
             _ => return,
@@ -189,6 +203,17 @@ fn RunCharts(
             .map(|style| view! { <b style=style /> })
             .collect_view()
     };
+    let label = move || {
+        let charts = charts.get();
+        let name = format!("{} {}", say!(text, TimelineCharts), charts.name(side));
+        say!(
+            text,
+            TimelineDetail,
+            a = name.trim_end().to_owned(),
+            b = charts.describe(side)
+        )
+    };
+    let if_slider = move |value: Millis| (!is_still.get()).then_some(value.0);
     view! {
         <div class="tl-chart">
             <p class="tl-values">
@@ -203,14 +228,14 @@ fn RunCharts(
             <div
                 class="tl-plot"
                 node_ref=node
-                role="slider"
-                tabindex="0"
-                aria-label=move || say!(text, TimelineDetail, a = say!(text, TimelineCharts), b = charts.get().describe(side))
-                aria-valuemin=move || charts.read().range.0.0
-                aria-valuemax=move || charts.read().range.1.0
-                aria-valuenow=move || playhead().0
-                aria-valuetext=move || values.get()
-                on:pointermove=move |event| point(time_of(&event))
+                role=move || if is_still.get() { "img" } else { "slider" }
+                tabindex=move || (!is_still.get()).then_some("0")
+                aria-label=label
+                aria-valuemin=move || if_slider(charts.read().range.0)
+                aria-valuemax=move || if_slider(charts.read().range.1)
+                aria-valuenow=move || if_slider(playhead().min(charts.read().range.1).max(charts.read().range.0))
+                aria-valuetext=move || (!is_still.get()).then(|| values.get())
+                on:pointermove=drag
                 on:pointerleave=move |_| point(None)
                 on:blur=move |_| highlight(None)
                 on:click=move |event| seek(time_of(&event))

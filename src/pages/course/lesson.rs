@@ -3,6 +3,7 @@
 mod answer;
 mod difference;
 mod ending;
+mod lanes;
 mod metrics;
 mod navigation;
 mod pager;

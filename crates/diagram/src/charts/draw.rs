@@ -420,7 +420,8 @@ impl ChartWriter<'_> {
         let (from, to) = self.charts.range;
         let step = tick_step(to.since(from).0, u64::from(self.width.unsigned_abs() / 70));
         let mut path = format!("M{LEFT} {y}H{}", self.width - RIGHT);
-        for at in (from.0.div_ceil(step)..=to.0 / step).map(|index| index * step) {
+        let ticks = (from.0.div_ceil(step)..=to.0 / step).map(|index| index * step);
+        for at in ticks.filter(|_| self.charts.has_scale) {
             let (x, label) = (self.x(Millis(at)), time_tick(at));
             let _ = write!(path, "M{x} {y}v4");
             if !self.has_time_labels {

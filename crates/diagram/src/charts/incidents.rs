@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 use highwater_summary::{BrokerFault, NOTICEABLE};
+use serde::{Deserialize, Serialize};
 
 use crate::steps::labels::{incident, of_broker, with_duration};
 use crate::timeline::{Lane, Mark, MarkKind, SpanKind};
@@ -16,6 +17,39 @@ use crate::view::Source;
 const MAX_SEPARATE_LABELS: usize = 3;
 /// The CSS class of a bar that shows a problem for clients, such as a stop or a rejected send.
 pub const WARNING_CLASS: &str = "chart-warning";
+
+/// The kinds of incident that a lesson chooses from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum IncidentKind {
+    /// A broker is down, shutting down, frozen, cut off or not fetching.
+    Broker,
+    /// A follower holds the HW back.
+    Hold,
+    NoLeader,
+    BelowMinIsr,
+    IsrChange,
+    Duplicate,
+    /// Writes or reads stop. These shade a chart instead of having a bar above the charts.
+    Stops,
+}
+
+impl IncidentKind {
+    fn of_mark(mark: &Mark) -> IncidentKind {
+        match mark.kind {
+            MarkKind::Duplicated => IncidentKind::Duplicate,
+            _ => IncidentKind::IsrChange,
+        }
+    }
+
+    fn of_span(kind: SpanKind) -> IncidentKind {
+        match kind {
+            SpanKind::HoldsHw => IncidentKind::Hold,
+            SpanKind::NoLeader => IncidentKind::NoLeader,
+            SpanKind::BelowMinIsr => IncidentKind::BelowMinIsr,
+            _ => IncidentKind::Broker,
+        }
+    }
+}
 
 /// A horizontal bar on the time axis, with a label such as "no leader for 9 s". The bar has one piece for each of
 /// `intervals`, which are in time order.
@@ -112,6 +146,7 @@ impl IncidentGroup {
 pub fn incident_bars(
     source: &Source<'_>,
     (from, to): (Millis, Millis),
+    is_shown: &dyn Fn(IncidentKind) -> bool,
     text: &Text,
 ) -> Vec<LabelledBar> {
     let mut groups: Vec<IncidentGroup> = Vec::new();
@@ -127,13 +162,14 @@ pub fn incident_bars(
             occurrences: vec![occurrence],
         }),
     };
-    let marks = source.timeline.marks.iter();
+    let marks = (source.timeline.marks.iter()).filter(|mark| is_shown(IncidentKind::of_mark(mark)));
     for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
         if let Some(name) = point_event_label(text, source.run, mark) {
             add(None, name, "chart-instant", ((mark.at, mark.at), None));
         }
     }
-    let spans = source.timeline.spans.iter();
+    let spans =
+        (source.timeline.spans.iter()).filter(|span| is_shown(IncidentKind::of_span(span.kind)));
     for span in spans.filter(|span| span.overlaps(from, to)) {
         let Some(name) = incident(text, span.kind) else {
             continue;

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Arg, Text, say};
 
 use super::incidents::LabelledBar;
-use super::{rows, stops};
+use super::{Form, rows, stops};
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{NoLatency, SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source};
@@ -93,7 +93,13 @@ pub fn missing_latency_label(text: &Text, why: NoLatency) -> String {
 }
 
 impl Chart {
-    pub fn new(panel: Panel, source: &Source<'_>, range: (Millis, Millis), text: &Text) -> Chart {
+    pub(super) fn new(
+        panel: Panel,
+        source: &Source<'_>,
+        range: (Millis, Millis),
+        form: Form,
+        text: &Text,
+    ) -> Chart {
         let timeline = source.timeline;
         let unit = match panel {
             Panel::Acks => say!(text, ChartAckUnit),
@@ -131,14 +137,13 @@ impl Chart {
         chart.send_count = sends.len();
         if sends.len() <= MAX_SENDS_DRAWN_AS_BARS {
             chart.rows = match panel {
-                Panel::Acks => rows::send_rows(&sends, |send| send.ack, "chart-acked", text),
-                Panel::Lag => rows::lag_rows(timeline, range, text),
-                Panel::Visibility => {
-                    rows::send_rows(&sends, |send| send.readable, "chart-readable", text)
-                }
+                Panel::Lag => rows::lag_rows(timeline, range, form, text),
+                Panel::Acks | Panel::Visibility => (sends.iter())
+                    .map(|send| rows::send_row(timeline, send, panel, form, text))
+                    .collect(),
             };
             if chart.rows.is_empty() {
-                chart.rows.push(rows::placeholder_row(panel, text));
+                chart.rows.push(rows::placeholder_row(panel, form, text));
             }
         }
         let highest = chart.peaks.iter().max_by_key(|(point, _)| point.value);

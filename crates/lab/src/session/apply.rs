@@ -122,7 +122,7 @@ impl Session {
     }
 
     /// Run A, then run B if there is one.
-    pub(crate) fn runs(&self) -> impl Iterator<Item = &RunResult> {
+    pub fn runs(&self) -> impl Iterator<Item = &RunResult> {
         let other = self.compared.as_ref().map(|b| &*b.result);
         std::iter::once(&*self.result).chain(other)
     }

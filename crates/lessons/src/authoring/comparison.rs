@@ -13,13 +13,11 @@ use super::narration;
 use super::numbers::{self, Allowed};
 use super::spec::{self, Translated};
 use crate::content::TraceLine;
+use crate::lanes::RUN_LETTERS;
 use crate::query::anchor;
 
 /// The author's names for the runs.
 pub type Titles = BTreeMap<String, Translated>;
-
-/// The letters that label the two runs in a step that compares them.
-pub const RUN_LETTERS: [char; 2] = ['A', 'B'];
 
 const VERSION: &str = "kafka.version";
 

@@ -19,6 +19,7 @@ use crate::clip::LessonClip;
 use crate::content::{
     self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
 };
+use crate::lanes::RUN_LETTERS;
 
 /// Settings that configure the simulator and are not Kafka configs. [`settings_caption`] omits them.
 const SIMULATOR_SETTINGS: [&str; 14] = [
@@ -258,7 +259,7 @@ fn events(
         let side = step.show.iter().position(|shown| shown == run);
         match side.filter(|_| step.show.len() == 2) {
             Some(side) => TraceLine {
-                label: format!("{} · {}", comparison::RUN_LETTERS[side], line.label),
+                label: format!("{} · {}", RUN_LETTERS[side], line.label),
                 ..line
             },
             None => line,

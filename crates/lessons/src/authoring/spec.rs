@@ -61,12 +61,22 @@ pub struct Step {
     pub metrics: Vec<Expression>,
     pub group: bool,
     pub select: Option<Expression>,
+    pub lanes: Option<Lanes>,
     pub panel: Option<Expression>,
     pub views: Option<Spanned<Vec<View>>>,
     pub parts: Option<Expression>,
     pub narrate: Option<bool>,
     pub because: Vec<Expression>,
     pub ask: Option<Spanned<Ask>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Lanes {
+    pub show: Expression,
+    pub from: Option<Expression>,
+    pub to: Option<Expression>,
+    pub faults: Option<Expression>,
 }
 
 /// A question. It has exactly one of the fields from `offset` to `value`.

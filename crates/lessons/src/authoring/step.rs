@@ -6,6 +6,7 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
+use super::lanes;
 use super::press::ActionButton;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
@@ -105,6 +106,16 @@ impl Step {
                 (start.unwrap_or(moment), moment, moment)
             }
         };
+        let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
+        let lanes = spec.lanes.as_ref().and_then(|lanes| {
+            if views.first() != Some(&View::Cluster) {
+                source.error_at(&lanes.show, "`lanes` needs \"cluster\" as the first view");
+            }
+            lanes::resolve(lanes, &shown, (pause, outcome), source)
+        });
+        let end = lanes
+            .as_ref()
+            .map_or(end, |lanes| end.max(lanes.end.into()));
         let clip = LessonClip {
             scripts: show
                 .iter()
@@ -114,6 +125,7 @@ impl Step {
             pause: pause.into(),
             outcome: outcome.into(),
             end: end.into(),
+            lanes,
             record: record.map(|record| record.record),
             views,
             parts: shown_parts,
@@ -183,7 +195,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
 }
 
 /// Parses part names, such as `followers leo hw`. If any is not a part of `views`, reports it to `source` and returns no parts.
-fn parse_figure_parts(
+pub fn parse_figure_parts(
     names: Option<&Expression>,
     views: &[PartView],
     source: &mut Source,

@@ -40,6 +40,11 @@ lesson.toml | follower-hw-one | never | lesson.toml:2: found `never-round-behind
 lesson.toml | select = | choose = | lesson.toml:22: unknown field
 lesson.toml | select = | parts = | lesson.toml:22: unknown part `m1`
 lesson.toml | select = "m1" | views = [] | lesson.toml:22: the first view
+lesson.toml | select = "m1" | lanes = { show = "ack" } | lesson.toml:22: unknown part `ack`
+lesson.toml | select = "m1" | lanes = { show = "" } | lesson.toml:22: `show` needs one of
+lesson.toml | select = "m1" | lanes = { show = "acks", faults = "fire" } | lesson.toml:22: found `fire`, expected broker, hold
+lesson.toml | select = "m1" | lanes = { show = "acks", to = "m9.sent" } | lesson.toml:22: found `m9.sent`
+lesson.toml | select = "m1" | lanes = { show = "acks", from = "m2.sent" } | expected `from` before `to`
 lesson.toml | select = "m1" | from = "end" | before `until`
 lesson.toml | until = "m2.committed" | until = "m2.committed"\npress = "m2.sent" | `press` replaces `until`
 lesson.toml | select = "m1" | press = "m2.sent" | lesson.toml:22: found `m2.sent`, expected an instant before

@@ -2,7 +2,8 @@
 
 use highwater_core::sim::Instant;
 use highwater_diagram::with_non_breaking_durations;
-use highwater_i18n::{answer, say};
+use highwater_i18n::answer::{self, Part};
+use highwater_i18n::say;
 use highwater_lessons::difference::parts_to_compare;
 use leptos::prelude::*;
 
@@ -14,10 +15,13 @@ use crate::store::use_lab;
 pub fn RunOutcomeComparison(
     /// The instant at which the step's playback stops, which may be before the runs end.
     playback_end: Instant,
+    /// Leaves out the results about time, which the lanes show.
+    has_lanes: bool,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let runs = untrack(|| [lab.result(false), lab.result(true)]);
-    let parts = parts_to_compare(runs[0].answer(), runs[1].answer());
+    let mut parts = parts_to_compare(runs[0].answer(), runs[1].answer());
+    parts.retain(|part| !has_lanes || matches!(part, Part::Data | Part::Copies));
     let has_ended = runs.iter().all(|run| run.end() <= playback_end);
     let result = |side: usize, letter: char| {
         let lines = parts.iter().map(|part| {

@@ -9,6 +9,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::difference::RunOutcomeComparison;
+use super::lanes::LanesView;
 use super::metrics::MetricTiles;
 use super::player::StepPlayer;
 use super::views::{ClipView, FoldedView, StepFigure};
@@ -90,18 +91,28 @@ fn LessonRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
     let captioned =
         move || narrate && !player.waiting.get() && player.lab.playhead.get() != playback_end;
+    let has_lanes = clip.lanes.is_some();
+    let is_locked = clip.gives_answer_away(View::Timelines);
+    let lanes = move || {
+        let lanes = figure.clip.read_value().lanes.clone()?;
+        let is_withheld = is_locked && figure.waiting.get();
+        (!is_withheld).then(
+            || view! { <LanesView lanes is_asking=figure.waiting is_finished=player.finished /> },
+        )
+    };
     view! {
-        <div class="lesson-picture" node_ref=element on:click=move |_| player.skip_to_outcome()>
+        <div class="lesson-picture" class:lesson-played=player.finished node_ref=element on:click=move |_| player.skip_to_outcome()>
             <ClipView figure kind />
+            {lanes}
             <MetricTiles metrics=clip.metrics />
-            <Show when=move || compares && player.finished.get()><RunOutcomeComparison playback_end=outcome_at /></Show>
+            <Show when=move || compares && player.finished.get()><RunOutcomeComparison playback_end=outcome_at has_lanes /></Show>
             <Show when=captioned><PlaybackCaption /></Show>
         </div>
         {outcome}
     }
 }
 
-/// A still picture of the cluster at the step's outcome, for readers whose browser cannot run the app. CSS keeps it hidden
+/// A still picture of the cluster and lanes at the step's outcome, for readers whose browser cannot run the app. CSS keeps it hidden
 /// until the step's question, if any, is answered.
 #[component]
 fn StaticOutcome(figure: StepFigure) -> impl IntoView {
@@ -110,7 +121,15 @@ fn StaticOutcome(figure: StepFigure) -> impl IntoView {
         waiting: false.into(),
         ..figure
     };
-    view! { <div class="lesson-outcome"><Provider value=lab><ClipView figure kind=View::Cluster /></Provider></div> }
+    let lanes = figure.clip.read_value().lanes.clone();
+    view! {
+        <div class="lesson-outcome lesson-played">
+            <Provider value=lab>
+                <ClipView figure kind=View::Cluster />
+                {lanes.map(|lanes| view! { <LanesView lanes is_asking=figure.waiting is_finished=Signal::stored(true) /> })}
+            </Provider>
+        </div>
+    }
 }
 
 /// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the question.

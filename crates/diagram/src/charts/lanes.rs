@@ -1,0 +1,80 @@
+//! Lanes: the form of Charts under a lesson's cluster. Its bars grow with playback, and it has only the chosen incidents.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::{Text, say};
+use serde::{Deserialize, Serialize};
+
+use super::incidents::{IncidentKind, incident_bars};
+use super::series::Chart;
+use super::{Charts, Form, RunCharts};
+use crate::part::Parts;
+use crate::view::{Panel, Source};
+
+/// The timelines, incidents and time range that a lesson step draws.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Lanes {
+    pub panels: Parts,
+    pub incidents: Vec<IncidentKind>,
+    /// The first and the last millisecond of the time axis.
+    pub range: (u64, u64),
+}
+
+impl Lanes {
+    /// Builds the lanes up to `now`. The timelines of `sources` must not go beyond that time.
+    pub fn charts(&self, sources: &[Source<'_>], now: Millis, text: &Text) -> Charts {
+        let (from, to) = (Millis(self.range.0), Millis(self.range.1));
+        let range = (from, to.max(from.plus(Millis(1))));
+        let now = now.min(to);
+        let is_chosen = |kind| self.incidents.contains(&kind);
+        let lane = |panel, source: &Source<'_>| {
+            let mut chart = Chart::new(panel, source, range, Form::Lanes { now }, text);
+            chart.stops.retain(|_| is_chosen(IncidentKind::Stops));
+            if !chart.rows.is_empty() {
+                let bars = chart.rows.iter().chain(&chart.stops);
+                let labels: Vec<_> = bars.map(|bar| bar.label.as_str()).collect();
+                chart.summary = say!(text, TimelineDetail, a = chart.title, b = labels.join(", "));
+            }
+            chart
+        };
+        let side = |source: &Source<'_>| RunCharts {
+            name: source.name.clone(),
+            incidents: incident_bars(source, (from, now), &is_chosen, text),
+            charts: (Panel::ALL.into_iter())
+                .filter(|panel| self.panels.has(*panel))
+                .map(|panel| lane(panel, source))
+                .collect(),
+        };
+        Charts {
+            range,
+            form: Form::Lanes { now },
+            has_scale: true,
+            sides: sources.iter().map(side).collect(),
+        }
+    }
+}
+
+impl Charts {
+    /// Takes the height and the scales of `finished`, so that nothing moves while the bars grow.
+    pub fn with_layout_of(mut self, finished: &Charts) -> Charts {
+        self.sides.extend(finished.sides.iter().cloned());
+        self
+    }
+
+    /// Leaves the time axis blank, because its length would answer a question about a duration.
+    pub fn without_scale(mut self) -> Charts {
+        self.has_scale = false;
+        self
+    }
+
+    /// The times at which a bar of a lane begins or ends, in any run. Empty for the full Charts view.
+    pub fn bar_edges(&self) -> Vec<Millis> {
+        let sides = self.sides.iter().filter(|_| self.form != Form::Full);
+        let bars = sides.flat_map(|side| {
+            let rows = side.charts.iter().flat_map(|chart| &chart.rows);
+            side.incidents.iter().chain(rows)
+        });
+        bars.flat_map(|bar| &bar.intervals)
+            .flat_map(|&(from, to)| [from, to])
+            .collect()
+    }
+}

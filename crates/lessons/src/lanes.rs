@@ -1,0 +1,59 @@
+//! The lanes under a step's cluster, at each stage of the step.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Instant;
+use highwater_diagram::charts::{Charts, Lanes};
+use highwater_diagram::timeline::Timeline;
+use highwater_i18n::Text;
+use highwater_lab::session::{Session, views};
+use serde::{Deserialize, Serialize};
+
+use crate::clip::Cue;
+
+/// The letters that label the two runs in a step that compares them.
+pub const RUN_LETTERS: [char; 2] = ['A', 'B'];
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct StepLanes {
+    pub lanes: Lanes,
+    /// The last instant that the finished lanes show.
+    pub end: Cue,
+}
+
+impl StepLanes {
+    /// Builds the timeline of each run, without the events from `until` on.
+    pub fn timelines(&self, session: &Session, until: Instant) -> Vec<Timeline> {
+        let until = until.min(self.end.into());
+        let timelines = session.runs().map(|result| {
+            Timeline::new(
+                &result.run,
+                &result.verdict,
+                &result.impact,
+                &result.summary,
+                Some(until).filter(|until| *until < result.end()),
+            )
+        });
+        timelines.collect()
+    }
+
+    /// Builds the lanes of [`StepLanes::timelines`]. A wait that has not ended reaches to `now`.
+    pub fn charts(
+        &self,
+        session: &Session,
+        timelines: &[Timeline],
+        now: Millis,
+        text: &Text,
+    ) -> Charts {
+        let mut sources = views::sources(text, session, timelines);
+        if let [a, b] = &mut sources[..] {
+            [a.name, b.name] = RUN_LETTERS.map(String::from);
+        }
+        self.lanes.charts(&sources, now, text)
+    }
+
+    /// Builds the lanes as they are once the step has played.
+    pub fn finished(&self, session: &Session, text: &Text) -> Charts {
+        let end = Instant::from(self.end);
+        self.charts(session, &self.timelines(session, end), end.at, text)
+    }
+}

@@ -1,0 +1,60 @@
+//! The lanes under a step's cluster. They grow while the step plays, and then move the playhead.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_diagram::charts::{ChartSize, PlotSize};
+use highwater_lessons::lanes::StepLanes;
+use leptos::prelude::*;
+
+use crate::components::timelines::RunTimelines;
+use crate::components::timelines::charts::RunCharts;
+use crate::i18n::use_text;
+use crate::store::{shared_memo, use_lab};
+
+/// The widths at which a static page draws the lanes of one run, and of each of two runs.
+const STATIC_WIDTHS: [u32; 2] = [480, 360];
+
+#[component]
+pub fn LanesView(
+    lanes: StepLanes,
+    /// Whether the step's question is still open.
+    is_asking: Signal<bool>,
+    /// Whether the step has played. The bars then stay complete wherever the playhead is.
+    is_finished: Signal<bool>,
+) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let finished = Arc::new(lab.peek(|session| lanes.finished(session, text)));
+    let (end, lanes) = (lanes.end.into(), StoredValue::new(lanes));
+    let timelines: RunTimelines = shared_memo(move || {
+        let until = if is_finished.get() {
+            end
+        } else {
+            lab.playhead.get()
+        };
+        lab.peek(|session| lanes.read_value().timelines(session, until).into())
+    });
+    let charts = shared_memo(move || {
+        if is_finished.get() {
+            return finished.clone();
+        }
+        let (timelines, at) = (timelines.get(), lab.playhead.get().at);
+        let ahead = lab.motion().map_or(0.0, |motion| motion.ms_ahead_of(at));
+        let now = at.plus(Millis(ahead as u64));
+        let growing = lab.peek(|session| lanes.read_value().charts(session, &timelines, now, text));
+        Arc::new(if is_asking.get() {
+            growing.without_scale()
+        } else {
+            growing.with_layout_of(&finished)
+        })
+    });
+    let size = Memo::new(|_| ChartSize::from(PlotSize::Compact));
+    let pointer = RwSignal::new(None);
+    let is_still = Signal::derive(move || !cfg!(target_arch = "wasm32") || !is_finished.get());
+    let count = lab.peek(|session| session.runs().count());
+    let static_width = STATIC_WIDTHS[count - 1];
+    let sides = (0..count).map(
+        |side| view! { <RunCharts side charts size timelines pointer is_still static_width /> },
+    );
+    view! { <div class="lesson-lanes">{sides.collect_view()}</div> }
+}
