@@ -6,6 +6,7 @@ mod challenges;
 mod comparisons;
 mod compatibility;
 mod ending;
+mod lanes;
 mod pacing;
 mod questions;
 mod search;
