@@ -64,6 +64,37 @@ export async function timeOf(page, selector) {
 }
 
 /**
+ * Runs in the page: drags across a range input or across charts, and returns the 95th percentile of main-thread time per frame.
+ * @param {HTMLElement} slider
+ * @returns {Promise<number>}
+ */
+export function frameTime(slider) {
+  const FRAMES = 240;
+  const { left, width } = slider.getBoundingClientRect();
+  /** @param {number} fraction */
+  function dragTo(fraction) {
+    if (slider instanceof HTMLInputElement) {
+      slider.valueAsNumber = Number(slider.max) * fraction;
+      slider.dispatchEvent(new Event("input", { bubbles: true }));
+    } else {
+      slider.dispatchEvent(new PointerEvent("pointermove", { bubbles: true, buttons: 1, clientX: left + width * fraction }));
+    }
+  }
+  return new Promise((resolve) => {
+    /** @type {number[]} */
+    const times = [];
+    const frame = () => {
+      if (times.length >= FRAMES) return resolve(times.sort((a, b) => a - b)[Math.floor(FRAMES * 0.95)]);
+      requestAnimationFrame(frame);
+      const start = performance.now();
+      setTimeout(() => times.push(performance.now() - start));
+      dragTo(times.length / FRAMES);
+    };
+    requestAnimationFrame(frame);
+  });
+}
+
+/**
  * The performance entries of one type so far.
  * @param {Page} page
  * @param {string} type

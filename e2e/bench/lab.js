@@ -1,6 +1,6 @@
 // Loading, toggling and scrubbing in the lab and the widget.
 import { readFile } from "node:fs/promises";
-import { report, timeOf, withPage } from "./harness.js";
+import { frameTime, report, timeOf, withPage } from "./harness.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -73,28 +73,6 @@ export function toggleInWidget() {
     await page.goto(WIDGET);
     await toggle(page, "1");
     report("later toggle to paint, widget (ms)", (await toggle(page, "0")).paint);
-  });
-}
-
-/**
- * Runs in the page: drags the slider across the run, and returns the 95th percentile of main-thread time per frame.
- * @param {HTMLInputElement} slider
- * @returns {Promise<number>}
- */
-function frameTime(slider) {
-  const FRAMES = 240;
-  return new Promise((resolve) => {
-    /** @type {number[]} */
-    const times = [];
-    const frame = () => {
-      if (times.length >= FRAMES) return resolve(times.sort((a, b) => a - b)[Math.floor(FRAMES * 0.95)]);
-      requestAnimationFrame(frame);
-      const start = performance.now();
-      setTimeout(() => times.push(performance.now() - start));
-      slider.valueAsNumber = (Number(slider.max) * times.length) / FRAMES;
-      slider.dispatchEvent(new Event("input", { bubbles: true }));
-    };
-    requestAnimationFrame(frame);
   });
 }
 

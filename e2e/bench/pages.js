@@ -1,5 +1,5 @@
 // What if, a lesson and the import.
-import { entries, report, timeOf, withPage } from "./harness.js";
+import { entries, frameTime, report, timeOf, withPage } from "./harness.js";
 
 /** @returns {Promise<void>} */
 export function checker() {
@@ -22,6 +22,24 @@ export function lesson() {
     await page.waitForTimeout(1000);
     const paint = (await entries(page, "largest-contentful-paint")).at(-1);
     report("lesson LCP (ms)", paint?.startTime ?? Number.NaN);
+  });
+}
+
+/**
+ * Drags across the busiest lanes of the course: two runs under steady traffic.
+ * @returns {Promise<void>}
+ */
+export function lessonLanes() {
+  return withPage({}, async (page) => {
+    await page.goto("./lessons/en/how-long-is-a-failover/?step=3");
+    await page.locator("html[data-app=ready]").waitFor();
+    const lanes = page.getByRole("slider", { name: /^Charts A/ });
+    // The baseline has no lanes.
+    if ((await lanes.count()) === 0) return;
+    const opening = await lanes.getAttribute("aria-valuenow");
+    const time = await lanes.evaluate(frameTime);
+    if ((await lanes.getAttribute("aria-valuenow")) === opening) throw new Error("dragging did not move the playhead");
+    report("dragging lanes, p95 frame (ms)", time);
   });
 }
 
