@@ -14,8 +14,8 @@ const wordsInView = (page: Page) =>
     let count = 0;
     while (texts.nextNode()) {
       const element = texts.currentNode.parentElement;
-      const { top, width } = element?.getBoundingClientRect() ?? new DOMRect();
-      if (element?.checkVisibility({ visibilityProperty: true }) && width > 1 && top < innerHeight) {
+      const { top, bottom, width } = element?.getBoundingClientRect() ?? new DOMRect();
+      if (element?.checkVisibility({ visibilityProperty: true }) && width > 1 && bottom > 0 && top < innerHeight) {
         count += texts.currentNode.textContent?.match(/\S*[\p{L}\p{N}]\S*/gu)?.length ?? 0;
       }
     }

@@ -271,7 +271,7 @@ fn hidden_marks_of_a_story_are_not_drawn() {
     for (hide, words) in [
         ("lateness", "ms late"),
         ("lateness", "Follower HW lag"),
-        ("causes", "cause of the result"),
+        ("causes", "cause"),
     ] {
         assert!(
             draws(&draw(""), words) && !draws(&draw(hide), words),
@@ -347,10 +347,7 @@ fn a_storys_legend_has_the_marks_in_use() {
         "LEO: log end offset"
     ));
     // The scene of a loss keeps its own mark.
-    assert!(!draws(
-        &draw("scenario=four-toggles&hide=causes"),
-        "cause of the result"
-    ));
+    assert!(!draws(&draw("scenario=four-toggles&hide=causes"), "cause"));
 }
 
 #[test]
