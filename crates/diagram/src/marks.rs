@@ -27,7 +27,7 @@ pub enum RecordMark {
     Uncommitted,
     /// The leader's log has another record at this offset.
     Diverged,
-    /// The record is below a broker's HW, but its transaction has no commit or abort marker in this log yet.
+    /// The record is below a broker's HW, but that HW has not passed its transaction's commit or abort marker.
     Undecided,
     /// The record belongs to an aborted transaction.
     Aborted,
@@ -47,7 +47,7 @@ impl RecordMark {
             RecordMark::Offline | RecordMark::Diverged => self,
             _ if !is_marker && log.producers().is_aborted(batch) => RecordMark::Aborted,
             RecordMark::Committed | RecordMark::CommittedElsewhere
-                if is_in_open_transaction(log, batch) =>
+                if is_in_pending_transaction(log, batch) =>
             {
                 RecordMark::Undecided
             }
@@ -89,11 +89,19 @@ impl RecordMark {
     }
 }
 
-/// Whether a batch belongs to a transaction that has no commit or abort marker in `log` yet.
-pub(crate) fn is_in_open_transaction(log: &Log, batch: &Batch) -> bool {
-    let stamp = batch.producer.filter(|stamp| stamp.transactional);
-    let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
-    since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
+/// Whether a batch belongs to a transaction that has no marker below the HW of `log` yet, and so still holds its LSO.
+pub(crate) fn is_in_pending_transaction(log: &Log, batch: &Batch) -> bool {
+    let Some(stamp) = batch.producer.filter(|stamp| stamp.transactional) else {
+        return false;
+    };
+    let ends_transaction = |later: &Batch| {
+        matches!(later.payload, Payload::Marker { .. })
+            && later.producer.is_some_and(|other| other.id == stamp.id)
+            && (batch.base..log.hw()).contains(&later.base)
+    };
+    (log.first_unstable()).is_some_and(|first| (first..log.leo()).contains(&batch.base))
+        && !matches!(batch.payload, Payload::Marker { .. })
+        && !log.batches().iter().any(ends_transaction)
 }
 
 /// The symbol that a legend entry explains. A legend lists its entries in the order of these variants.

@@ -9,7 +9,7 @@ use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-use crate::marks::{LogMarks, RecordMark, is_in_open_transaction};
+use crate::marks::{LogMarks, RecordMark, is_in_pending_transaction};
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
@@ -55,7 +55,7 @@ impl Cell {
             && !matches!(first.payload, Payload::Marker { .. })
             && log.producers().is_aborted(&first);
         let is_undecided = last.is_some_and(|last| {
-            is_in_open_transaction(log, &first) && is_in_open_transaction(log, &last)
+            is_in_pending_transaction(log, &first) && is_in_pending_transaction(log, &last)
         });
         let mark = match marks.at(offsets.start) {
             _ if offsets.start >= log.leo() => RecordMark::Dropped,

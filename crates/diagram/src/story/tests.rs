@@ -223,7 +223,7 @@ fn a_committed_transaction_without_its_marker_is_not_called_open() {
     );
     assert_tells(
         &[&run],
-        "m1 (in an open transaction) … m1 hidden: transaction 1 is open … ✕ COMMIT lost … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
+        "m1 (in a pending transaction) … m1 hidden: transaction 1 is open … ✕ COMMIT lost … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
     );
 }
 

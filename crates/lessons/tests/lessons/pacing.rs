@@ -1,5 +1,6 @@
 //! A step waits for the reader, and then plays to the moment that its text describes.
 
+use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::FigurePart;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::query::eval;
@@ -46,6 +47,18 @@ fn no_step_plays_what_belongs_to_a_later_one() {
     assert_eq!(warnings.join("\n"), "");
     let step = &lesson("eligible-leader-replicas").steps[0];
     assert_eq!(read(&step.clip.session(true), "running"), "1");
+}
+
+#[test]
+fn a_transaction_is_drawn_as_pending_while_its_marker_is_replicated() {
+    let session = lesson("last-stable-offset").steps[1].clip.session(true);
+    let state = session.result().run.at(session.playhead());
+    let log = &state.cluster().acting_leader().unwrap().log;
+    let marks = log.batches().iter().filter(|batch| {
+        RecordMark::Committed.with_transaction_state(log, batch) == RecordMark::Undecided
+    });
+    assert_eq!(read(&session, "leo of 1"), "5");
+    assert_eq!(marks.map(|batch| batch.base.0).collect::<Vec<_>>(), [1]);
 }
 
 #[test]
