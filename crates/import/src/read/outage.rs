@@ -40,9 +40,27 @@ pub fn read(lines: &[Line], reading: &mut Reading) {
                 let node = node.min(i32::MAX - node).unsigned_abs();
                 reading.nodes.add(node, NodeTrouble::Unreachable);
             }
-            None if !OUTAGE_PHRASES.iter().any(|phrase| text.contains(phrase)) => {}
+            None if !shows_outage(&text) => {}
             _ => _ = reading.transcript.unnamed_outage.get_or_insert(line.at),
         }
+    }
+}
+
+fn shows_outage(text: &str) -> bool {
+    let words = text.split_whitespace();
+    let mut pairs = words.clone().zip(words.skip(1));
+    OUTAGE_PHRASES.iter().any(|phrase| text.contains(phrase))
+        || pairs.any(|(ready, status)| is_pod_in_trouble(ready, status))
+}
+
+/// Whether two words are the READY and STATUS columns of a pod that is not ready or is being deleted.
+fn is_pod_in_trouble(ready: &str, status: &str) -> bool {
+    let counts = ready.split_once('/');
+    match counts.map(|(ready, all)| (ready.parse::<u8>(), all.parse::<u8>())) {
+        Some((Ok(ready), Ok(all))) if status.starts_with(char::is_uppercase) => {
+            status == "Terminating" || (ready < all && status != "Completed")
+        }
+        _ => false,
     }
 }
 

@@ -38,6 +38,8 @@ struct Command {
     line_count: usize,
     /// Whether it was run, as opposed to being part of a script, a manifest or a sentence.
     is_typed: bool,
+    /// Whether the line below it is a number other than 0, such as a count or an exit status.
+    prints_nonzero: bool,
 }
 
 /// The conventions of one pasted session.
@@ -73,7 +75,7 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
             reading.transcript.add_output(*subject);
         }
         if let Some(command) = command {
-            if follows_query && shows_failure_status(&command, &lines[below..end]) {
+            if follows_query && command.text.contains("$?") && command.prints_nonzero {
                 reading.warn(command.at, Problem::CommandFailed);
             }
             follows_query = read_command(&command, &shown, reading);
@@ -92,12 +94,6 @@ fn subject_shown(line: &Line) -> Option<Subject> {
     let mut markers = OUTPUT_MARKERS.into_iter();
     let (_, subject) = markers.find(|(marker, _)| line.text.contains(marker))?;
     Some(subject)
-}
-
-/// Whether the command is like `echo $?`, and printed a status other than 0.
-fn shows_failure_status(command: &Command, output: &[Line]) -> bool {
-    let status = output.first().map(|line| line.text.trim().parse::<u8>());
-    command.text.contains("$?") && matches!(status, Some(Ok(1..)))
 }
 
 impl Terminal {
@@ -131,11 +127,15 @@ impl Terminal {
         let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
         let is_bare = names_server && Some(first.indent()) == self.margin;
         self.has_root_prompt |= is_bare && text.trim_start().starts_with("# ");
+        let number = lines
+            .get(line_count)
+            .map(|line| line.text.trim().parse::<u32>());
         Some(Command {
             at: first.at,
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
+            prints_nonzero: matches!(number, Some(Ok(1..))),
         })
     }
 
@@ -210,7 +210,8 @@ fn read_statement(
         subject = Subject::Configs;
     }
     let has_output = shown.contains(&subject);
-    if statement.selects_by_state() && !has_output {
+    // An empty list of unhealthy partitions is good news, but a count of them hides their lines.
+    if statement.selects_by_state() && !has_output && !command.prints_nonzero {
         return false;
     }
     let filter = statement.filter(subject);
