@@ -21,16 +21,21 @@ pub fn stop_bars(
         Panel::Visibility => (say!(text, StoryReadsName), &timeline.outages.reads),
         Panel::Lag => return Vec::new(),
     };
+    // A stop can begin after the run's end, when a broker receives the last metadata.
+    let start = |stop: &ServiceOutage| stop.period.start.min(source.run.end);
     // While a question hides the rest of the run, an unfinished stop could reveal the answer.
     let is_shown = |stop: &&ServiceOutage| {
         let end = stop.period.end.unwrap_or(Millis(u64::MAX));
-        stop.period.start <= to
-            && from < end
-            && (end <= timeline.end || timeline.end == source.run.end)
+        start(stop) <= to && from < end && (end <= timeline.end || timeline.end == source.run.end)
     };
     let stops: Vec<&ServiceOutage> = stops.iter().filter(is_shown).collect();
-    let occurrences: Vec<Occurrence> = (stops.iter().map(|stop| stop.period))
-        .map(|period| ((period.start, period.end.unwrap_or(to)), period.duration()))
+    let occurrences: Vec<Occurrence> = (stops.iter())
+        .map(|stop| {
+            (
+                (start(stop), stop.period.end.unwrap_or(to)),
+                stop.period.duration(),
+            )
+        })
         .collect();
     let label = |index: usize| {
         let stop = stops[index];

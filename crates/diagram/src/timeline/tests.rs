@@ -366,6 +366,14 @@ fn shrinking_charts_counts_the_folded_incidents_and_keeps_every_timeline() {
 }
 
 #[test]
+fn charts_show_a_stop_that_begins_after_the_runs_end() {
+    let script =
+        "set kafka.version=2.7\nset metadata.latency=30ms\nthen config min.insync.replicas=4";
+    let drawing = views(&[&run(script)], None).1.svg(0, 600);
+    assert!(drawing.markup.contains("writes stay stopped"));
+}
+
+#[test]
 fn charts_name_incidents_and_the_records_that_have_no_value() {
     let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(0);
     for fact in [
