@@ -54,8 +54,8 @@ async function expectActionAndBrokersInView(page: Page): Promise<void> {
   expect.soft(await brokers.evaluateAll(inView), page.url()).toBe(await brokers.count());
 }
 
-async function expectBesidePicture(page: Page, element: Locator): Promise<void> {
-  await expect.soft(cluster(page), page.url()).toBeInViewport({ ratio: 0.99 });
+async function expectBesidePicture(page: Page, element: Locator, picture = cluster(page)): Promise<void> {
+  await expect.soft(picture, page.url()).toBeInViewport({ ratio: 0.99 });
   await expect.soft(element, page.url()).toBeInViewport({ ratio: 0.99 });
   const uncovered = await element.evaluate((node) => {
     const { left, top } = node.getBoundingClientRect();
@@ -97,7 +97,9 @@ for (const viewport of [
     await expect(cluster(page)).toBeInViewport({ ratio: 0.99 });
     await button(page, "Skip to the result").click();
     await expect(status(page)).toContainText(/Not quite.*Broker 2/);
-    await expectBesidePicture(page, status(page));
+    // A phone has no room for the cluster, its lanes and the grade at once.
+    await expectBesidePicture(page, status(page), page.locator(viewport.width < 700 ? ".lesson-lanes" : ".lesson-picture"));
+    await readOn(page);
     await expect(next(page)).toBeInViewport({ ratio: 0.99 });
 
     await open(page, "lessons/en/rolling-restart/");
@@ -224,6 +226,7 @@ test("a lesson and the core path end with a score, and a missed question can be 
   await page.getByRole("link", { name: "Try again" }).click();
   await radio(page, "HW 4").check();
   await button(page, "Check and play").click();
+  await readOn(page);
   await page.getByRole("link", { name: "Back to your score" }).click();
   await expect(page.getByRole("heading", { name: "Your score: 1 of 2" })).toBeVisible();
   await expectAccessible(page);
@@ -241,6 +244,7 @@ test("a lesson and the core path end with a score, and a missed question can be 
   await ready(page);
   await radio(page, "HW 5").check();
   await button(page, "Check and play").click();
+  await readOn(page);
   await page.getByRole("link", { name: "Back to the recap" }).click();
   await expect(page.getByText(/^Your score: 2 of/)).toBeVisible();
   await page.emulateMedia({ media: "print" });

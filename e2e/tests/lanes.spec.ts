@@ -65,7 +65,9 @@ test("a comparison has A's lanes beside B's on one scale, in place of the result
   await expect(b).toHaveAttribute("aria-valuemax", String(await a.getAttribute("aria-valuemax")));
   expect((await a.boundingBox())?.y).toBe((await b.boundingBox())?.y);
   await expect(b).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole("group", { name: /^Later/ })).toHaveCount(0);
+  const results = page.getByRole("group", { name: /^Later/ });
+  await expect(results).toContainText("Fewest copies");
+  await expect(results).not.toContainText(/Writes|Reads/);
 });
 
 test("an embedded step has its lanes", async ({ page, site }) => {

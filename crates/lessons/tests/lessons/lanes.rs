@@ -45,7 +45,7 @@ fn a_number_in_the_text_is_the_number_on_the_bar() {
         ("first-ten-minutes", 7, 0, "m2: ", "13 s"),
         ("first-ten-minutes", 7, 1, "m2: ", "8 ms"),
         ("first-ten-minutes", 9, 0, "Broker 3: ", "504 ms"),
-        ("first-ten-minutes", 12, 0, "m3: ", "12 ms"),
+        ("first-ten-minutes", 10, 0, "m2: ", "13 s"),
         ("committed-but-not-yet-visible", 2, 1, "m2: ", "52 ms"),
         ("committed-but-not-yet-visible", 4, 1, "m1: ", "516 ms"),
         ("unclean-election", 4, 0, "no leader for ", "7.7 s"),
