@@ -17,7 +17,7 @@ export const labelFaults = (page: Page): Promise<string[]> =>
       const [text, parent] = [node.textContent?.trim(), node.parentElement];
       if (!text || !parent || isClipped(parent)) continue;
       if (parent.closest("[hidden], .unseen")) continue;
-      if (parent.closest(".tl-pair .tl-side, .seg")?.checkVisibility() === false) continue;
+      if (parent.closest(".tl-pair .tl-side, .seg + * .tl-chart, .seg")?.checkVisibility() === false) continue;
       const range = document.createRange();
       range.selectNode(node);
       const boxes = [...range.getClientRects()].filter((box) => box.width > 0);
