@@ -225,7 +225,9 @@ fn read_statement(
             transcript.add_fresh_output(at, Subject::QuorumStatus, is_complete);
         }
     } else if command.is_typed {
-        transcript.add_missing_output(at, subject, statement.is_redirected());
+        // Earlier output makes up for redirected output, but not for a newer count of unhealthy partitions.
+        let is_redirected = statement.is_redirected() && !statement.selects_by_state();
+        transcript.add_missing_output(at, subject, is_redirected);
     }
     filter.is_some()
 }
