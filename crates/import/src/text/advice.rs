@@ -138,7 +138,8 @@ fn replication_advice<'a>(
     report: &ImportReport,
     findings: impl Iterator<Item = &'a PartitionHealth>,
 ) -> Option<String> {
-    let (mut changes, mut needs_replicas) = (BTreeSet::new(), false);
+    let mut changes = BTreeSet::new();
+    let (mut needs_replicas, mut lowers_min_isr) = (false, false);
     for finding in findings {
         let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
         // Advise a broker setting only for a topic that may not exist yet, because an existing topic needs a reassignment.
@@ -156,6 +157,7 @@ fn replication_advice<'a>(
         let has_spare = (profile.min_isr as usize) < profile.replicas.max(3);
         if (!has_spare || profile.lowest_min_isr < 2) && !profile.is_unknown(MIN_ISR) {
             changes.insert((internal.map_or(MIN_ISR, |internal| internal.min_isr), 2));
+            lowers_min_isr |= profile.min_isr > 2;
         }
     }
     let changes = changes.iter().map(|(name, n)| format!("{name}={n}"));
@@ -163,6 +165,7 @@ fn replication_advice<'a>(
     let steps = [
         needs_replicas.then(|| say!(text, ImportNextReplicas)),
         (!changes.is_empty()).then(|| say!(text, ImportNextSet, names = changes)),
+        lowers_min_isr.then(|| say!(text, ImportNextFewerCopies)),
     ];
     Some(text.sentences(steps.into_iter().flatten())).filter(|step| !step.is_empty())
 }

@@ -143,7 +143,7 @@ fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
         (include_str!("../cases/good-server.properties"), describe),
         (
             include_str!("../cases/transaction-min-isr.properties"),
-            "Set transaction.state.log.min.isr=2.",
+            "Set transaction.state.log.min.isr=2. The price is that an acknowledged record may have only two copies.",
         ),
         (
             include_str!("../cases/share-state-one-replica.yml"),
@@ -155,7 +155,7 @@ fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
         ),
         (
             "kafka-topics.sh --create --topic t --replication-factor 3 --config min.insync.replicas=3",
-            "Set min.insync.replicas=2.",
+            "Set min.insync.replicas=2. The price is that an acknowledged record may have only two copies.",
         ),
         (
             "kafka-topics.sh --create --topic t --replication-factor 2 --config min.insync.replicas=2",
