@@ -54,7 +54,8 @@ pub struct ServiceOutage {
 pub enum HypotheticalSend {
     /// The send would have waited until the outage ended.
     Waits,
-    /// The send would have gone to an unresponsive or replaced leader, so it could time out after the outage ended.
+    /// The send could have waited beyond the outage: for an unresponsive or replaced leader, or for a follower that is
+    /// still stalled.
     WaitsLonger,
     /// The leader would have rejected the send.
     Rejected,

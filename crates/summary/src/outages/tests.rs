@@ -51,6 +51,10 @@ fn an_outage_that_no_send_met_says_what_a_send_would_have_got() {
         ("at 1s kill 1", HypotheticalSend::Waits),
         ("at 1s freeze 1", HypotheticalSend::WaitsLonger),
         (
+            "at 1s pause-fetch 3 / then freeze 2",
+            HypotheticalSend::WaitsLonger,
+        ),
+        (
             "at 1s stop 2 / then stop 3 / after 5s start 3",
             HypotheticalSend::Rejected,
         ),

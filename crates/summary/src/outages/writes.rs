@@ -33,6 +33,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         }
     });
     let sends: Vec<Period> = sends.collect();
+    let faults = stalled_follower_intervals(facts);
     let outage = |gap: &Gap| {
         let period = gap.period();
         let has_send = sends.iter().any(|send| {
@@ -40,15 +41,18 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
                 || (period.start..period.end_or_forever()).contains(&send.start)
         });
         ServiceOutage {
-            hypothetical: (!has_send).then(|| hypothetical_send(facts, gap)),
+            hypothetical: (!has_send).then(|| hypothetical_send(facts, gap, &faults)),
             ..ServiceOutage::new(facts, Service::Writes, gap, explain)
         }
     };
-    outage_gaps(facts, &writes).iter().map(outage).collect()
+    outage_gaps(facts, &writes, &faults)
+        .iter()
+        .map(outage)
+        .collect()
 }
 
 /// The periods without an ack that are worth reporting as outages. Brief pauses, and acks that are merely slow, are left out.
-fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
+fn outage_gaps(facts: Facts<'_>, writes: &[&Write], faults: &[Interval]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
     let acked = writes
@@ -65,12 +69,11 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
             Blocker::Network | Blocker::ProducerQueue | Blocker::PreviousTransaction(_)
         )
     });
-    let faults = stalled_follower_intervals(facts);
     let layers = [
         specific,
         unreachable_leader_intervals(facts),
         intervals_blocked_by_failed_sends(facts, writes),
-        follower_faults_that_block_sends(facts, &faults),
+        follower_faults_that_block_sends(facts, faults),
         vague,
     ];
     let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| {
@@ -97,7 +100,7 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
                 let has_no_ack = acks.binary_search(&period.end_or_forever()).is_err();
                 (has_no_ack && time >= LONG_WAIT)
                     || overlaps(&outages, Millis(1))
-                    || overlaps(&faults, Millis(1))
+                    || overlaps(faults, Millis(1))
                     || gap.intervals().iter().any(is_misdirected)
             }
         }
@@ -174,10 +177,14 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Ve
     remove_overlaps(stalls.collect())
 }
 
-/// The result that a send would have had during an outage of writes in which the script sent nothing.
-fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
+/// The result that a send would have had during an outage of writes in which the script sent nothing. `faults` are
+/// the [`stalled_follower_intervals`].
+fn hypothetical_send(facts: Facts<'_>, gap: &Gap, faults: &[Interval]) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
-    let status = facts.index.at(gap.period().end_or_forever());
+    let end = gap.period().end_or_forever();
+    let status = facts.index.at(end);
+    let has_stalled_follower =
+        (faults.iter()).any(|fault| (fault.start..fault.end_or_forever()).contains(&end));
     // Require `replaced` too, to leave out a broker that has restarted since and claims to lead from outdated metadata.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
     // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
@@ -189,6 +196,8 @@ fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
         HypotheticalSend::WaitsLonger
     } else if blockers().all(|by| matches!(by, Blocker::BelowMinIsr { .. })) {
         HypotheticalSend::Rejected
+    } else if has_stalled_follower {
+        HypotheticalSend::WaitsLonger
     } else {
         HypotheticalSend::Waits
     }
