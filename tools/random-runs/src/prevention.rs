@@ -73,9 +73,10 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     Ok(remedies.len() as u64)
 }
 
-/// Sends one more record after the script, and fails if it becomes readable.
+/// Sends one more record at the end of the run, and fails if it becomes readable.
 fn check_new_record_stays_hidden(script: &Script) -> Result<(), String> {
-    let probed = parse(&format!("{script}then produce\nafter 1m check\n"))
+    let end = sim::run(script.scenario()).end.0;
+    let probed = parse(&format!("{script}at {end}ms produce\nafter 1m check\n"))
         .map_err(|errors| format!("{errors:?}"))?;
     let verdict = sim::verdict(&sim::run(&probed));
     match verdict.records.last() {
