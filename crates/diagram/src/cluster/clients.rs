@@ -7,7 +7,7 @@ use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::kafka::map::Map;
-use highwater_core::kafka::message::Body;
+use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Run;
@@ -198,10 +198,7 @@ impl Consumer {
                 _ => {}
             }
         }
-        let source = cluster
-            .consumer
-            .asks
-            .or(cluster.controller.partition.leader);
+        let source = consumer_source(run, cluster);
         let serving = source
             .and_then(|id| cluster.broker(id))
             .filter(|broker| broker.is_up());
@@ -227,5 +224,17 @@ impl Consumer {
             hidden: Records::of(hidden),
             offsets: offsets.unwrap_or_default(),
         }
+    }
+}
+
+/// The broker that the consumer's pending request went to, or else the one that it will ask next.
+fn consumer_source(run: &Run, cluster: &Cluster) -> Option<BrokerId> {
+    let consumer = &cluster.consumer;
+    let request = (consumer.in_flight).and_then(|id| run.messages.get(id.0 as usize));
+    match request.map(|request| request.message.to) {
+        Some(Node::Broker(broker)) => Some(broker),
+        _ => (consumer.preferred.map(|(broker, _)| broker))
+            .or(consumer.asks)
+            .or(cluster.controller.partition.leader),
     }
 }

@@ -571,3 +571,16 @@ fn the_needed_isr_is_capped_only_in_releases_that_cap_it() {
         assert_eq!(verdict(&run).records[0].acknowledged.is_some(), needed == 2);
     }
 }
+
+#[test]
+fn the_consumer_is_wired_to_the_replica_that_it_reads_from() {
+    for (settings, broker) in [
+        ("client.rack=none", 1),
+        ("broker.rack=1:a,2:b,3:c client.rack=b", 2),
+        ("consumer.reads.from=3", 3),
+    ] {
+        let run = simulate(&format!("set {settings}\nproduce\nafter 2s check"));
+        let consumer = ClusterSnapshot::new(&run, run.end(), COLUMNS).consumer;
+        assert_eq!(consumer.source, Some(BrokerId(broker)), "{settings}");
+    }
+}
