@@ -131,6 +131,7 @@ test("a link keeps an expanded pause", async ({ page }) => {
 test("no label is clipped, covered or missing in a sample", async ({ page }) => {
   await expectReadableInEveryLanguage(page, "scenario=acknowledged-by-one");
   await expectReadable(page, "scenario=four-toggles&b.eligible.leader.replicas=on");
+  await expectReadable(page, "scenario=rolling-restart-traffic");
 });
 
 test("the label check notices text that leaves its lane", async ({ page }) => {

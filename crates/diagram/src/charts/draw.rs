@@ -21,9 +21,11 @@ const TITLE_FONT: Font = Font {
     size: 13,
     bold: true,
 };
-/// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
-/// two runs, which has less room.
-const PLOT_HEIGHT_AND_MAX_Y_INTERVALS: [(i32, u64); 2] = [(88, 4), (54, 3)];
+/// A plot's height: first for a single run, then for a comparison of two runs, which has less room.
+const PLOT_HEIGHTS: [i32; 2] = [88, 54];
+/// The least distance between the labels of a y axis at which they do not overlap.
+const MIN_Y_TICK_SPACING: i32 = 15;
+const MAX_Y_INTERVALS: i32 = 4;
 /// The heights that a run's plots divide equally at [`PlotSize::Compact`] and [`PlotSize::Minimal`].
 const COMPACT_TOTAL_PLOT_HEIGHT: i32 = 90;
 const MINIMAL_TOTAL_PLOT_HEIGHT: i32 = 45;
@@ -335,10 +337,10 @@ impl ChartWriter<'_> {
             .max()
             .unwrap_or(0) as i32;
         let chart_count = self.charts.sides[0].charts.len() as i32;
-        let (height, intervals) = match self.plot_size {
-            PlotSize::Full => PLOT_HEIGHT_AND_MAX_Y_INTERVALS[usize::from(peers.len() > 1)],
-            PlotSize::Compact => (COMPACT_TOTAL_PLOT_HEIGHT / chart_count, 3),
-            PlotSize::Minimal => (MINIMAL_TOTAL_PLOT_HEIGHT / chart_count, 1),
+        let height = match self.plot_size {
+            PlotSize::Full => PLOT_HEIGHTS[usize::from(peers.len() > 1)],
+            PlotSize::Compact => COMPACT_TOTAL_PLOT_HEIGHT / chart_count,
+            PlotSize::Minimal => MINIMAL_TOTAL_PLOT_HEIGHT / chart_count,
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
@@ -348,7 +350,8 @@ impl ChartWriter<'_> {
         let y = move |value: u64| {
             bottom - (value as f64 / maximum as f64 * f64::from(height)).round() as i32
         };
-        let step = tick_step(maximum, intervals);
+        let intervals = (height / MIN_Y_TICK_SPACING).clamp(1, MAX_Y_INTERVALS);
+        let step = tick_step(maximum, intervals.unsigned_abs().into());
         for value in (0..=maximum / step).map(|index| index * step) {
             self.write_path(
                 "chart-grid",
