@@ -127,15 +127,14 @@ impl Terminal {
         let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
         let is_bare = names_server && Some(first.indent()) == self.margin;
         self.has_root_prompt |= is_bare && text.trim_start().starts_with("# ");
-        let number = lines
-            .get(line_count)
-            .map(|line| line.text.trim().parse::<u32>());
+        // The line below the longest one is read as its wrapped end, although it may be output.
+        let mut below = lines[1..].iter().take(line_count);
         Some(Command {
             at: first.at,
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
-            prints_nonzero: matches!(number, Some(Ok(1..))),
+            prints_nonzero: below.any(|line| matches!(line.text.trim().parse::<u32>(), Ok(1..))),
         })
     }
 
