@@ -6,6 +6,7 @@ use highwater_summary::Answer;
 use random_runs::claims::{
     check_hypothetical_waits, check_recovery_claims, check_settings_named_as_cause,
 };
+use random_runs::prevention::check_prevention_advice;
 
 /// Parses a script with " / " between its lines.
 fn script(text: &str) -> Scenario {
@@ -90,4 +91,11 @@ fn a_timeout_that_no_script_can_vary_is_not_counted() {
     assert!(named.contains(&"metadata.max.age.ms"), "{named:?}");
     let checked = check_settings_named_as_cause(&scenario);
     assert_eq!(checked, Ok(named.len() as u64 - 1));
+}
+
+#[test]
+fn a_remedy_for_a_missing_leader_hides_no_records_before_3_7() {
+    let text = "set kafka.version=1.0 rf=2 / at 1s stop 1 / then stop 2 / then start 1";
+    let checked = check_prevention_advice(&script(text));
+    assert!(checked.as_ref().is_ok_and(|n| *n > 0), "{checked:?}");
 }

@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::harm::{Harm, has_unreadable_records};
@@ -171,15 +170,13 @@ impl Harm {
         costs
     }
 
-    /// Whether a stop of writes ends only because the producer no longer waits for the HW. Before Kafka 3.7, the HW
-    /// does advance below min ISR.
+    /// Whether a stop of writes ends only because the producer no longer waits for the HW. In a partition that was
+    /// available, a follower holds the HW back. Otherwise min ISR does, but only since Kafka 3.7.
     fn leaves_hw_blocked(&self, [before, after]: [&Settings; 2], original: &Verdict) -> bool {
-        let is_below_min_isr =
-            matches!(original.unavailable, Some(Unavailable::BelowMinIsr { .. }));
         matches!(self, Harm::Stall { writes: true, .. })
             && before.acks == Acks::All
             && after.acks != Acks::All
-            && (after.rules.hw_gated_by_min_isr || !is_below_min_isr)
+            && (after.rules.hw_gated_by_min_isr || original.unavailable.is_none())
     }
 }
 
