@@ -127,6 +127,6 @@ fn is_named(pick: &ChoiceValue, name: &str, result: &RunResult) -> bool {
         ChoiceValue::Lost => name == "lost",
         ChoiceValue::Literal(word) => name == word,
         ChoiceValue::Duration(duration) => time::read(name) == Some(*duration),
-        ChoiceValue::Event(id) => anchor::event(result, name) == Ok(*id),
+        ChoiceValue::Event(id, _) => anchor::event(result, name) == Ok(*id),
     }
 }

@@ -106,6 +106,15 @@ impl Lesson {
         self.steps.len()
     }
 
+    /// The choices of the question in the step at `index`, in the order offered and as the lesson's files name them.
+    pub fn choice_names(&self, index: usize) -> Vec<String> {
+        let choices = self.steps[index]
+            .question
+            .iter()
+            .flat_map(|key| &key.choices);
+        choices.map(|choice| choice.pick.to_string()).collect()
+    }
+
     pub fn question_count(&self) -> usize {
         self.steps
             .iter()

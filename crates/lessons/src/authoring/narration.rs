@@ -117,8 +117,12 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
         Reason::Message(message) => Some(message.localized(text)),
         Reason::TooEarly { event, after } => {
             let [event, after] = [event, after].map(|id| {
-                let caption =
-                    choice_label(text, result, &QuestionKind::Order, &ChoiceValue::Event(*id));
+                let caption = choice_label(
+                    text,
+                    result,
+                    &QuestionKind::Order,
+                    &ChoiceValue::Event(*id, String::new()),
+                );
                 caption.trim_end_matches(['.', '。']).to_owned()
             });
             Some(say!(text, FeedbackTooEarly, a = event, b = after))
@@ -168,7 +172,7 @@ fn choice_label(
             ChoiceAbout,
             time = Value::Millis(*time).localized(text)
         ),
-        ChoiceValue::Event(id) => result
+        ChoiceValue::Event(id, _) => result
             .event(*id)
             .map(|event| without_details(&Narrator::new(text, &result.run).caption(event)))
             .unwrap_or_default(),

@@ -2,6 +2,8 @@
 //!
 //! Saved answers are choice indices, so the order of the choices must stay as it is.
 
+use std::fmt;
+
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::time;
@@ -48,8 +50,25 @@ pub enum ChoiceValue {
     /// A response or a number, as written in `among`.
     Literal(String),
     Duration(Millis),
-    Event(EventId),
+    /// An event, and its name as written in `order`.
+    Event(EventId, String),
     Broker(Option<BrokerId>),
+}
+
+/// Writes the choice as a lesson's files name it, such as `2`, `m3`, `lost` or `m1.committed`.
+impl fmt::Display for ChoiceValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ChoiceValue::Offset(offset) => write!(f, "{offset}"),
+            ChoiceValue::Record(Some(record)) => write!(f, "m{record}"),
+            ChoiceValue::Broker(Some(broker)) => write!(f, "{}", broker.0),
+            ChoiceValue::Record(None) | ChoiceValue::Broker(None) => f.write_str("none"),
+            ChoiceValue::Kept => f.write_str("kept"),
+            ChoiceValue::Lost => f.write_str("lost"),
+            ChoiceValue::Duration(duration) => f.write_str(&time::print(*duration)),
+            ChoiceValue::Literal(name) | ChoiceValue::Event(_, name) => f.write_str(name),
+        }
+    }
 }
 
 pub struct Candidate {
@@ -87,7 +106,7 @@ impl AnswerKey {
             .filter(|index| self.choices[*index].correct)
             .collect();
         solution.sort_by_key(|index| match self.choices[*index].pick {
-            ChoiceValue::Event(id) => Some(id),
+            ChoiceValue::Event(id, _) => Some(id),
             _ => None,
         });
         solution
@@ -451,14 +470,18 @@ impl Builder<'_> {
                 "three or more different events, shuffled",
             ));
         }
-        let choices = ids.iter().map(|id| {
+        let choices = ids.iter().zip(&names).map(|(id, name)| {
             let preceding = sorted.iter().rfind(|other| *other < id);
             let too_early = preceding.map(|after| Reason::TooEarly {
                 event: *id,
                 after: *after,
             });
             let reasons = too_early.into_iter().chain([Reason::Event(*id)]);
-            candidate(ChoiceValue::Event(*id), true, reasons.collect())
+            candidate(
+                ChoiceValue::Event(*id, (*name).to_owned()),
+                true,
+                reasons.collect(),
+            )
         });
         // The second event reveals which one came first.
         Ok((

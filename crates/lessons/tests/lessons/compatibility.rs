@@ -5,7 +5,7 @@ use highwater_lab::question::Response;
 use highwater_lessons::address::Address;
 use highwater_lessons::progress::{Progress, STORAGE_KEY};
 
-use super::{chapters, lesson};
+use super::{COURSE, chapters, lesson};
 
 const FETCH: &str = "the-fetch-is-the-ack";
 const HW: &str = "hw-is-the-lowest-leo";
@@ -21,31 +21,32 @@ fn resume(progress: &Progress) -> (String, usize) {
         .unwrap()
 }
 
+/// Saved answers are indices of choices, so each index must keep its value. Offset choices are computed from the run, and
+/// an edited script can move them.
 #[test]
 fn released_steps_and_choices_have_not_moved() {
-    for released in include_str!("released/questions.txt").lines().skip(1) {
-        let lesson = lesson(released.split(' ').next().unwrap());
-        let questions = (1..).zip(&lesson.steps).filter_map(|(number, step)| {
-            let question = &step.prediction.as_ref()?.question;
-            Some(
-                format!(
-                    " {number}:{}:{:?}",
-                    question.choices.len(),
-                    question.solution
-                )
-                .replace(", ", ","),
-            )
-        });
-        assert_eq!(
-            format!(
-                "{} {}{}",
-                lesson.entry.slug,
-                lesson.steps.len(),
-                questions.collect::<String>()
-            ),
-            released
-        );
+    let released = include_str!("released/questions.txt");
+    let entries = Vec::from_iter(released.split("\n\n").skip(1));
+    assert_eq!(entries.len(), 31);
+    for entry in entries {
+        let slug = entry.split(':').next().unwrap();
+        assert_eq!(steps_and_choices(slug), entry.trim_end());
     }
+}
+
+/// Writes a lesson's entry of `released/questions.txt`.
+fn steps_and_choices(slug: &str) -> String {
+    let source = COURSE.lessons.iter().find(|lesson| lesson.slug == slug);
+    let steps = &lesson(slug).steps;
+    let mut lines = vec![format!("{slug}: {} steps", steps.len())];
+    for (index, step) in steps.iter().enumerate() {
+        if let Some(prediction) = &step.prediction {
+            let choices = source.unwrap().choice_names(index).join(" | ");
+            let solution = &prediction.question.solution;
+            lines.push(format!("  {}: {choices} => {solution:?}", index + 1));
+        }
+    }
+    lines.join("\n")
 }
 
 #[test]
