@@ -16,6 +16,7 @@ const C0CEB99: &str = include_str!("released/c0ceb99/links.txt");
 const DDD2747: &str = include_str!("released/ddd2747/links.txt");
 const BD2B9009: &str = include_str!("released/bd2b9009/links.txt");
 const R5091A75D: &str = include_str!("released/5091a75d/links.txt");
+const R2F23872F: &str = include_str!("released/2f23872f/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
 /// experiences it, and the full verdict gives the answer's figure.
@@ -297,4 +298,34 @@ fn links_of_5091a75d_keep_their_outcome() {
     let (stalled, options) = open_listed(R5091A75D, "one toggle");
     assert_eq!(attribute(&options, "controls"), "acks");
     assert_stops_for_11_s_without_loss(&stalled);
+}
+
+#[test]
+fn links_of_2f23872f_keep_their_outcome() {
+    let (upgraded, _) = open_listed(R2F23872F, "a named value survives an upgrade");
+    assert_eq!(outcome(&upgraded.result().verdict), "1 lost: m1");
+
+    let (pair, _) = open_listed(R2F23872F, "Charts, A beside B");
+    assert_eq!(views::timeline_view(&pair), TimelineView::Charts);
+    assert_eq!(outcome(&pair.result().verdict), "unknown: m2");
+    let b = &pair.compared().unwrap().result;
+    assert_eq!(outcome(&b.verdict), "1 lost: m2");
+
+    let name = "a cluster figure with hidden parts and a measured height";
+    let (stopped, options) = open_listed(R2F23872F, name);
+    assert!(stopped.result().answer().data.lost_records().is_empty());
+    assert_eq!(attribute(&options, "show"), "cluster");
+    assert_eq!(attribute(&options, "hide"), "consumer,epochs");
+}
+
+#[test]
+fn files_of_2f23872f_open() {
+    let saved = open_saved_file("2f23872f/saved.hw");
+    assert_eq!(outcome(&saved.result().verdict), "1 lost: m1");
+    for (file, link) in [
+        ("cluster.svg", "?scenario=state-e&v=1"),
+        ("charts.png", "?scenario=stalled-follower&view=charts&v=1"),
+    ] {
+        assert_opens_as(&format!("2f23872f/{file}"), link);
+    }
 }

@@ -125,12 +125,19 @@ fn assert_has_shape(now: &serde_json::Value, released: &serde_json::Value, path:
 }
 
 #[test]
-fn the_answer_keeps_the_keys_and_types_of_5091a75d() {
-    let script = crate::support::repository().join("scenarios/four-toggles.hw");
-    let run: serde_json::Value =
-        serde_json::from_str(&printed(&[script.to_str().unwrap(), "--json"])).unwrap();
-    let released = serde_json::from_str(include_str!("answer-5091a75d.json")).unwrap();
-    assert_has_shape(&run["answer"], &released, "answer");
+fn the_answer_keeps_its_released_keys_and_types() {
+    for (scenario, released) in [
+        ("four-toggles.hw", include_str!("answer-5091a75d.json")),
+        ("state-e.hw", include_str!("answer-2f23872f.json")),
+    ] {
+        let script = crate::support::repository()
+            .join("scenarios")
+            .join(scenario);
+        let run: serde_json::Value =
+            serde_json::from_str(&printed(&[script.to_str().unwrap(), "--json"])).unwrap();
+        let released = serde_json::from_str(released).unwrap();
+        assert_has_shape(&run["answer"], &released, "answer");
+    }
 }
 
 #[test]

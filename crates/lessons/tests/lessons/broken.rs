@@ -151,6 +151,22 @@ fn a_released_folder_loads_and_its_prose_has_no_length_limit() {
 }
 
 #[test]
+fn a_folder_of_2f23872f_loads_with_its_lanes() {
+    let repository = repository("2f23872f");
+    let released = root().join("crates/lessons/tests/lessons/released/2f23872f");
+    let folder = repository.join("lessons").join(LESSON);
+    for file in fs::read_dir(released.join(LESSON)).unwrap().flatten() {
+        fs::copy(file.path(), folder.join(file.file_name())).unwrap();
+    }
+    let course = Course::load(&repository, None).unwrap();
+    assert!(course.lessons[0].warnings.is_empty());
+    let pages = course.pages(&Text::english());
+    let steps = &lessons(&pages).next().unwrap().steps;
+    let has_lanes = Vec::from_iter(steps.iter().map(|step| step.clip.lanes.is_some()));
+    assert_eq!(has_lanes, [false, true, true, true, true]);
+}
+
+#[test]
 fn a_released_folder_keeps_a_and_b_in_a_later_comparison() {
     let repository = repository("letters");
     let path = repository.join(format!("lessons/{LESSON}/lesson.toml"));

@@ -109,6 +109,26 @@ fn progress_of_5091a75d_opens_whole() {
     assert!(matches!(response, Some(Response::Picked(picks)) if question.is_correct(&picks)));
 }
 
+#[test]
+fn progress_of_2f23872f_opens_whole() {
+    let storage = include_str!("released/storage-2f23872f.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "leader-epochs");
+    let picked = |slug| {
+        let question = &lesson(slug).steps[2].prediction.as_ref().unwrap().question;
+        let Some(Response::Picked(picks)) = progress.response(slug, 3, question) else {
+            panic!("{slug} has no saved answer")
+        };
+        assert!(!question.is_correct(&picks), "{slug}");
+        (question, picks)
+    };
+    let (question, picks) = picked("leader-epochs");
+    assert_eq!(question.choices[picks[0]].label, "LEO 1");
+    let (question, picks) = picked("the-first-fetch");
+    assert_eq!(picks, question.initial_picks());
+}
+
 /// The first two releases saved their storage after the same answers.
 fn check_released_progress(storage: &str) -> Progress {
     let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
