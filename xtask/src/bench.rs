@@ -11,7 +11,7 @@ use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
 /// `TimesBaseline` budgets are multiples of this commit's measurements.
-const BASELINE_COMMIT: &str = "5091a75d";
+const BASELINE_COMMIT: &str = "2f23872f";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 

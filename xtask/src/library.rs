@@ -6,7 +6,7 @@ use xshell::{Shell, cmd};
 use crate::report::Counts;
 use crate::{paths, tools};
 
-const LAST_RELEASE_COMMIT: &str = "5091a75d";
+const LAST_RELEASE_COMMIT: &str = "2f23872f";
 
 /// Fails if a program written against the last release could stop compiling.
 pub fn check_api(sh: &Shell) -> Result<()> {
