@@ -6,6 +6,7 @@ pub mod copy_button;
 pub mod dialog;
 pub mod field_list;
 pub mod header;
+pub mod inline_code;
 pub mod inspector;
 pub mod job;
 pub mod legend;

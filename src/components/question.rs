@@ -1,11 +1,13 @@
 //! A prediction question. In static HTML, a `<details>` element and the style sheet grade it without scripts.
 
-use highwater_i18n::say;
+use highwater_i18n::arg::list;
+use highwater_i18n::{Text, say};
 use highwater_lab::question::{self as model, Mode, Response};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
 use crate::browser::scroll;
+use crate::components::inline_code::inline;
 use crate::i18n::use_text;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
@@ -40,6 +42,25 @@ impl QuestionForm {
 
     fn shows_feedback(self) -> bool {
         self.is_answered() && !self.is_playing_outcome()
+    }
+
+    /// The label of a choice, without the backticks that mark code.
+    fn plain_label(self, index: usize) -> String {
+        self.question.read_value().choices[index]
+            .label
+            .replace('`', "")
+    }
+
+    /// Lists the labels of `picks` for use in a sentence.
+    fn describe(self, picks: &[usize], text: &Text) -> String {
+        let question = self.question.read_value();
+        let picked =
+            (question.choices.iter().enumerate()).filter(|(index, _)| picks.contains(index));
+        let labels = Vec::from_iter(picked.map(|(_, choice)| choice.label.clone()));
+        match labels.is_empty() {
+            true => say!(text, QuestionNone),
+            false => list(text, labels),
+        }
     }
 
     fn submit(self) {
@@ -154,6 +175,7 @@ pub fn Question(
 
 #[component]
 fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
+    let text = use_text();
     let model::Question {
         mode,
         choices,
@@ -173,6 +195,12 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
         };
         let is_correct = solution.contains(&index);
         let is_picked = move || form.picks.read().contains(&index);
+        // The style sheet shows this paragraph if the choice was a mistake.
+        let static_feedback = (!IS_IN_BROWSER).then(|| {
+            let chosen = (mode == Mode::One).then(|| say!(text, QuestionChosen, answer = choice.label));
+            let feedback = text.sentences(chosen.into_iter().chain([choice.reason.clone()]));
+            view! { <p class="question-reason">{inline(feedback.trim_end())}</p> }
+        });
         view! {
             <label class:question-picked=is_picked class:question-solution=move || is_correct && form.shows_feedback()>
                 <input
@@ -184,9 +212,9 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
                     on:change=choose
                     on:keydown=submit_on_enter
                 />
-                {choice.label}
+                <span>{inline(&choice.label)}</span>
             </label>
-            {(!IS_IN_BROWSER).then(|| view! { <p class="question-reason">{choice.reason}</p> })}
+            {static_feedback}
         }
     });
     view! { <div class="question-choices">{choices.collect_view()}</div> }
@@ -196,7 +224,7 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
 fn SortableChoices(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let announcement = RwSignal::new(String::new());
-    let label = move |index: usize| form.question.read_value().choices[index].label.clone();
+    let label = move |index: usize| form.plain_label(index);
     let shift = move |index: usize, by: isize, button: web_sys::HtmlElement| {
         let mut picks = form.picks.write();
         if let Some(from) = picks.iter().position(|pick| *pick == index) {
@@ -224,23 +252,51 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
             </button>
         }
     };
+    let sortable = move || {
+        view! {
+            <ol class="question-order">
+                <For each=move || form.picks.get() key=|index| *index let:index>
+                    <li>
+                        <span>{inline(&form.question.read_value().choices[index].label)}</span>
+                        {button(index, -1, say!(text, QuestionEarlier, name = label(index)))}
+                        {button(index, 1, say!(text, QuestionLater, name = label(index)))}
+                    </li>
+                </For>
+            </ol>
+        }
+    };
     view! {
-        <ol class="question-order">
-            <For each=move || form.picks.get() key=|index| *index let:index>
-                <li>
-                    <span>{label(index)}</span>
-                    {button(index, -1, say!(text, QuestionEarlier, name = label(index)))}
-                    {button(index, 1, say!(text, QuestionLater, name = label(index)))}
-                </li>
-            </For>
-        </ol>
+        <Show when=move || form.shows_feedback() fallback=sortable><CorrectOrder form /></Show>
         <p class="unseen" aria-live="polite">{announcement}</p>
     }
+}
+
+/// Replaces the reader's list once it is graded, and says where the reader put each misplaced event.
+#[component]
+fn CorrectOrder(form: QuestionForm) -> impl IntoView {
+    let (text, question) = (use_text(), form.question.get_value());
+    let picks = match form.response.get_untracked() {
+        Some(Response::Picked(picks)) => picks,
+        _ => Vec::new(),
+    };
+    let rows = question
+        .solution
+        .iter()
+        .enumerate()
+        .map(|(position, index)| {
+            let chosen = picks.iter().position(|pick| pick == index);
+            let note = chosen.filter(|chosen| *chosen != position).map(|chosen| {
+                view! { " "<small>{say!(text, QuestionChosenPosition, n = chosen + 1)}</small> }
+            });
+            view! { <li>{inline(&question.choices[*index].label)}{note}</li> }
+        });
+    view! { <ol class="question-sorted">{rows.collect_view()}</ol> }
 }
 
 /// Renders an ordering question without JavaScript: the reader selects a position for each event.
 #[component]
 fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
+    let text = use_text();
     let model::Question {
         choices, solution, ..
     } = form.question.get_value();
@@ -248,10 +304,12 @@ fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
         let positions = solution.iter().enumerate().map(|(position, right)| {
             view! { <option selected={position == index} data-correct={*right == index}>{position + 1}</option> }
         });
+        let position = solution.iter().take_while(|right| **right != index).count();
         view! {
             <li>
-                <span>{choice.label.clone()}</span>
-                <select class="field" aria-label=choice.label.clone()>{positions.collect_view()}</select>
+                <span>{inline(&choice.label)}" "<small>{say!(text, QuestionPosition, n = position + 1)}</small></span>
+                <select class="field" aria-label=form.plain_label(index)>{positions.collect_view()}</select>
+                <p class="question-reason">{inline(&choice.reason)}</p>
             </li>
         }
     });
@@ -310,10 +368,14 @@ fn AnswerStatus(form: QuestionForm) -> impl IntoView {
             let mistakes = question.mistakes(&picks).into_iter();
             let reasons = mistakes
                 .filter_map(|index| question.choices.get(index))
-                .map(|choice| view! { <p class="question-reason">{choice.reason.clone()}</p> });
+                .filter(|choice| !choice.reason.is_empty())
+                .map(|choice| view! { <p class="question-reason">{inline(&choice.reason)}</p> });
+            let correct = question.is_correct(&picks);
+            let chosen = (!correct && question.mode != Mode::Order)
+                .then(|| say!(text, QuestionChosen, answer = form.describe(&picks, text)));
             view! {
-                <Grade correct=question.is_correct(&picks) />
-                <SolutionText form />
+                <Grade correct />
+                <SolutionText form chosen />
                 {reasons.collect_view()}
             }
             .into_any()
@@ -349,18 +411,20 @@ fn Grade(correct: bool) -> impl IntoView {
 }
 
 #[component]
-fn SolutionText(form: QuestionForm) -> impl IntoView {
-    let text = use_text();
-    let labels = form.question.read_value().solution_labels();
-    if form.question.read_value().mode == Mode::Order {
-        let events = labels.into_iter().map(|label| view! { <li>{label}</li> });
-        return view! { <span>{say!(text, QuestionOrder)}</span><ol>{events.collect_view()}</ol> }
-            .into_any();
-    }
-    let answer = if labels.is_empty() {
-        say!(text, QuestionNone)
-    } else {
-        labels.join(", ")
+fn SolutionText(
+    form: QuestionForm,
+    /// A sentence that names the reader's wrong answer.
+    #[prop(optional_no_strip)]
+    chosen: Option<String>,
+) -> impl IntoView {
+    let (text, question) = (use_text(), form.question.get_value());
+    let solution = match question.mode {
+        Mode::Order => say!(text, QuestionOrder),
+        Mode::One | Mode::Many => say!(
+            text,
+            QuestionSolution,
+            answer = form.describe(&question.solution, text)
+        ),
     };
-    view! { <span>{say!(text, QuestionSolution, answer = answer)}</span> }.into_any()
+    view! { <span>{inline(&text.sentences(chosen.into_iter().chain([solution])))}</span> }
 }

@@ -2,6 +2,7 @@
 //!
 //! Start at [`Course::load`]. `lessons/README.md` describes the files.
 
+mod annotation;
 mod belief;
 mod card;
 mod challenge;
@@ -9,7 +10,6 @@ mod claim;
 mod comparison;
 mod course;
 mod diagnostic;
-mod feedback;
 mod lanes;
 mod lesson;
 mod markdown;
@@ -24,6 +24,7 @@ mod prose;
 mod publish;
 mod question;
 mod recap;
+mod results;
 mod search_index;
 mod spec;
 mod step;

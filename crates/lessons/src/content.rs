@@ -1,6 +1,8 @@
 //! The content of a course page in one language. The build renders it and embeds it in the page for the app.
 //!
-//! Fields that end in `_html` hold rendered Markdown. Titles, headings and prompts may have `code` in backticks.
+//! Fields that end in `_html` hold rendered Markdown. Titles, headings, prompts, labels and results may have `code` in backticks.
+
+use std::collections::BTreeMap;
 
 use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, say};
@@ -95,7 +97,7 @@ pub struct Step {
     /// The text that appears after playback. Empty in a step with a question or without playback.
     pub after_html: String,
     /// The label of the button that starts playback. `None` if the step has no playback. A step with a question has this
-    /// button only if it sets `press` in `lesson.toml`.
+    /// button only if it sets `press` or labels the button.
     pub action: Option<String>,
     pub clip: LessonClip,
     /// A sentence that lists the run's non-default Kafka settings. `None` if there are none, if the step compares two
@@ -103,6 +105,8 @@ pub struct Step {
     pub settings: Option<String>,
     /// The labels of runs A and B, if the step compares two runs.
     pub comparison: Option<[String; 2]>,
+    /// One line for each of the compared runs. Both answer the same question.
+    pub results: Option<[String; 2]>,
     /// The events behind the text.
     pub trace: Vec<TraceLine>,
     /// Its question.
@@ -121,16 +125,16 @@ pub struct Prediction {
     pub optional: bool,
     /// The author's explanation.
     pub feedback_html: String,
-    /// The events behind the solution, and why each other choice is wrong.
+    /// The events behind the solution.
     pub trace: Vec<TraceLine>,
 }
 
 /// A sentence about the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TraceLine {
-    /// The run, choice or time that it is about. May be empty.
+    /// The run or time that it is about. May be empty.
     pub label: String,
-    /// A description of an event and its cause, of a difference between two runs, or of why a choice is wrong.
+    /// A description of an event and its cause, or of a difference between two runs.
     pub text: String,
     /// The rule in Kafka's source or in a KIP.
     pub sources: Vec<Link>,
@@ -146,6 +150,8 @@ pub struct Challenge {
     pub sections: Vec<(String, String)>,
     /// The controls and goals.
     pub rules: Rules,
+    /// The author's labels for settings, by `NAME`, and for their values, by `NAME=VALUE`.
+    pub labels: BTreeMap<String, String>,
     /// The wording of each goal.
     pub goals: Vec<String>,
     /// The parts of the cluster view to show.

@@ -9,7 +9,6 @@ pub mod authoring;
 pub mod challenge;
 pub mod clip;
 pub mod content;
-pub mod difference;
 pub mod lanes;
 pub mod progress;
 pub mod query;

@@ -1,7 +1,6 @@
 //! A lesson. The static page has all its steps; the app mounts only the current one.
 
 mod answer;
-mod difference;
 mod ending;
 mod lanes;
 mod metrics;
@@ -9,6 +8,7 @@ mod navigation;
 mod pager;
 mod player;
 mod reference;
+mod results;
 mod scroll_cue;
 mod share;
 mod stage;

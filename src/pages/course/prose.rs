@@ -4,21 +4,8 @@ use highwater_i18n::say;
 use highwater_lessons::content::{Link, TraceLine};
 use leptos::prelude::*;
 
+pub use crate::components::inline_code::inline;
 use crate::i18n::use_text;
-
-/// A line of text with `code` in backticks.
-pub fn inline(line: &str) -> AnyView {
-    let parts = line
-        .split('`')
-        .map(str::to_owned)
-        .enumerate()
-        .filter(|(_, part)| !part.is_empty());
-    let parts = parts.map(|(index, part)| match index % 2 {
-        0 => part.into_any(),
-        _ => view! { <code>{part}</code> }.into_any(),
-    });
-    parts.collect_view().into_any()
-}
 
 /// Markdown that the build rendered.
 #[component]

@@ -8,6 +8,7 @@ use highwater_lab::session::RunResult;
 use serde::Deserialize;
 use toml::Spanned;
 
+use super::annotation::Annotations;
 use super::diagnostic::{Diagnostics, Source};
 use super::lesson::Lesson;
 use super::narration;
@@ -107,7 +108,7 @@ fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), 
         .iter()
         .map(position)
         .collect::<Result<Vec<_>, _>>()?;
-    let question = narration::question(&Text::english(), result, key);
+    let question = narration::question(&Text::english(), result, key, &Annotations::default());
     if !question.accepts(&picks) || question.is_correct(&picks) {
         return Err(Mismatch::new(
             prediction.believed.join(", "),

@@ -39,6 +39,9 @@ impl SettingsCard {
             if sections.iter().any(|section| section.prompt.is_some()) {
                 source.error("the card has no questions (`### `)");
             }
+            for section in sections {
+                section.annotations.check_names(|_| Vec::new(), source);
+            }
         });
         source.check().map(|()| SettingsCard(prose))
     }

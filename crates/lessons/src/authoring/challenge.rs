@@ -10,6 +10,7 @@ use highwater_summary::trial::SettingsChange;
 use serde::Deserialize;
 use toml::Spanned;
 
+use super::annotation::AnnotationKind;
 use super::claim::{self, Runs};
 use super::diagnostic::{Diagnostics, Source};
 use super::numbers::Allowed;
@@ -141,15 +142,22 @@ impl Challenge {
             claims: claim::check_all(&spec.claims, &runs, source),
             allowed: Allowed::new(&spec.names, &runs),
         };
+        let mut setting_names = Vec::new();
         for (name, values) in &rules.settings {
-            facts
-                .allowed
-                .settings
-                .extend(values.iter().map(|value| format!("{name}={value}")));
+            let assignments = values.iter().map(|value| format!("{name}={value}"));
+            facts.allowed.settings.extend(assignments.clone());
+            setting_names.extend([name.clone()].into_iter().chain(assignments));
         }
         let prose = prose::load(context, slug, &facts, source, |sections, source| {
             if sections.len() < 3 || sections.iter().any(|section| section.prompt.is_some()) {
                 source.error("expected `## ` sections for the task, one or more hints and the explanation, and no `### `");
+            }
+            for (index, section) in sections.iter().enumerate() {
+                let offered = |kind| match (index, kind) {
+                    (0, AnnotationKind::Label) => setting_names.clone(),
+                    _ => Vec::new(),
+                };
+                section.annotations.check_names(offered, source);
             }
         });
         let parts = step::visible_parts(spec.parts.as_ref(), source);

@@ -9,14 +9,16 @@ use highwater_i18n::Locale;
 use highwater_lab::session::RunResult;
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
+use super::annotation::{self, AnnotationKind};
 use super::claim::{self, Runs};
 use super::comparison::{self, Titles};
 use super::diagnostic::{Diagnostic, Diagnostics, Source};
-use super::narration;
 use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose, Section};
+use super::results;
 use super::spec::{self, Expression};
 use super::step::Step;
+use crate::lanes::RUN_LETTERS;
 use crate::query::Mismatch;
 
 /// A lesson whose claims hold.
@@ -48,20 +50,10 @@ impl Lesson {
             allowed: Allowed::new(&spec.names, &runs),
         };
         comparison::check(&spec, &runs, &facts.allowed, source);
-        let mut steps = Vec::new();
-        for written in &spec.steps {
-            let step = Step::resolve(written, &spec, &runs, source);
-            if let (Some(ask), Some(question)) = (
-                &written.ask,
-                step.as_ref().and_then(|step| step.question.as_ref()),
-            ) {
-                source.take(
-                    ask,
-                    narration::check_reasons(&context.texts[0], &runs[&question.run], question),
-                );
-            }
-            steps.extend(step);
-        }
+        let steps: Vec<Step> = (spec.steps.iter())
+            .filter_map(|written| Step::resolve(written, &spec, &runs, source))
+            .collect();
+        let are_steps_valid = source.check().is_ok();
         if spec.steps.iter().all(|step| step.ask.is_none()) {
             source.error("there is no question; expected a step with `[step.ask]`");
         }
@@ -71,7 +63,13 @@ impl Lesson {
             .filter_map(|id| source.take(id, recording(context.root, id.get_ref())))
             .collect();
         let prose = prose::load(context, slug, &facts, source, |sections, source| {
-            check_sections(&spec, sections, source)
+            check_sections(&spec, sections, source);
+            if are_steps_valid && sections.len() == steps.len() {
+                for (Section { annotations, .. }, step) in sections.iter().zip(&steps) {
+                    annotations.check_names(|kind| annotated_names(step, kind), source);
+                    results::check(annotations, source);
+                }
+            }
         });
         source.check()?;
         Ok(Lesson {
@@ -120,6 +118,24 @@ impl Lesson {
             .iter()
             .filter(|step| step.question.is_some())
             .count()
+    }
+}
+
+/// The names that an annotation of `kind` may have in a step's prose.
+fn annotated_names(step: &Step, kind: AnnotationKind) -> Vec<String> {
+    let choices = step.question.iter().flat_map(|key| {
+        let choices = key.choices.iter();
+        choices.filter(move |choice| kind == AnnotationKind::Label || key.can_be_wrong(choice))
+    });
+    let choices = choices.map(|choice| choice.pick.to_string());
+    let runs = RUN_LETTERS.iter().filter(|_| step.show.len() == 2);
+    let runs = runs.map(ToString::to_string);
+    let has_button = step.question.is_some() || step.clip.pause != step.clip.outcome;
+    let button = has_button.then(|| annotation::BUTTON.to_owned());
+    match kind {
+        AnnotationKind::Choice => choices.collect(),
+        AnnotationKind::Label => choices.chain(runs).chain(button).collect(),
+        AnnotationKind::Result => runs.collect(),
     }
 }
 

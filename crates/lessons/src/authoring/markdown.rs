@@ -13,6 +13,12 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
+/// The id of the wordings that get no definition, such as "partition epoch", which is not a leader epoch.
+const NO_TERM: &str = "none";
+
+/// Starts the address of a link that chooses a definition, as in `[commit](term:committed)`.
+const TERM_SCHEME: &str = "term:";
+
 /// The longest code span, in bytes, that fits on one line of the narrowest phone. A longer span must be allowed to wrap.
 const MAX_NOWRAP_CODE_LEN: usize = 36;
 
@@ -31,41 +37,58 @@ impl Terms {
         let mut source = Source::open(root, TERMS_FILE)?;
         let terms = Terms(source.toml()?);
         for (id, wordings) in &terms.0 {
-            if !glossary::IDS.contains(&id.as_str()) {
-                source.error_at(wordings, Mismatch::new(id, glossary::IDS.join(", ")));
-            }
+            source.take(wordings, check_id(id));
         }
         source.check().map(|()| terms)
     }
 
-    /// The first term in `text` that is not marked yet: its position, wording and id.
-    fn find(&self, text: &str, marked: &Marked) -> Option<(usize, &str, &str)> {
-        let unmarked = self.0.iter().filter(|(id, _)| !marked.contains_key(*id));
-        unmarked
+    /// The first wording in `text`, or the longest of several that start together: its position, wording and id.
+    fn find(&self, text: &str) -> Option<(usize, &str, &str)> {
+        self.0
+            .iter()
             .flat_map(|(id, wordings)| wordings.get_ref().iter().map(move |wording| (wording, id)))
+            .filter(|(wording, _)| !wording.is_empty())
             .filter_map(|(wording, id)| {
                 Some((find_word(text, wording)?, wording.as_str(), id.as_str()))
             })
             .min_by_key(|(start, wording, _)| (*start, Reverse(wording.len())))
     }
 
+    /// Marks the terms in `text` that are not marked yet.
     fn mark(&self, mut text: &str, marked: &mut Marked, events: &mut Vec<Event<'_>>) {
-        while let Some((start, wording, id)) = self.find(text, marked) {
-            events.extend([
-                Event::Text(text[..start].to_owned().into()),
-                // Use a <span>, because browsers may break the line next to a <button>, even before a comma or inside `acks=all`.
-                Event::InlineHtml(
-                    format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#)
-                        .into(),
-                ),
-                Event::Text(wording.to_owned().into()),
-                Event::InlineHtml("</span>".into()),
-            ]);
-            marked.insert(id.to_owned(), wording.to_owned());
+        while let Some((start, wording, id)) = self.find(text) {
+            events.push(Event::Text(text[..start].to_owned().into()));
+            let id = if marked.contains_key(id) { NO_TERM } else { id };
+            push_term(wording, id, marked, events);
             text = &text[start + wording.len()..];
         }
         events.push(Event::Text(text.to_owned().into()));
     }
+}
+
+fn check_id(id: &str) -> Result<(), Mismatch> {
+    if id == NO_TERM || glossary::IDS.contains(&id) {
+        return Ok(());
+    }
+    Err(Mismatch::new(
+        id,
+        format!("{} or {NO_TERM}", glossary::IDS.join(", ")),
+    ))
+}
+
+fn push_term(wording: &str, id: &str, marked: &mut Marked, events: &mut Vec<Event<'_>>) {
+    let words = Event::Text(wording.to_owned().into());
+    if id == NO_TERM {
+        return events.push(words);
+    }
+    // Use a <span>, because browsers may break the line next to a <button>, even before a comma or inside `acks=all`.
+    let open = format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#);
+    events.extend([
+        Event::InlineHtml(open.into()),
+        words,
+        Event::InlineHtml("</span>".into()),
+    ]);
+    marked.insert(id.to_owned(), wording.to_owned());
 }
 
 /// Finds a word that is not part of a longer one, or of a name such as `replica.fetch.min.bytes`.
@@ -90,7 +113,23 @@ pub fn render(
     let mut events = Vec::new();
     // Links and code blocks cannot contain buttons.
     let mut verbatim = false;
-    for event in Parser::new_ext(markdown, Options::ENABLE_TABLES) {
+    let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
+    while let Some(event) = parser.next() {
+        if let Event::Start(Tag::Link { dest_url, .. }) = &event
+            && let Some(id) = dest_url.strip_prefix(TERM_SCHEME)
+        {
+            check_id(id)?;
+            let (Some(Event::Text(wording)), Some(Event::End(TagEnd::Link))) =
+                (parser.next(), parser.next())
+            else {
+                return Err(Mismatch::new(
+                    dest_url.to_string(),
+                    "plain words between the brackets",
+                ));
+            };
+            push_term(&wording, id, marked, &mut events);
+            continue;
+        }
         match event {
             Event::Start(Tag::Link { .. } | Tag::CodeBlock(_)) => verbatim = true,
             Event::End(TagEnd::Link | TagEnd::CodeBlock) => verbatim = false,
@@ -115,7 +154,7 @@ pub fn render(
                     "<code>"
                 };
                 events.push(Event::InlineHtml(tag.into()));
-                match terms.find(&code, marked) {
+                match terms.find(&code) {
                     Some((0, ..)) if !verbatim => terms.mark(&code, marked, &mut events),
                     _ => events.push(Event::Text(code)),
                 }

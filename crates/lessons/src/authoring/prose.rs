@@ -6,6 +6,7 @@ use std::path::Path;
 use highwater_i18n::template::{self, Form, Piece};
 use highwater_i18n::{Locale, Text, korean, say};
 
+use super::annotation::{Annotation, Annotations};
 use super::diagnostic::{Diagnostics, Source};
 use super::markdown::{self, Marked, Terms};
 use super::numbers::{self, Allowed};
@@ -42,6 +43,7 @@ pub struct Section {
     pub feedback: String,
     /// The text of the section's block quotes. In a lesson's last section, this is the takeaway that the recap lists.
     pub quote: String,
+    pub annotations: Annotations,
 }
 
 /// Loads the prose of a folder in every language. `check` reports a structure that does not fit the TOML file.
@@ -60,19 +62,48 @@ pub fn load(
         let mut prose = parse(&mut source, facts, text);
         render(&mut prose, &context.terms, text, &mut source);
         check(&prose.sections, &mut source);
-        source.check().map(|()| (text.locale(), prose))
+        source.check().map(|()| ((text.locale(), prose), source))
     };
-    context
-        .texts
-        .iter()
-        .filter_map(|text| toml.include(load_one(text)))
-        .collect()
+    let texts = context.texts.iter();
+    let loaded = texts.filter_map(|text| toml.include(load_one(text)));
+    let (languages, sources): (Vec<_>, Vec<_>) = loaded.unzip();
+    for ((_, prose), mut source) in languages.iter().zip(sources) {
+        check_translated(prose, &languages, &mut source);
+        toml.include(source.check());
+    }
+    languages.into_iter().collect()
+}
+
+/// Reports each annotation of `prose` that the same section lacks in another language.
+fn check_translated(prose: &Prose, languages: &[(Locale, Prose)], source: &mut Source) {
+    for (index, section) in prose.sections.iter().enumerate() {
+        for annotation in section.annotations.iter() {
+            let lacking = languages.iter().filter(|(_, other)| {
+                let section = other.sections.get(index);
+                section.is_none_or(|section| {
+                    section
+                        .annotations
+                        .get(annotation.kind, &annotation.name)
+                        .is_none()
+                })
+            });
+            let files =
+                Vec::from_iter(lacking.map(|(locale, _)| format!("{}.md", locale.folder())));
+            if !files.is_empty() {
+                let message = format!("`{annotation}` is missing from {}", files.join(" and "));
+                source.error_on_line(annotation.line, message);
+            }
+        }
+    }
 }
 
 fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
     let mut prose = Prose::default();
     for (number, line) in (1..).zip(source.text.clone().lines()) {
-        for bare in numbers::bare(line, &facts.allowed) {
+        // The name in an annotation is checked against the step instead.
+        let annotation = Annotation::parse(number, line);
+        let words = annotation.as_ref().map_or(line, |one| one.text.as_str());
+        for bare in numbers::bare(words, &facts.allowed) {
             source.error_on_line(
                 number,
                 format!("the number `{bare}` is unchecked; add a claim and write {{its_name}}"),
@@ -82,6 +113,12 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
             source.error_on_line(number, error);
             line.to_owned()
         });
+        if let Some(annotation) = Annotation::parse(number, &line)
+            && let Some(section) = prose.sections.last_mut()
+        {
+            section.annotations.add(annotation, source);
+            continue;
+        }
         let (marker, rest) = line.split_once(' ').unwrap_or_default();
         let rest = rest.trim().to_owned();
         match (marker, prose.sections.last_mut()) {

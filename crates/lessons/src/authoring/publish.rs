@@ -7,6 +7,7 @@ use highwater_lab::link::{self, Content};
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
 
+use super::annotation::{self, AnnotationKind};
 use super::challenge::Challenge;
 use super::course::Course;
 use super::lesson::Lesson;
@@ -14,7 +15,7 @@ use super::outline::OutlineRow;
 use super::prose::Section;
 use super::question::{AnswerKey, ChoiceValue, QuestionKind};
 use super::step::Step;
-use super::{comparison, narration, recap};
+use super::{comparison, narration, recap, results};
 use crate::clip::LessonClip;
 use crate::content::{
     self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
@@ -84,6 +85,10 @@ impl Course {
                 }));
             } else if let Some(challenge) = self.challenge(&entry.slug) {
                 let sections = challenge.prose[&text.locale()].sections.iter();
+                let labels = sections
+                    .clone()
+                    .flat_map(|section| section.annotations.iter());
+                let labels = labels.map(|label| (label.name.clone(), label.text.clone()));
                 pages.push(Page::Challenge(content::Challenge {
                     entry: entry.clone(),
                     chapter,
@@ -91,6 +96,7 @@ impl Course {
                         .map(|section| (section.heading.clone(), section.body.clone()))
                         .collect(),
                     rules: challenge.rules.clone(),
+                    labels: labels.collect(),
                     goals: challenge
                         .goals
                         .iter()
@@ -202,14 +208,19 @@ fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
 fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) -> content::Step {
     let result: &RunResult = &lesson.runs[&step.show[0]];
     let mut trace = events(lesson, step, &step.because, text);
-    let comparison = step.show.get(1).map(|other| {
-        let runs = [result, &lesson.runs[other]];
+    let written = &section.annotations;
+    let runs = step.show.get(1).map(|other| [result, &*lesson.runs[other]]);
+    let comparison = runs.map(|runs| {
         trace.extend(comparison::differences(runs, step.clip.record, text));
-        comparison::run_labels(&lesson.titles, &step.show, runs, text)
+        let labels = comparison::run_labels(&lesson.titles, &step.show, runs, text);
+        [0, 1].map(|side| {
+            let label = written.get(AnnotationKind::Label, &RUN_LETTERS[side].to_string());
+            label.unwrap_or_else(|| labels[side].clone())
+        })
     });
     let prediction = step.question.as_ref().map(|key| Prediction {
         prompt: section.prompt.clone().unwrap_or_default(),
-        question: narration::question(text, result, key),
+        question: narration::question(text, result, key, written),
         hw_choices: hw_choices(step, key, result),
         optional: step.optional,
         feedback_html: section.feedback.clone(),
@@ -217,7 +228,6 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
             // Move the step's trace lines into the solution, because they could reveal the answer.
             std::mem::take(&mut trace),
             events(lesson, step, &key.because, text),
-            narration::full_reasons(text, result, key),
         ]
         .concat(),
     });
@@ -233,8 +243,9 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         heading: section.heading.clone(),
         body_html: body.to_owned(),
         after_html: after.to_owned(),
-        action: press
-            .map(|press| press.label(text))
+        action: written
+            .get(AnnotationKind::Label, annotation::BUTTON)
+            .or_else(|| press.map(|press| press.label(text)))
             .or_else(|| plays.then(|| say!(text, LessonWatch))),
         clip: LessonClip {
             scripts: lesson.titled_scripts(step, text.locale()),
@@ -243,6 +254,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         settings: settings_caption(result, text)
             .filter(|_| step.clip.narrate && comparison.is_none()),
         comparison,
+        results: runs.and_then(|runs| results::lines(written, runs, &step.clip, text)),
         trace,
         prediction,
     }

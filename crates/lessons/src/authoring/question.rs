@@ -15,8 +15,6 @@ use toml::Spanned;
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
-use super::feedback::reason::{self, Reason};
-use super::feedback::records;
 use super::offset_choices::offset_choices;
 use super::spec::{Ask, Expression};
 use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
@@ -74,8 +72,6 @@ impl fmt::Display for ChoiceValue {
 pub struct Candidate {
     pub pick: ChoiceValue,
     correct: bool,
-    /// The feedback for a reader who gets it wrong.
-    pub reasons: Vec<Reason>,
 }
 
 /// A question's choices and solution, in no particular language.
@@ -113,7 +109,7 @@ impl AnswerKey {
     }
 
     /// Whether a reader can get this choice wrong.
-    pub fn needs_reason(&self, choice: &Candidate) -> bool {
+    pub fn can_be_wrong(&self, choice: &Candidate) -> bool {
         self.mode() != Mode::One || !choice.correct
     }
 }
@@ -219,12 +215,8 @@ struct Builder<'a> {
     among: &'a [Expression],
 }
 
-fn candidate(pick: ChoiceValue, correct: bool, reasons: Vec<Reason>) -> Candidate {
-    Candidate {
-        pick,
-        correct,
-        reasons,
-    }
+fn candidate(pick: ChoiceValue, correct: bool) -> Candidate {
+    Candidate { pick, correct }
 }
 
 impl Builder<'_> {
@@ -263,15 +255,7 @@ impl Builder<'_> {
             return Err(Mismatch::new(query, "a query for an offset"));
         };
         let offsets = offset_choices(&self.result.run).into_iter();
-        let choices = offsets.map(|guess| {
-            let reasons = (guess != actual)
-                .then(|| reason::offset(self.result, self.at, query, guess, actual));
-            candidate(
-                ChoiceValue::Offset(guess),
-                guess == actual,
-                reasons.unwrap_or_default(),
-            )
-        });
+        let choices = offsets.map(|guess| candidate(ChoiceValue::Offset(guess), guess == actual));
         Ok((
             QuestionKind::Offset(query.to_owned()),
             choices.collect(),
@@ -292,23 +276,11 @@ impl Builder<'_> {
         }
         let holds = |record: &RecordVerdict| has_fact(record, fact, self.at.at);
         let actual = records.iter().find(|record| holds(record));
-        let event = actual.and_then(|record| reason::event_of_fact(record, fact));
-        let proof = Vec::from_iter(event.map(Reason::Event));
-        let choices = records.iter().map(|record| {
-            let reasons = [
-                reason::fact(self.result, record, fact, self.at),
-                proof.clone(),
-            ]
-            .concat();
-            candidate(
-                ChoiceValue::Record(Some(record.record)),
-                holds(record),
-                reasons,
-            )
-        });
-        let direct = actual.map(|record| Reason::Message(records::counterexample(record, fact)));
-        let reasons = direct.into_iter().chain(proof.clone()).collect();
-        let none = candidate(ChoiceValue::Record(None), actual.is_none(), reasons);
+        let event = actual.and_then(|record| event_of_fact(record, fact));
+        let choices = records
+            .iter()
+            .map(|record| candidate(ChoiceValue::Record(Some(record.record)), holds(record)));
+        let none = candidate(ChoiceValue::Record(None), actual.is_none());
         let decided = event.map_or(self.at, |event| self.result.run.after(event));
         Ok((
             QuestionKind::Record,
@@ -319,31 +291,15 @@ impl Builder<'_> {
 
     fn kept_or_lost_question(&self, name: &str) -> Result<BuiltQuestion, Mismatch> {
         let record = anchor::record(self.result, name)?;
-        let (reasons, decided) = match record.lost {
-            Some(since) => (
-                vec![Reason::Event(since.event)],
-                self.result.run.after(since.event),
-            ),
-            None if record.in_final_log => {
-                let committed = record.committed.map(|since| Reason::Event(since.event));
-                let reasons = [
-                    reason::led_since(self.result, record),
-                    committed,
-                    Some(Reason::Record(record.record)),
-                ];
-                (
-                    reasons.into_iter().flatten().collect(),
-                    self.result.run.end(),
-                )
-            }
+        let decided = match record.lost {
+            Some(since) => self.result.run.after(since.event),
+            None if record.in_final_log => self.result.run.end(),
             None => return Err(Mismatch::new(name, "a record that is either kept or lost")),
         };
         let lost = record.lost.is_some();
-        let direct = records::kept_or_lost(self.result, record).map(Reason::Message);
-        let reasons: Vec<Reason> = direct.into_iter().chain(reasons).collect();
         let choices = vec![
-            candidate(ChoiceValue::Kept, !lost, reasons.clone()),
-            candidate(ChoiceValue::Lost, lost, reasons),
+            candidate(ChoiceValue::Kept, !lost),
+            candidate(ChoiceValue::Lost, lost),
         ];
         Ok((QuestionKind::Fate, choices, decided))
     }
@@ -357,13 +313,7 @@ impl Builder<'_> {
             .last_outcome
             .ok_or_else(|| Mismatch::new(name, "a record with an outcome"))?;
         let choices = self.literals(outcome_word(outcome), |word| {
-            check_response(word, &OUTCOMES)?;
-            Ok(reason::produce_response(
-                self.result,
-                record,
-                since.event,
-                word,
-            ))
+            check_response(word, &OUTCOMES)
         })?;
         Ok((
             QuestionKind::Answer,
@@ -377,8 +327,7 @@ impl Builder<'_> {
             .and_then(|event| Some((event, fetch::reply(event)?)));
         let (event, actual) = reply.ok_or_else(|| Mismatch::new(step, "a `consume` step"))?;
         let choices = self.literals(actual, |word| {
-            check_response(word, &[value::RECORDS, value::NO_RECORDS, "no leader"])?;
-            Ok(reason::fetch_response(self.result, event, word))
+            check_response(word, &[value::RECORDS, value::NO_RECORDS, "no leader"])
         })?;
         Ok((
             QuestionKind::Reply,
@@ -392,8 +341,10 @@ impl Builder<'_> {
             return Err(Mismatch::new(query, "a query for a number"));
         };
         let choices = self.literals(&actual.to_string(), |word| {
-            let guess = word.parse().map_err(|_| Mismatch::new(word, "a number"))?;
-            Ok(reason::number(self.result, self.at, query, guess, actual))
+            let number = word.parse::<u64>();
+            number
+                .map(drop)
+                .map_err(|_| Mismatch::new(word, "a number"))
         })?;
         Ok((QuestionKind::Value, choices, self.at))
     }
@@ -417,7 +368,6 @@ impl Builder<'_> {
             candidate(
                 ChoiceValue::Duration(*guess),
                 Some(distance(guess)) == nearest,
-                vec![reason::wrong_duration(*guess, actual)],
             )
         });
         Ok((QuestionKind::Duration, choices.collect(), self.at))
@@ -427,7 +377,7 @@ impl Builder<'_> {
     fn literals(
         &self,
         actual: &str,
-        reasons: impl Fn(&str) -> Result<Vec<Reason>, Mismatch>,
+        check: impl Fn(&str) -> Result<(), Mismatch>,
     ) -> Result<Vec<Candidate>, Mismatch> {
         let words: Vec<&str> = self
             .among
@@ -443,10 +393,10 @@ impl Builder<'_> {
         words
             .into_iter()
             .map(|word| {
+                check(word)?;
                 Ok(candidate(
                     ChoiceValue::Literal(word.to_owned()),
                     word == actual,
-                    reasons(word)?,
                 ))
             })
             .collect()
@@ -470,19 +420,8 @@ impl Builder<'_> {
                 "three or more different events, shuffled",
             ));
         }
-        let choices = ids.iter().zip(&names).map(|(id, name)| {
-            let preceding = sorted.iter().rfind(|other| *other < id);
-            let too_early = preceding.map(|after| Reason::TooEarly {
-                event: *id,
-                after: *after,
-            });
-            let reasons = too_early.into_iter().chain([Reason::Event(*id)]);
-            candidate(
-                ChoiceValue::Event(*id, (*name).to_owned()),
-                true,
-                reasons.collect(),
-            )
-        });
+        let choices = (ids.iter().zip(&names))
+            .map(|(id, name)| candidate(ChoiceValue::Event(*id, (*name).to_owned()), true));
         // The second event reveals which one came first.
         Ok((
             QuestionKind::Order,
@@ -511,13 +450,8 @@ impl Builder<'_> {
                 .map(|word| read(word.get_ref()))
                 .collect::<Result<_, _>>()?,
         };
-        let choices = offered.into_iter().map(Some).chain([None]).map(|pick| {
-            candidate(
-                ChoiceValue::Broker(pick),
-                pick == actual,
-                reason::leader(self.result, self.at, pick, actual),
-            )
-        });
+        let picks = offered.into_iter().map(Some).chain([None]);
+        let choices = picks.map(|pick| candidate(ChoiceValue::Broker(pick), pick == actual));
         Ok((QuestionKind::Broker, choices.collect(), self.at))
     }
 
@@ -525,15 +459,26 @@ impl Builder<'_> {
         let Value::Brokers(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`isr` or `elr`"));
         };
-        let choices = self.result.run.scenario.settings.replicas.iter().map(|id| {
-            candidate(
-                ChoiceValue::Broker(Some(*id)),
-                actual.contains(*id),
-                reason::member(self.result, self.at, query, *id),
-            )
-        });
+        let replicas = self.result.run.scenario.settings.replicas.iter();
+        let choices =
+            replicas.map(|id| candidate(ChoiceValue::Broker(Some(*id)), actual.contains(*id)));
         Ok((QuestionKind::Brokers, choices.collect(), self.at))
     }
+}
+
+/// The event at which `fact` becomes true of a record.
+fn event_of_fact(record: &RecordVerdict, fact: &str) -> Option<EventId> {
+    let since = match fact {
+        "acknowledged" => record.acknowledged,
+        "committed" => record.committed,
+        "visible" => record.visible,
+        "lost" => record.lost,
+        "refused" => record.refused.map(|(_, since)| since),
+        "duplicated" => record.appended.last().map(|a| a.since),
+        "unknown" => record.last_outcome.map(|(_, since)| since),
+        _ => None,
+    };
+    since.map(|s| s.event)
 }
 
 fn check_response(word: &str, others: &[&str]) -> Result<(), Mismatch> {

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::time;
 
 use highwater_i18n::arg::{self, list, record_names};
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, impact, say};
 
 use super::anchor::{self, record_number};
 
@@ -82,7 +82,7 @@ impl Value {
             Value::Records(records) => {
                 list(text, records.iter().map(|r| format!("m{r}")).collect())
             }
-            Value::Millis(at) => format_duration(*at),
+            Value::Millis(at) => impact::duration(*at).replace(' ', "\u{a0}"),
             Value::Word(word) => response_label(text, word),
         }
     }
@@ -110,38 +110,5 @@ pub fn response_label(text: &Text, word: &str) -> String {
         RECORDS => say!(text, ChoiceRecords),
         NO_RECORDS => say!(text, ChoiceNoRecords),
         _ => word.to_owned(),
-    }
-}
-
-/// Formats a duration as "500 ms", "1.5 s" or "8 s", with a no-break space. Seconds are rounded to a tenth.
-fn format_duration(Millis(time): Millis) -> String {
-    let tenths = time.saturating_add(50) / 100;
-    match (tenths / 10, tenths % 10) {
-        _ if time < 1000 => format!("{time}\u{a0}ms"),
-        (seconds, 0) => format!("{seconds}\u{a0}s"),
-        (seconds, tenth) => format!("{seconds}.{tenth}\u{a0}s"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn durations_are_short_and_do_not_wrap() {
-        for (time, expected) in [
-            (500, "500 ms"),
-            (8000, "8 s"),
-            (1500, "1.5 s"),
-            (30_000, "30 s"),
-            (999, "999 ms"),
-            (13_012, "13 s"),
-            (9_960, "10 s"),
-        ] {
-            assert_eq!(
-                format_duration(Millis(time)),
-                expected.replace(' ', "\u{a0}")
-            );
-        }
     }
 }

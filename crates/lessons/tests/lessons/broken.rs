@@ -9,7 +9,7 @@ use highwater_lessons::clip::View;
 
 use super::{lessons, root};
 
-const LESSON: &str = "the-fetch-is-the-ack";
+pub const LESSON: &str = "the-fetch-is-the-ack";
 const CHALLENGE: &str = "hide-a-record";
 const BELIEFS: &str = "[[belief]]\nsays = 'x'\nrows = [3]\n[[belief.prediction]]\nlesson = 'the-fetch-is-the-ack'\nstep = 3\nbelieved = ['2']";
 
@@ -29,7 +29,6 @@ lesson.toml | reveal = "end" | reveal = "start" | ends before the answer
 lesson.toml | "hw of 2" | "isr" | expected a query for an offset
 lesson.toml | offset = "hw of 2" | answer = "m2"\namong = ["no answer"] | to include the answer, `ok`
 lesson.toml | offset = "hw of 2" | answer = "m2"\namong = ["ok", "FINE"] | found `FINE`
-lesson.toml | offset = "hw of 2" | answer = "m2"\namong = ["ok", "leader down", "no leader"] | for another reason
 lesson.toml | offset = "hw of 2" | fate = "m2"\nbroker = "leader" | exactly one of
 lesson.toml | "m1.known@2", "m1.answered", | "m1.sent", | shuffled
 lesson.toml | "A B" | "A" | no step shows two runs
@@ -56,6 +55,9 @@ en.md | {ok_one} | {ok_two} | found `ok_two`, expected the name of a claim
 en.md | `acks=1` | `acks=0` | `acks=0` is unchecked
 en.md | > The leader sends | The leader sends | en.md:4: the first step must quote
 en.md | There is no such | <b>No such | Markdown without HTML
+en.md | There is no such | @choice 2: No.\nThere is no such | found `@choice 2`, expected no `@choice` in a section without
+en.md | There is no such | [No](term:yes) such | found `yes`, expected isr, hw
+en.md | There is no such | [`No`](term:none) such | expected plain words
 ko.md | ### m2의 | m2의 | but no question
 zh.md | ## 记住什么 | 记住什么 | zh.md: 4 steps
 zh.md | > 请求 offset | 请求 offset | must quote the takeaway
@@ -75,11 +77,12 @@ challenge.toml | of visible | of seen | challenge.toml:9: found `seen`
 challenge.toml | "acks" = "1" | "acks" = "all" | challenge.toml:14: this solution misses
 challenge.toml | "acks" = "0" | "acks" = "1" | this near miss meets every goal
 challenge.toml | "acks" = "1" | "retries" = "1" | found `retries`
+en.md | ## Hint | @label acks=2: Two\n## Hint | found `@label acks=2`, expected something to label: `acks`, `acks=0`
 en.md | ## Hint | ### Hint | en.md: expected `## ` sections
 "#;
 
 /// A repository with one lesson and one challenge.
-fn repository(name: &str) -> PathBuf {
+pub fn repository(name: &str) -> PathBuf {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let released = root().join("crates/lessons/tests/lessons/released");
     let copy = |from: PathBuf, to: PathBuf| {

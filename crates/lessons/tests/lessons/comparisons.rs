@@ -1,17 +1,8 @@
 //! Steps that show two runs.
 
 use highwater_lessons::clip::View;
-use highwater_lessons::content::Step;
-use highwater_lessons::difference::parts_to_compare;
-use highwater_summary::Part;
 
-use super::{COURSE, PAGES, lesson, lessons};
-
-fn parts(step: &Step) -> Vec<Part> {
-    let session = step.clip.session(true);
-    let b = &session.compared().unwrap().result;
-    parts_to_compare(session.result().answer(), b.answer())
-}
+use super::{COURSE, PAGES, lessons};
 
 #[test]
 fn two_runs_are_two_named_clusters_and_never_interleaved() {
@@ -37,30 +28,4 @@ fn prose_and_traces_call_the_runs_of_every_step_a_and_b() {
             }
         }
     }
-}
-
-#[test]
-fn a_comparison_shows_the_part_that_differs_and_its_cost() {
-    for (slug, number, expected) in [
-        ("unknown-outcome", 3, &[Part::Data][..]),
-        ("acks-on-one-script", 3, &[Part::Data]),
-        ("acks-on-one-script", 4, &[Part::Data, Part::Copies]),
-        ("offsets-topic", 3, &[Part::Writes]),
-        ("dead-machine", 4, &[Part::Writes]),
-        ("unclean-election", 4, &[Part::Data, Part::Writes]),
-    ] {
-        assert_eq!(parts(&lesson(slug).steps[number - 1]), expected, "{slug}");
-    }
-}
-
-#[test]
-fn two_kafka_versions_are_named_by_the_version_alone() {
-    let comparison = lesson("refused-before-or-after").steps[2]
-        .comparison
-        .as_ref();
-    let name = &comparison.unwrap()[1];
-    assert!(
-        name.starts_with("Kafka 3.6") && !name.contains('`'),
-        "{name}"
-    );
 }

@@ -1,6 +1,7 @@
 //! Checks the course in `lessons/` against the simulator.
 #![allow(clippy::unwrap_used)]
 
+mod annotations;
 mod broken;
 mod challenges;
 mod comparisons;
@@ -49,32 +50,6 @@ fn chapters() -> &'static [Chapter] {
 }
 
 #[test]
-fn every_wrong_choice_has_feedback_in_every_language() {
-    for text in highwater_i18n::every_language() {
-        let pages = COURSE.pages(&text);
-        for prediction in lessons(&pages)
-            .flat_map(|lesson| &lesson.steps)
-            .flat_map(|step| &step.prediction)
-        {
-            let question = &prediction.question;
-            for (index, choice) in question.choices.iter().enumerate() {
-                assert!(
-                    question.solution.contains(&index) || !choice.reason.is_empty(),
-                    "{}",
-                    prediction.prompt
-                );
-                let unfilled = choice
-                    .reason
-                    .split('{')
-                    .skip(1)
-                    .any(|rest| rest.starts_with(char::is_alphabetic));
-                assert!(!unfilled, "{}", choice.reason);
-            }
-        }
-    }
-}
-
-#[test]
 fn the_core_path_takes_about_half_an_hour() {
     let core: Vec<_> = chapters()
         .iter()
@@ -104,19 +79,6 @@ fn the_opening_lesson_introduces_one_term_at_a_time() {
 }
 
 #[test]
-fn durations_sets_and_names_cannot_break_across_lines() {
-    for (slug, number, expected) in [
-        ("unclean-election", 4, "7.7\u{a0}s"),
-        ("hw-is-the-lowest-leo", 3, "{1,\u{a0}3}"),
-        ("unclean-election", 4, r#""name">kafka-leader-election.sh<"#),
-        ("what-an-operator-sees", 3, "<code>[Partition"),
-    ] {
-        let html = &lesson(slug).steps[number - 1].body_html;
-        assert!(html.contains(expected), "{html}");
-    }
-}
-
-#[test]
 fn a_run_opens_in_the_lab_with_a_translated_title_and_no_warning() {
     let text = &highwater_i18n::every_language()[1];
     for lesson in lessons(&COURSE.pages(text)) {
@@ -139,29 +101,4 @@ fn the_table_of_clients_names_the_releases_that_the_model_uses() {
     for client in Client::ALL {
         assert!(table.contains(client.name()), "{}", client.name());
     }
-}
-
-#[test]
-fn feedback_fits_the_whole_picture_and_uses_no_term_of_a_later_step() {
-    let choice = |slug, number: usize, index: usize| {
-        let prediction = lesson(slug).steps[number - 1].prediction.as_ref().unwrap();
-        prediction.question.choices[index].clone()
-    };
-    // Broker 1 is down, with a longer log.
-    let beyond = choice("unclean-election", 2, 3).reason;
-    assert!(
-        beyond.ends_with("the leader, broker 2, ends at LEO 1."),
-        "{beyond}"
-    );
-    let unfetched = choice("first-ten-minutes", 5, 3).reason;
-    assert!(
-        unfetched.ends_with("broker 3 has not fetched it yet."),
-        "{unfetched}"
-    );
-    let outside = choice("unclean-election", 3, 1).reason;
-    assert!(outside.ends_with("the ISR was {1}."), "{outside}");
-    assert_eq!(
-        choice("the-fetch-is-the-ack", 2, 2).label,
-        "Leader 1 learns that follower 2 is at LEO 1."
-    );
 }

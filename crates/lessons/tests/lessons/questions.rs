@@ -1,9 +1,8 @@
-//! No question is answered before it is asked, and feedback is about the reader's choice.
+//! No question is answered before it is asked.
 
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::FigurePart;
 use highwater_i18n::Text;
-use highwater_lab::question::Mode;
 use highwater_lessons::clip::View;
 use highwater_lessons::content::{Prediction, Step};
 
@@ -103,38 +102,4 @@ fn misconceptions_and_traces_wait_for_the_answer() {
         .as_ref()
         .unwrap();
     assert!(refutation.feedback_html.contains("Common misconception"));
-}
-
-#[test]
-fn feedback_names_the_choice_and_differs_from_that_of_other_choices() {
-    let mut unrelated = Vec::new();
-    for (
-        _,
-        Prediction {
-            prompt, question, ..
-        },
-    ) in questions()
-    {
-        for (index, choice) in question.choices.iter().enumerate() {
-            if question.mode != Mode::Many && question.solution[0] == index {
-                continue;
-            }
-            let label = choice
-                .label
-                .trim_start_matches("about ")
-                .trim_end_matches('.')
-                .to_lowercase();
-            // Feedback on a response or a bare number explains it without repeating it.
-            let nameable = label.len() > 1 && label.contains(char::is_numeric)
-                || ["kept", "lost"].contains(&label.as_str());
-            let same = question
-                .choices
-                .iter()
-                .filter(|other| other.reason == choice.reason);
-            if same.count() > 1 || nameable && !choice.reason.to_lowercase().contains(&label) {
-                unrelated.push(format!("{prompt} {label}: {}", choice.reason));
-            }
-        }
-    }
-    assert!(unrelated.is_empty(), "{unrelated:#?}");
 }

@@ -24,14 +24,20 @@ pub fn ChallengeSettings(game: Game) -> impl IntoView {
 #[component]
 fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     let text = use_text();
-    let label = Toggle::from_name(&name).map_or_else(|| name.clone(), |toggle| toggle.label(text));
+    let written = |key: &str| {
+        let label = game.challenge.read_value().labels.get(key).cloned();
+        label.map(|label| label.replace('`', ""))
+    };
+    let label = written(&name)
+        .or_else(|| Toggle::from_name(&name).map(|toggle| toggle.label(text)))
+        .unwrap_or_else(|| name.clone());
+    let options = values.into_iter().map(|value| {
+        let label =
+            written(&format!("{name}={value}")).unwrap_or_else(|| value_label(text, &value));
+        (value, label)
+    });
+    let options = Signal::stored(options.collect::<Vec<_>>());
     let name = StoredValue::new(name);
-    let options = Signal::stored(
-        values
-            .into_iter()
-            .map(|value| (value.clone(), value_label(text, &value)))
-            .collect::<Vec<_>>(),
-    );
     let value = Signal::derive(move || {
         game.lab
             .run

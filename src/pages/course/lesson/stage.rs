@@ -8,10 +8,10 @@ use leptos::context::Provider;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::difference::RunOutcomeComparison;
 use super::lanes::LanesView;
 use super::metrics::MetricTiles;
 use super::player::StepPlayer;
+use super::results::RunResults;
 use super::views::{ClipView, FoldedView, StepFigure};
 use crate::browser::{focus, scroll};
 use crate::components::cluster::{ClusterOverrides, ClusterView};
@@ -31,6 +31,8 @@ pub fn SimulationColumn(
     figure: StepFigure,
     player: StepPlayer,
     overrides: ClusterOverrides,
+    /// The lines under two runs.
+    results: Option<[String; 2]>,
     children: ChildrenFn,
 ) -> impl IntoView {
     let (text, in_sandbox) = (use_text(), RwSignal::new(false));
@@ -46,11 +48,11 @@ pub fn SimulationColumn(
     // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in "More" must take the focus.
     let was_in_sandbox = StoredValue::new(false);
     let authored = move || {
-        let (overrides, children) = (overrides.clone(), children.clone());
+        let (overrides, results, children) = (overrides.clone(), results.clone(), children.clone());
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=overrides><LessonRunView figure player /></Provider>
+                <Provider value=overrides><LessonRunView figure player results /></Provider>
                 <MoreSection open=was_in_sandbox.get_value()>
                     {IS_IN_BROWSER.then(|| view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> })}
                     {children()}
@@ -71,7 +73,11 @@ pub fn SimulationColumn(
 }
 
 #[component]
-fn LessonRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
+fn LessonRunView(
+    figure: StepFigure,
+    player: StepPlayer,
+    results: Option<[String; 2]>,
+) -> impl IntoView {
     let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
     Effect::new(move || {
@@ -80,18 +86,16 @@ fn LessonRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
         }
     });
     let outcome = (!IS_IN_BROWSER && player.waiting.get_untracked())
-        .then(|| view! { <StaticOutcome figure /> });
+        .then(|| view! { <StaticOutcome figure results=results.clone() /> });
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
     let playback_end = match clip.pause == clip.outcome {
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
     };
-    let outcome_at = clip.outcome.into();
     let compares = clip.scripts.len() == 2;
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
     let captioned =
         move || narrate && !player.waiting.get() && player.lab.playhead.get() != playback_end;
-    let has_lanes = clip.lanes.is_some();
     let is_locked = clip.gives_answer_away(View::Timelines);
     let lanes = move || {
         let lanes = figure.clip.read_value().lanes.clone()?;
@@ -105,7 +109,7 @@ fn LessonRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
             <ClipView figure kind />
             {lanes}
             <MetricTiles metrics=clip.metrics />
-            <Show when=move || compares && player.finished.get()><RunOutcomeComparison playback_end=outcome_at has_lanes /></Show>
+            {move || results.clone().filter(|_| player.finished.get()).map(|lines| view! { <RunResults lines /> })}
             <Show when=captioned><PlaybackCaption /></Show>
         </div>
         {outcome}
@@ -115,7 +119,7 @@ fn LessonRunView(figure: StepFigure, player: StepPlayer) -> impl IntoView {
 /// A still picture of the cluster and lanes at the step's outcome, for readers whose browser cannot run the app. CSS keeps it hidden
 /// until the step's question, if any, is answered.
 #[component]
-fn StaticOutcome(figure: StepFigure) -> impl IntoView {
+fn StaticOutcome(figure: StepFigure, results: Option<[String; 2]>) -> impl IntoView {
     let lab = Lab::new(figure.clip.read_value().session(true));
     let figure = StepFigure {
         waiting: false.into(),
@@ -127,6 +131,7 @@ fn StaticOutcome(figure: StepFigure) -> impl IntoView {
             <Provider value=lab>
                 <ClipView figure kind=View::Cluster />
                 {lanes.map(|lanes| view! { <LanesView lanes is_asking=figure.waiting is_finished=Signal::stored(true) /> })}
+                {results.map(|lines| view! { <RunResults lines /> })}
             </Provider>
         </div>
     }

@@ -33,6 +33,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         clip,
         settings,
         comparison,
+        results,
         trace,
         prediction,
     } = lesson.steps[number - 1].clone();
@@ -100,7 +101,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                     {watch_label.map(|label| view! { <WatchButton label started player /> })}
                 </Pager>
             </div>
-            <SimulationColumn figure player overrides>
+            <SimulationColumn figure player overrides results>
                 {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
                 {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
                 {IS_IN_BROWSER.then(|| view! { <ReferenceSection navigator /> })}
