@@ -157,7 +157,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn describe_change_reason(&self, event: &Event, reason: ChangeReason) -> String {
+    pub(super) fn describe_change_reason(&self, event: &Event, reason: ChangeReason) -> String {
         let text = self.text;
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),

@@ -10,6 +10,12 @@ use crate::describe::config_value;
 use crate::say;
 use crate::step::step_of_run;
 
+/// Whether an [`EventKind::Appended`] is the leader's own append rather than a follower's copy.
+fn is_leader_append(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Appended { send: Some(_), .. })
+        || matches!(event.cause.rule, Rule::LeaderAppend | Rule::Transaction)
+}
+
 impl Narrator<'_> {
     /// Describes an event without explaining it.
     pub fn caption(&self, event: &Event) -> String {
@@ -27,6 +33,54 @@ impl Narrator<'_> {
             .or_else(|| self.controller_caption(event))
             .or_else(|| self.read_or_transaction_caption(kind))
             .unwrap_or_default()
+    }
+
+    /// Like [`Narrator::caption`], but describes the usual events of a write or an election without their offsets and epochs.
+    pub fn short_caption(&self, event: &Event) -> String {
+        self.zookeeper_caption(event)
+            .or_else(|| self.incident_or_override_caption(event))
+            .or_else(|| self.caption_without_details(event))
+            .unwrap_or_else(|| self.caption(event))
+    }
+
+    fn caption_without_details(&self, event: &Event) -> Option<String> {
+        let text = self.text;
+        Some(match &event.kind {
+            EventKind::ProduceAnswered {
+                send,
+                outcome: Outcome::Ok(_),
+                ..
+            } => {
+                say!(text, ShortAnswered, records = self.sent_records(*send))
+            }
+            EventKind::Appended { broker, batch, .. } => match is_leader_append(event) {
+                true => say!(text, ShortAppended, broker, records = payload_arg(batch)),
+                false => say!(text, ShortCopied, broker, records = payload_arg(batch)),
+            },
+            EventKind::Truncated { broker, .. } => say!(text, ShortTruncated, broker),
+            EventKind::FollowerStateUpdated {
+                leader,
+                follower,
+                leo,
+                ..
+            } => {
+                say!(text, ShortFollowerState, leader, follower, leo)
+            }
+            EventKind::PartitionChanged {
+                before,
+                after,
+                reason,
+                ..
+            } if before.leader != after.leader => {
+                let change = match after.leader {
+                    Some(leader) => say!(text, ShortElected, leader),
+                    None => say!(text, ShortLeaderless),
+                };
+                let reason = self.describe_change_reason(event, *reason);
+                say!(text, ReasonAndText, text = change, reason)
+            }
+            _ => return None,
+        })
     }
 
     /// Describes an [`EventKind::Incident`], such as a frozen broker, or an event whose usual caption would mislead, such as a
@@ -177,15 +231,11 @@ impl Narrator<'_> {
         let text = self.text;
         Some(match &event.kind {
             EventKind::Appended {
-                broker,
-                batch,
-                send,
-                leo,
+                broker, batch, leo, ..
             } => {
                 let records = payload_arg(batch);
                 let offsets = batch.base..batch.end();
-                let is_own = matches!(event.cause.rule, Rule::LeaderAppend | Rule::Transaction);
-                if send.is_some() || is_own {
+                if is_leader_append(event) {
                     say!(text, AppendedLeader, broker, records, offsets, leo)
                 } else {
                     say!(text, AppendedFollower, broker, records, offsets, leo)

@@ -77,7 +77,7 @@ fn choice_label(
         ),
         ChoiceValue::Event(id, _) => result
             .event(*id)
-            .map(|event| without_details(&Narrator::new(text, &result.run).caption(event)))
+            .map(|event| Narrator::new(text, &result.run).short_caption(event))
             .unwrap_or_default(),
         ChoiceValue::Broker(Some(broker)) => Arg::Node(Node::Broker(*broker)).write(text),
         ChoiceValue::Broker(None) => say!(text, QuestionNobody),
@@ -90,15 +90,5 @@ fn offset_name(query: &str) -> &str {
         "leo" => "LEO",
         "lso" => "LSO",
         key => key.split_once('.').map_or("HW", |(_, field)| field),
-    }
-}
-
-/// Removes the parenthesis that ends an event's caption, such as "(offset 1, LEO 2)". A choice needs only the event.
-fn without_details(caption: &str) -> String {
-    let sentence = caption.trim_end_matches(['.', '。']);
-    let details = sentence.strip_suffix([')', '）']);
-    match details.and_then(|details| details.rsplit_once(['(', '（'])) {
-        Some((event, _)) => format!("{}{}", event.trim_end(), &caption[sentence.len()..]),
-        None => caption.to_owned(),
     }
 }

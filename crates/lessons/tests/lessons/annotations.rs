@@ -70,6 +70,10 @@ fn a_choice_gets_its_label_and_sentence_and_keeps_its_position() {
     );
     let order = step(&repository, ORDER).prediction.unwrap().question;
     assert_eq!(order.choices[0].label, "Last: broker 2");
+    assert_eq!(
+        order.choices[2].label,
+        "Leader 1 learns that follower 2 is at LEO 1."
+    );
 }
 
 #[test]
