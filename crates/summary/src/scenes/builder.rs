@@ -69,10 +69,12 @@ fn is_lossy_or_repeated_send(action: &Action) -> bool {
     matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
 }
 
-/// Whether two steps are alike enough to share a scene. Sends with different `acks` are not.
+/// Whether two steps are alike enough to share a scene. Sends with different `acks` are not, nor are queries, because a
+/// scene reports only one response.
 fn are_similar_steps(a: &Action, b: &Action) -> bool {
     match (a, b) {
         (Action::Produce(a), Action::Produce(b)) => a.acks == b.acks,
+        (Action::Consume { .. } | Action::ListOffset { .. } | Action::EpochEnd { .. }, _) => false,
         _ => discriminant(a) == discriminant(b),
     }
 }
