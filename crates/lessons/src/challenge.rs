@@ -2,12 +2,12 @@
 
 mod shortfall;
 
-pub use shortfall::Shortfall;
+pub use shortfall::{Shortfall, first_decided};
 
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, Scenario, Script, parse};
 use highwater_core::sim::Instant;
-use highwater_diagram::cluster::ClusterSnapshot;
+use highwater_diagram::cluster::{ClusterSnapshot, Replica};
 use highwater_lab::link::query::{encode, parameters};
 use highwater_lab::link::tracking::is_tracking;
 use highwater_lab::session::RunResult;
@@ -186,11 +186,17 @@ pub fn present(result: &RunResult) -> Instant {
 /// resume-fetch are checked; every other action returns false.
 pub fn has_no_effect(action: &Action, cluster: &ClusterSnapshot) -> bool {
     let replica = |id| cluster.replica(Node::Broker(id));
+    // Only a running follower fetches, so only its card can show a pause.
+    let fetches = |replica: &Replica| replica.is_up() && replica.leading.is_none();
     match *action {
         Action::Start { broker, .. } => replica(broker).is_some_and(|replica| replica.is_up()),
         Action::Stop(id) | Action::Kill(id) => replica(id).is_some_and(|replica| !replica.is_up()),
-        Action::PauseFetch(id) => replica(id).is_some_and(|replica| replica.paused),
-        Action::ResumeFetch(id) => replica(id).is_some_and(|replica| !replica.paused),
+        Action::PauseFetch(id) => {
+            replica(id).is_some_and(|replica| replica.paused || !fetches(replica))
+        }
+        Action::ResumeFetch(id) => {
+            replica(id).is_some_and(|replica| !replica.paused || !fetches(replica))
+        }
         _ => false,
     }
 }

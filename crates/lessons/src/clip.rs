@@ -89,9 +89,30 @@ impl LessonClip {
 
     /// Lets the reader play up to `end`, and starts playback from `pause` to `outcome`.
     pub fn play_outcome(&self, session: &mut Session) {
+        self.play_from(self.pause.into(), session);
+    }
+
+    /// Where a replay begins. A comparison that opens as a still picture plays from the start of its runs.
+    pub fn replay_start(&self) -> Option<Instant> {
+        let is_still_comparison = self.scripts.len() == 2 && self.pause == self.outcome;
+        let start = if is_still_comparison {
+            Instant::default()
+        } else {
+            self.pause.into()
+        };
+        (self.is_animated() && start < self.outcome.into()).then_some(start)
+    }
+
+    pub fn replay(&self, session: &mut Session) {
+        if let Some(start) = self.replay_start() {
+            self.play_from(start, session);
+        }
+    }
+
+    fn play_from(&self, start: Instant, session: &mut Session) {
         session.set_until(Some(self.end.into()));
         session.apply(Command::Play {
-            from: Some(self.pause.into()),
+            from: Some(start),
             to: Some(self.outcome.into()),
         });
         if !self.hops {

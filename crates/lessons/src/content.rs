@@ -84,6 +84,8 @@ pub struct Lesson {
     /// Its steps; at least one.
     pub steps: Vec<Step>,
     pub next: Link,
+    /// The following page of its chapter, if `next` skips it to stay on the core path.
+    pub next_in_chapter: Option<Link>,
     /// Links to prerequisite lessons, and to recordings of real clusters that show the same behaviour.
     pub related: Vec<Link>,
     /// The glossary terms in its prose: id and wording.

@@ -48,10 +48,14 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         ..ClusterOverrides::default()
     };
     let solved = Signal::derive(move || game.is_solved());
-    let prompt = Signal::derive(move || match (game.is_at_end_of_move(), game.is_solved()) {
-        (false, _) => None,
-        (true, false) => Some(say!(text, ChallengeYourTurn)),
-        (true, true) => Some(String::new()),
+    let prompt = Signal::derive(move || match game.decided.get() {
+        Some((goal, moment)) if game.lab.playhead.get().at == moment.at => {
+            let name = game.challenge.read_value().goals[goal].replace('`', "");
+            Some(say!(text, ChallengeDecided, name = name))
+        }
+        _ if !game.is_at_end_of_move() => None,
+        _ if game.is_solved() => Some(String::new()),
+        _ => Some(say!(text, ChallengeYourTurn)),
     });
     let error = move || {
         let error = game.errors.get().into_iter().next()?;

@@ -70,6 +70,12 @@ impl Course {
                 let needed = needed.map(|(_, entry)| {
                     link_to(entry, say!(text, LessonBuildsOn, name = entry.title))
                 });
+                let next_in_chapter = (entries.get(index + 1))
+                    .filter(|(following, _)| self.chapter_title(following, text) == chapter)
+                    .map(|(_, entry)| {
+                        link_to(entry, say!(text, LessonNextInChapter, name = entry.title))
+                    })
+                    .filter(|link| link.href != next.href);
                 pages.push(Page::Lesson(content::Lesson {
                     entry: entry.clone(),
                     chapter,
@@ -80,6 +86,7 @@ impl Course {
                         .map(|(step, section)| step_content(lesson, step, section, text))
                         .collect(),
                     next,
+                    next_in_chapter,
                     related: needed.chain(recording_links(lesson, text)).collect(),
                     terms: prose.terms.clone().into_iter().collect(),
                 }));

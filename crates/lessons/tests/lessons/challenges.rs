@@ -4,7 +4,10 @@ use highwater_core::scenario::Script;
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
-use highwater_lessons::challenge::{Attempt, Rules, Shortfall, has_no_effect, present};
+use highwater_lessons::challenge::{
+    Attempt, Rules, Shortfall, first_decided, has_no_effect, present,
+};
+use highwater_lessons::query::eval;
 
 use super::COURSE;
 
@@ -136,7 +139,7 @@ fn a_failed_goal_names_its_cause_and_the_move_to_undo() {
             ["Writes stop for", "session"],
         ),
     ] {
-        let Shortfall { reason, failed } = shortfalls(slug, query).remove(goal).unwrap();
+        let Shortfall { reason, failed, .. } = shortfalls(slug, query).remove(goal).unwrap();
         assert!(
             failed && expected.iter().all(|part| reason.contains(part)),
             "{query}: {reason}"
@@ -157,14 +160,109 @@ fn acks_0_loses_no_acknowledged_record() {
 }
 
 #[test]
+fn the_picture_rests_at_the_moment_that_decides_the_missed_goal() {
+    const OUTAGE: &str = "survive-the-outage";
+    const DOWNTIME: &str = "cut-the-downtime";
+    let short_session = "min.insync.replicas=2&broker.session.timeout.ms=3000";
+    for (slug, query, shown, value, said) in [
+        (
+            OUTAGE,
+            "acks=1",
+            "isr",
+            "1,2,3",
+            "only on broker 1, and the ISR is {1,\u{a0}2,",
+        ),
+        (
+            OUTAGE,
+            "acks=all",
+            "isr",
+            "1",
+            "only on broker 1, and the ISR is {1}.",
+        ),
+        (
+            DOWNTIME,
+            "min.insync.replicas=2",
+            "running",
+            "2,3",
+            "Broker 1 crashed",
+        ),
+        (
+            DOWNTIME,
+            "broker.session.timeout.ms=6000",
+            "isr",
+            "2,3",
+            "min.insync.replicas",
+        ),
+        (DOWNTIME, short_session, "fenced", "2", "session expired"),
+        (
+            "place-the-replicas",
+            "",
+            "running",
+            "3,4",
+            "m1 is not acknowledged",
+        ),
+    ] {
+        let missed = shortfalls(slug, query);
+        let (goal, moment) = first_decided(&missed).unwrap();
+        let rules = &COURSE.challenge(slug).unwrap().rules;
+        let result = RunResult::of(&rules.scenario(&rules.read_attempt(query).0).unwrap());
+        let picture = eval::value(&result, moment, shown).unwrap();
+        let reason = &missed[goal].as_ref().unwrap().reason;
+        assert!(picture.matches(value), "{query}: {picture:?}");
+        assert!(
+            reason.contains(said) && !reason.contains("epoch"),
+            "{query}: {reason}"
+        );
+    }
+    assert_eq!(
+        first_decided(&shortfalls("rolling-restart", "do=kill+1")),
+        None
+    );
+}
+
+/// The actions that have no button after the moves of `attempt`.
+fn pointless(rules: &Rules, attempt: &Attempt) -> Vec<String> {
+    let result = RunResult::of(&rules.scenario(attempt).unwrap());
+    let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);
+    let mut actions = rules.actions.clone();
+    actions.retain(|action| has_no_effect(&rules.action(action).unwrap(), &cluster));
+    actions
+}
+
+#[test]
 fn only_actions_that_change_nothing_are_pointless() {
     let rules = &COURSE.challenge("force-a-truncation").unwrap().rules;
-    let (attempt, _) = rules.read_attempt("do=pause-fetch+2");
-    let result = RunResult::of(&rules.scenario(&attempt).unwrap());
-    let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);
-    let mut pointless = rules.actions.clone();
-    pointless.retain(|action| has_no_effect(&rules.action(action).unwrap(), &cluster));
-    assert_eq!(pointless, ["pause-fetch 2", "resume-fetch 3", "start 1"]);
+    let after = |query| pointless(rules, &rules.read_attempt(query).0);
+    assert_eq!(
+        after("do=pause-fetch+2"),
+        ["pause-fetch 2", "resume-fetch 3", "start 1"]
+    );
+    // Broker 2 now leads, so it does not fetch.
+    assert_eq!(
+        after("do=pause-fetch+2&do=kill+1"),
+        [
+            "pause-fetch 2",
+            "resume-fetch 2",
+            "resume-fetch 3",
+            "kill 1"
+        ]
+    );
+}
+
+#[test]
+fn every_move_of_a_solution_has_a_button() {
+    for challenge in &COURSE.challenges {
+        for solution in &challenge.solutions {
+            let mut earlier = solution.clone();
+            while let Some(next) = earlier.moves.pop() {
+                assert!(
+                    !pointless(&challenge.rules, &earlier).contains(&next),
+                    "{}: {next}",
+                    challenge.slug
+                );
+            }
+        }
+    }
 }
 
 #[test]

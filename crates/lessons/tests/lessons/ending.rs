@@ -6,7 +6,7 @@ use highwater_lessons::address::{Address, ReturnPage, query_for_step};
 use highwater_lessons::content::{Challenge, Lesson, Page, Recap, RecapScope};
 use highwater_lessons::progress::{Grade, Progress};
 
-use super::{PAGES, lesson, lessons};
+use super::{PAGES, chapters, lesson, lessons};
 
 fn recap(scope: RecapScope) -> &'static Recap {
     let found = PAGES.iter().find_map(|page| match page {
@@ -76,6 +76,23 @@ fn an_optional_question_is_neither_scored_nor_offered_again() {
     assert_eq!(progress.score(entry), 0);
     progress.respond(&entry.slug, 5, Some(&Response::Revealed));
     assert!(progress.questions_to_retry(entry).is_empty());
+}
+
+#[test]
+fn every_lesson_links_once_to_the_next_page_of_its_chapter() {
+    let pairs = chapters()
+        .iter()
+        .flat_map(|chapter| chapter.entries.windows(2));
+    for pair in pairs.filter(|pair| !pair[0].is_challenge()) {
+        let Lesson {
+            next,
+            next_in_chapter,
+            ..
+        } = lesson(&pair[0].slug);
+        let href = format!("../{}/", pair[1].slug);
+        let links = next_in_chapter.iter().chain([next]);
+        assert_eq!(links.filter(|link| link.href == href).count(), 1, "{href}");
+    }
 }
 
 #[test]

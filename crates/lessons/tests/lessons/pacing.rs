@@ -2,7 +2,7 @@
 
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::FigurePart;
-use highwater_lab::session::{Command, Session};
+use highwater_lab::session::{Command, RunResult, Session};
 use highwater_lessons::query::eval;
 
 use super::{PAGES, lesson, lessons};
@@ -35,6 +35,29 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
             );
         }
     }
+}
+
+#[test]
+fn every_comparison_can_be_played_to_its_picture() {
+    let steps = lessons(&PAGES).flat_map(|lesson| &lesson.steps);
+    for step in steps.filter(|step| step.comparison.is_some()) {
+        let mut session = step.clip.session(true);
+        let picture = session.playhead();
+        step.clip.replay(&mut session);
+        assert!(session.playhead() < picture, "{}", step.heading);
+        while session.playing() {
+            session.apply(Command::Tick(100.0));
+        }
+        assert_eq!(session.playhead(), picture, "{}", step.heading);
+    }
+}
+
+#[test]
+fn a_caption_never_merges_the_responses_to_several_fetches() {
+    let script = "at 0 produce\nat 1s consume 1\nafter 20ms consume 4\nafter 20ms consume 0";
+    let result = RunResult::of(&highwater_core::scenario::parse(script).unwrap());
+    let steps = result.scenes.all().iter().map(|scene| scene.steps.len());
+    assert_eq!(Vec::from_iter(steps), [1, 1, 1, 1]);
 }
 
 #[test]

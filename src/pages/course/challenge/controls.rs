@@ -1,6 +1,7 @@
 //! The controls for the settings that a challenge lets the reader change, and the list of moves made so far.
 
 use highwater_i18n::say;
+use highwater_i18n::warnings::{WarningSeverity, warnings};
 use highwater_lab::toggle::{Toggle, value_label};
 use highwater_lessons::challenge::Attempt;
 use leptos::prelude::*;
@@ -18,7 +19,20 @@ pub fn ChallengeSettings(game: Game) -> impl IntoView {
     let settings = settings
         .into_iter()
         .map(|(name, values)| view! { <Setting game name values /> });
-    view! { <fieldset class="challenge-settings" hidden=is_empty disabled=!IS_IN_BROWSER>{settings.collect_view()}</fieldset> }
+    let text = use_text();
+    // The reader can combine values that Kafka rejects, such as idempotence without retries.
+    let conflicts = move || {
+        let mut all = warnings(text, &game.lab.run.get().run);
+        all.retain(|warning| warning.severity == WarningSeverity::Warning);
+        let lines = all
+            .into_iter()
+            .map(|warning| view! { <p class="lesson-error" role="alert">{warning.text}</p> });
+        lines.collect_view()
+    };
+    view! {
+        <fieldset class="challenge-settings" hidden=is_empty disabled=!IS_IN_BROWSER>{settings.collect_view()}</fieldset>
+        {conflicts}
+    }
 }
 
 #[component]

@@ -50,7 +50,11 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         let failed = goals.iter().flatten().any(|shortfall| shortfall.failed);
         let relevant =
             !game.is_playing_move.get() && (failed || *game.attempt.read() != Attempt::default());
-        let items = challenge.goals.iter().zip(goals).filter_map(|(label, shortfall)| {
+        // Explain only the goal whose moment the picture shows, if there is one.
+        let pictured = game.decided.get().map(|(index, _)| index);
+        let goals = challenge.goals.iter().zip(goals).enumerate();
+        let goals = goals.filter(|(index, _)| pictured.is_none_or(|pictured| pictured == *index));
+        let items = goals.filter_map(|(_, (label, shortfall))| {
             // Once a goal has failed, the open ones no longer matter.
             let shortfall = shortfall.filter(|shortfall| relevant && shortfall.failed == failed)?;
             let goal = if failed {

@@ -2,7 +2,7 @@
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::{Command, Session};
-use highwater_lessons::challenge::{Attempt, Shortfall, present};
+use highwater_lessons::challenge::{Attempt, Shortfall, first_decided, present};
 use highwater_lessons::clip::MAX_OUTCOME_PLAYBACK_MS;
 use highwater_lessons::content::Challenge;
 use highwater_lessons::query::Mismatch;
@@ -23,6 +23,8 @@ pub struct Game {
     /// For each goal, why it is not met, or `None` if it is. While a move plays, the entries follow the playhead, so that
     /// they do not reveal the move's result early.
     pub goals: Memo<Vec<Option<Shortfall>>>,
+    /// The missed goal that the picture is about, by index, and the moment that decides it.
+    pub decided: Memo<Option<(usize, Instant)>>,
     /// Whether the latest move or the solution is still playing. It turns false early if the challenge is solved.
     pub is_playing_move: RwSignal<bool>,
     pub errors: RwSignal<Vec<Mismatch>>,
@@ -67,6 +69,7 @@ impl Game {
             attempt: current,
             lab,
             goals,
+            decided: Memo::new(move |_| first_decided(&at_end.read())),
             is_playing_move,
             errors: RwSignal::new(errors),
             progress: use_progress(),
@@ -93,7 +96,7 @@ impl Game {
         self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
 
-    /// Edits the attempt and jumps to the end of its run. Saves the challenge as solved if every goal is met.
+    /// Edits the attempt and jumps to its result. Saves the challenge as solved if every goal is met.
     pub fn edit_attempt(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);
@@ -184,5 +187,9 @@ impl Game {
             session.set_until(Some(present(session.result())));
             session.apply(Command::Last);
         });
+        if let Some((_, moment)) = self.decided.get_untracked() {
+            self.is_playing_move.set(false);
+            self.lab.dispatch(Command::Seek(moment));
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! The end of a lesson: the score and each question's result, with links to retry missed or unanswered questions.
+//! The end of a lesson: the score, links to retry missed or unanswered questions, and the chapter's next page.
 
 use highwater_i18n::say;
 use highwater_lessons::address::ReturnPage;
@@ -9,10 +9,27 @@ use leptos::prelude::*;
 use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
-use crate::pages::course::prose::inline;
+use crate::pages::course::prose::{inline, link_target_attribute};
 
 #[component]
-pub fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
+pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
+    let lesson = navigator.lesson.read_value();
+    let is_scored = !lesson.entry.questions.is_empty();
+    let next_in_chapter = lesson.next_in_chapter.clone().map(|link| {
+        view! {
+            <p class="lesson-ending" hidden=move || cfg!(target_arch = "wasm32") && !finished.get()>
+                <a href=link.href target=link_target_attribute()>{inline(&link.label)}</a>
+            </p>
+        }
+    });
+    view! {
+        {is_scored.then(|| view! { <ScoreSummary navigator finished /> })}
+        {next_in_chapter}
+    }
+}
+
+#[component]
+fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
     let score = move || {
         let entry = &lesson.read_value().entry;

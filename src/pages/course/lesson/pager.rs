@@ -21,7 +21,7 @@ pub fn Pager(
     can_skip: bool,
     /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,
-    /// The button that starts the step's playback, if it has one.
+    /// The buttons that play the step.
     children: Children,
 ) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());

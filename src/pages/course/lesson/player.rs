@@ -17,7 +17,9 @@ pub struct StepPlayer {
     pub playing_outcome: Signal<bool>,
     /// Whether playback has reached [`LessonClip::outcome`]. Rewinding does not reset it, but clearing the answer does.
     pub finished: Signal<bool>,
-    outcome: Instant,
+    /// Notifies when the reader replays the step.
+    pub replayed: Trigger,
+    pub clip: StoredValue<LessonClip>,
 }
 
 impl StepPlayer {
@@ -48,14 +50,24 @@ impl StepPlayer {
             playing_outcome: playing_outcome.into(),
             waiting,
             finished: reached.into(),
-            outcome,
+            replayed: Trigger::new(),
+            clip,
         }
     }
 
-    /// Jumps to [`LessonClip::outcome`], if playback is in progress.
+    pub fn replay(self) {
+        self.lab
+            .update(|session| self.clip.read_value().replay(session));
+        self.replayed.notify();
+    }
+
+    /// Jumps to [`LessonClip::outcome`], if playback is on its way there.
     pub fn skip_to_outcome(self) {
-        if self.playing_outcome.get_untracked() {
-            self.lab.dispatch(Command::Seek(self.outcome));
+        let outcome = Instant::from(self.clip.read_value().outcome);
+        let is_replaying =
+            self.lab.playing.get_untracked() && self.lab.playhead.get_untracked() < outcome;
+        if self.playing_outcome.get_untracked() || (self.finished.get_untracked() && is_replaying) {
+            self.lab.dispatch(Command::Seek(outcome));
         }
     }
 }

@@ -37,7 +37,10 @@ pub fn SimulationColumn(
 ) -> impl IntoView {
     let (text, in_sandbox) = (use_text(), RwSignal::new(false));
     Effect::watch(
-        move || player.waiting.get(),
+        move || {
+            player.waiting.track();
+            player.replayed.track();
+        },
         move |_, _, _| {
             if in_sandbox.get_untracked() {
                 in_sandbox.set(false);
@@ -85,6 +88,11 @@ fn LessonRunView(
             scroll::reveal(element);
         }
     });
+    Effect::watch(
+        move || player.replayed.track(),
+        move |_, _, _| scroll::reveal(element),
+        false,
+    );
     let outcome = (!IS_IN_BROWSER && player.waiting.get_untracked())
         .then(|| view! { <StaticOutcome figure results=results.clone() /> });
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.

@@ -5,7 +5,7 @@ use highwater_lessons::content::{self, Prediction};
 use leptos::prelude::*;
 
 use super::answer::StepAnswer;
-use super::ending::ScoreSummary;
+use super::ending::Ending;
 use super::navigation::{Navigator, StepList};
 use super::pager::Pager;
 use super::player::StepPlayer;
@@ -14,7 +14,7 @@ use super::scroll_cue::ScrollCueTarget;
 use super::share::ShareStepButton;
 use super::stage::SimulationColumn;
 use super::views::StepFigure;
-use super::watch::{OutcomeExplanation, WatchButton};
+use super::watch::{OutcomeExplanation, ReplayButton, WatchButton};
 use crate::components::cluster::ClusterOverrides;
 use crate::components::question::{OutcomePlayback, Question};
 use crate::i18n::use_text;
@@ -77,8 +77,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         }
         finished.get().then_some(ScrollCueTarget::Content)
     });
-    let ending =
-        (number == lesson.steps.len()).then(|| view! { <ScoreSummary navigator finished /> });
+    let ending = (number == lesson.steps.len()).then(|| view! { <Ending navigator finished /> });
     view! {
         <section
             class="lesson-step"
@@ -99,6 +98,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 {ending}
                 <Pager navigator current=number finished can_skip cue>
                     {watch_label.map(|label| view! { <WatchButton label started player /> })}
+                    <ReplayButton player />
                 </Pager>
             </div>
             <SimulationColumn figure player overrides results>

@@ -1,4 +1,4 @@
-//! The start button and the closing explanation, for lesson steps that have no question.
+//! The buttons that play a step, and the closing explanation of a step without a question.
 
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -32,6 +32,24 @@ pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -
         >
             {label}
         </button>
+    }
+}
+
+/// Plays a finished step again, or a comparison that opens as a still picture.
+#[component]
+pub fn ReplayButton(player: StepPlayer) -> impl IntoView {
+    let (text, clip) = (use_text(), player.clip.read_value());
+    let is_offered = clip.replay_start().is_some();
+    let label = match clip.pause == clip.outcome {
+        true => say!(text, PlayerPlay),
+        false => say!(text, LessonReplay),
+    };
+    view! {
+        <Show when=move || is_offered && player.finished.get()>
+            <button class="btn lesson-live lesson-replay" disabled=!IS_IN_BROWSER on:click=move |_| player.replay()>
+                {label.clone()}
+            </button>
+        </Show>
     }
 }
 
