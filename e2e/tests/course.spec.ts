@@ -3,15 +3,24 @@ import { readFileSync } from "node:fs";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { post, test } from "../helpers/blog";
+import { overlappingText } from "../helpers/overlap";
 import { expect, fits, open, ready } from "../helpers/page";
 
 const HW = "lessons/en/hw-is-the-lowest-leo/";
 const FETCH = "lessons/en/the-fetch-is-the-ack/";
 
+const OUTLINE = readFileSync(new URL("../../lessons/path.toml", import.meta.url), "utf8");
+const SLUGS = [...OUTLINE.matchAll(/^slug = "(.+)"/gm)].map(([, slug]) => slug);
+
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const radio = (page: Page | FrameLocator, name: string) => page.getByRole("radio", { name, exact: true });
 const cluster = (page: Page) => page.locator(".cluster-view:visible");
 const status = (page: Page) => page.locator(".question").getByRole("status");
+
+const results = (page: Page) => page.getByRole("group", { name: "Results" });
+const explanation = (page: Page) => page.locator(".question .lesson-prose");
+/** Presses the button that submits the answer, whatever the lesson calls it. */
+const submit = (page: Page) => page.locator(".question button.main").click();
 
 const next = (page: Page) => page.getByRole("link", { name: "Next", exact: true });
 
@@ -93,10 +102,10 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await open(page, "lessons/en/first-ten-minutes/?step=6");
     await page.getByRole("checkbox", { name: "broker 1" }).check();
-    await button(page, "Send m2").click();
+    await submit(page);
     await expect(cluster(page)).toBeInViewport({ ratio: 0.99 });
     await button(page, "Skip to the result").click();
-    await expect(status(page)).toContainText(/Not quite.*Broker 2/);
+    await expect(status(page)).toContainText(/Not quite\. You chose “broker 1”\. The answer is “broker 1 and broker 2”/);
     // A phone has no room for the cluster, its lanes and the grade at once.
     await expectBesidePicture(page, status(page), page.locator(viewport.width < 700 ? ".lesson-lanes" : ".lesson-picture"));
     await readOn(page);
@@ -123,25 +132,70 @@ test("on a phone the pager leads to a question or to text below the screen", asy
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, "lessons/en/first-ten-minutes/?step=6");
   await button(page, "Answer the question").press("Enter");
-  await expect(page.getByRole("group", { name: /^Who is in the ISR/ })).toBeFocused();
-  await expect(button(page, "Send m2")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".question fieldset")).toBeFocused();
+  await expect(page.locator(".question button.main")).toBeInViewport({ ratio: 1 });
   await expect(button(page, "Answer the question")).toBeHidden();
 
   await page.getByRole("link", { name: /^Step 7 / }).click();
   await expect(next(page)).toBeHidden();
   await button(page, "Read on").press("Enter");
-  await expect(page.getByText("B is faster but promises less")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".lesson-text .lesson-prose > *").last()).toBeInViewport({ ratio: 1 });
   await expect(next(page)).toBeFocused();
   await page.getByRole("heading", { level: 1 }).scrollIntoViewIfNeeded();
   await expect(next(page)).toBeInViewport({ ratio: 1 });
 });
 
-test("a paused comparison does not describe the final state as the present", async ({ page }) => {
-  await open(page, "lessons/en/unclean-election/?step=4");
-  await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("no leader");
-  const results = page.getByRole("group", { name: "Later, when both runs have ended" });
-  await expect(results).toContainText("nothing lost");
-  await expect(results).not.toContainText("new leader");
+test("a comparison has one line under each run, and can be played", async ({ page }) => {
+  await page.clock.install();
+  await open(page, "lessons/en/the-first-fetch/?step=4");
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await expect(results(page).getByRole("paragraph")).toHaveText([/^A \S/, /^B \S/]);
+  const still = await cluster(page).innerText();
+  await button(page, /^(Play|Replay)$/).click();
+  await expect.poll(() => cluster(page).innerText()).not.toBe(still);
+  await page.clock.runFor(30_000);
+  await expect.poll(() => cluster(page).innerText()).toBe(still);
+});
+
+test("a wrong choice gets its author's sentence, and an order is corrected in place", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "lessons/en/the-first-fetch/?step=2");
+  await page.getByRole("radio").nth(1).check();
+  await submit(page);
+  await expect(status(page)).toContainText(/You chose “.*1”\. The answer is “.*2”\./);
+  await expect(status(page).getByRole("paragraph")).toHaveCount(1);
+
+  await open(page, "lessons/en/the-first-fetch/?step=3");
+  const events = page.locator(".question fieldset").getByRole("listitem");
+  const offered = await events.locator("> span").allInnerTexts();
+  await submit(page);
+  await expect(events).toContainText(offered.toReversed());
+  await expect(events.first()).toContainText("You put it in position 3.");
+  await expect(status(page).getByRole("list")).toHaveCount(0);
+});
+
+test("the end of a core lesson offers its chapter's next page too", async ({ page }) => {
+  await open(page, `${HW}?step=4`);
+  await expect(page.getByRole("link", { name: /^Next on the core path/ })).toHaveAttribute("href", /^\.\.\//);
+  await page.getByRole("link", { name: /^Next in this chapter/ }).click();
+  await page.waitForURL(/committed-but-not-yet-visible/);
+});
+
+test("a challenge shows the moment of its missed goal, and reports a conflict of settings", async ({ page }) => {
+  await open(page, "lessons/en/survive-the-outage/?acks=all");
+  await expect(page.locator(".challenge-report")).toContainText(/only on broker 1, and the ISR is \{1\}/);
+  await expect(broker(page, 2)).toContainText("not in ISR");
+  await expect(broker(page, 1)).toContainText("m2");
+
+  await open(page, "lessons/en/place-the-replicas/");
+  await expect(page.locator(".challenge-settings")).not.toContainText("1:a");
+  await page.getByRole("radio").nth(2).check();
+  expect(new URL(page.url()).searchParams.get("broker.rack")).toBe("1:a,2:b,3:c,4:c");
+
+  await open(page, "lessons/en/make-a-duplicate/?retries=0&enable.idempotence=true");
+  await expect(page.getByRole("alert")).toContainText("ConfigException");
+  await radio(page, "3").check();
+  await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
 test("the keyboard reaches the terms on the leader's card", async ({ page }) => {
@@ -176,11 +230,17 @@ test("the reader causes the event, and the explanation arrives with its outcome 
   await radio(page, "lost").check();
   await button(page, "Crash broker 1").click();
   await expect(status(page)).toHaveText("Watch what happens…");
-  await expect(page.getByText("Only the crashed leader had m3.")).toHaveCount(0);
+  await expect(explanation(page)).toHaveCount(0);
   await expect(next(page)).toHaveCount(0);
   await page.clock.runFor(12_000);
   await expect(status(page)).toContainText("Correct.");
-  await expect(page.getByText("Only the crashed leader had m3.")).toBeVisible();
+  await expect(explanation(page)).toBeVisible();
+  await expect(leader).toContainText(/down|crashed/i);
+
+  await button(page, "Replay").click();
+  await expect(leader).not.toContainText(/down|crashed/i);
+  await expect(status(page)).toContainText("Correct.");
+  await page.clock.runFor(12_000);
   await expect(leader).toContainText(/down|crashed/i);
 
   await button(page, "Ask me again").click();
@@ -189,11 +249,11 @@ test("the reader causes the event, and the explanation arrives with its outcome 
   await leader.click({ position: { x: 20, y: 8 } });
   await expect(status(page)).toContainText("Correct.");
   await next(page).click();
-  await expect(page.getByRole("group", { name: "Over the whole run" })).toContainText(/A.*m3 lost.*B/);
+  await expect(results(page).getByRole("paragraph")).toHaveCount(2);
   await page.clock.resume();
   await readOn(page);
   await next(page).click();
-  await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("acks=0");
+  await expect(page).toHaveURL(/step=4/);
 });
 
 test("a step without a question waits for its button, and explains afterwards @phone", async ({ page }) => {
@@ -201,11 +261,11 @@ test("a step without a question waits for its button, and explains afterwards @p
   await open(page, "lessons/en/first-ten-minutes/");
   await page.clock.runFor(3_000);
   await expect(broker(page, 1)).not.toContainText("m1");
-  await expect(page.getByText("m1 got offset 0")).toHaveCount(0);
+  await expect(page.locator(".lesson-afterword")).toBeEmpty();
   await button(page, "Watch it happen").click();
   await page.clock.runFor(5_000);
   await expect(broker(page, 1)).toContainText("m2");
-  await expect(page.getByRole("status").filter({ hasText: "m1 got offset 0" })).toBeFocused();
+  await expect(page.locator(".lesson-afterword").filter({ hasText: /\S/ })).toBeFocused();
   await expect(next(page)).toBeInViewport();
 });
 
@@ -220,12 +280,12 @@ test("a lesson and the core path end with a score, and a missed question can be 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, HW);
   await radio(page, "HW 5").check();
-  await button(page, "Check and play").click();
+  await submit(page);
   await page.getByRole("link", { name: /^Step 4 / }).click();
   await expect(page.getByRole("heading", { name: "Your score: 0 of 2" })).toBeVisible();
   await page.getByRole("link", { name: "Try again" }).click();
   await radio(page, "HW 4").check();
-  await button(page, "Check and play").click();
+  await submit(page);
   await readOn(page);
   await page.getByRole("link", { name: "Back to your score" }).click();
   await expect(page.getByRole("heading", { name: "Your score: 1 of 2" })).toBeVisible();
@@ -243,7 +303,7 @@ test("a lesson and the core path end with a score, and a missed question can be 
   await page.waitForURL(/step=2/);
   await ready(page);
   await radio(page, "HW 5").check();
-  await button(page, "Check and play").click();
+  await submit(page);
   await readOn(page);
   await page.getByRole("link", { name: "Back to the recap" }).click();
   await expect(page.getByText(/^Your score: 2 of/)).toBeVisible();
@@ -266,12 +326,12 @@ test("a challenge ticks a goal when the picture shows it", async ({ page }) => {
 test("a step opens on its question, waits, then plays the outcome @phone", async ({ page }) => {
   await open(page, `${HW}?step=2`);
   await expect(cluster(page)).not.toContainText("HW 5");
-  await button(page, "Check and play").click();
+  await submit(page);
   await expect(status(page)).toHaveText("Choose an answer first.");
   await radio(page, "HW 6").check();
   await page.keyboard.press("Enter");
   await button(page, "Skip to the result").click();
-  await expect(status(page)).toContainText(/Not quite\. Answer: HW 5\..*m2/);
+  await expect(status(page)).toContainText("Not quite. You chose “HW 6”. The answer is “HW 5”.");
   await expect(status(page)).toBeFocused();
   await expect(status(page)).toBeInViewport();
   await expect(cluster(page)).toContainText("HW 5");
@@ -293,12 +353,12 @@ test("a newcomer starts the course, leaves and continues", async ({ page }) => {
   await page.waitForURL(/first-ten-minutes/);
   await ready(page);
   await expect(cluster(page)).not.toContainText(/HW|LEO|ISR|epoch/, { useInnerText: true });
-  await button(page, "offset").click();
+  await page.locator(".lesson-text .term").first().click();
   await expect(page.getByRole("tooltip")).toBeInViewport();
   await page.getByRole("link", { name: /^Step 6 / }).click();
   await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
   for (const name of ["broker 1", "broker 2"]) await page.getByRole("checkbox", { name }).check();
-  await button(page, "Send m2").click();
+  await submit(page);
   await button(page, "Skip to the result").click();
   await expect(status(page)).toContainText("Correct.");
   await next(page).click();
@@ -324,7 +384,7 @@ test("released progress is restored, and events can be ordered by keyboard", asy
       await expect(later.nth(position)).toBeFocused();
     }
   }
-  await button(page, "Check and play").click();
+  await submit(page);
   await expect(status(page)).toContainText("Correct.");
 });
 
@@ -342,7 +402,7 @@ test("try it yourself can be reset and does not affect grading", async ({ page }
   await expect(radio(page, "3")).not.toBeChecked();
   await radio(page, "3").check();
   await radio(page, "HW 5").check();
-  await button(page, "Check and play").click();
+  await submit(page);
   await expect(status(page)).toContainText("Correct.");
   await expect(button(page, "Try it yourself")).toBeVisible();
 });
@@ -397,7 +457,7 @@ test("the embed code of a step works on another origin", async ({ page, site }) 
   const frame = page.frameLocator("iframe");
   await ready(frame);
   await frame.getByRole("button", { name: "Show me" }).click();
-  await expect(frame.getByText("Answer: HW 4.")).toBeVisible();
+  await expect(frame.getByText("The answer is “HW 4”.")).toBeVisible();
   await expect(frame.getByRole("banner")).toHaveCount(0);
   await expect(frame.getByRole("link", { name: /^From the lesson/ })).toBeVisible();
 });
@@ -422,9 +482,9 @@ test.describe("without scripts", () => {
 
   test("a step that plays shows its result and its explanation", async ({ page }) => {
     await page.goto("./lessons/en/first-ten-minutes/");
-    const step = page.getByRole("region", { name: "Kafka keeps a log" });
+    const step = page.getByRole("region").first();
     await expect(step.getByRole("group", { name: "Broker 1" })).toContainText("m2");
-    await expect(step.getByText("m1 got offset 0")).toBeVisible();
+    await expect(step.locator(".lesson-afterword p").first()).toBeVisible();
   });
 
   test("a lesson is read and answered", async ({ page }) => {
@@ -432,9 +492,10 @@ test.describe("without scripts", () => {
     await expect(page.getByRole("heading", { level: 2 })).toHaveCount(5);
     const [order, offset] = [page.getByRole("region").nth(1), page.getByRole("region").nth(2)];
     await radio(page, "HW 2").check();
-    await expect(offset.getByText("Answer: HW 1.")).toBeHidden();
+    await expect(offset.getByText("The answer is “HW 1”.")).toBeHidden();
     await offset.getByText("Check answer").click();
     await expect(offset.getByText("Not quite.")).toBeVisible();
+    await expect(offset.getByText(/^You chose/).filter({ visible: true })).toContainText("“HW 2”");
     await expect(offset.getByText("Correct.")).toBeHidden();
     for (const [index, position] of [..."4312"].entries()) await order.getByRole("combobox").nth(index).selectOption(position);
     await order.getByText("Check answer").click();
@@ -443,22 +504,51 @@ test.describe("without scripts", () => {
   });
 });
 
+/** Presses Tab until `target` has the focus. */
+async function tabTo(page: Page, target: Locator): Promise<void> {
+  const isFocused = () => target.evaluateAll((nodes) => nodes.some((node) => node === document.activeElement));
+  for (let presses = 0; presses < 60 && !(await isFocused()); presses++) await page.keyboard.press("Tab");
+  await expect(target).toBeFocused();
+}
+
+/** Answers the step's question or presses its start button. Returns whether it has either. */
+async function playByKeyboard(page: Page): Promise<boolean> {
+  const [choice, start] = [page.locator(".question input").first(), page.locator(".question button.main, .lesson-pager .main.lesson-live")];
+  if (!(await start.count())) return false;
+  if (await choice.count()) {
+    await tabTo(page, choice);
+    await page.keyboard.press("Space");
+  }
+  await tabTo(page, start);
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".question-status, .lesson-afterword").filter({ hasText: /\S/ })).toBeFocused();
+  return true;
+}
+
+/** Expects the page to fit and no label of the picture to cover another. The markup is the same in every language, so axe reads one. */
+async function expectSoundScreen(page: Page, language: string): Promise<void> {
+  await fits(page);
+  expect.soft(await overlappingText(page.locator(".lesson-picture")), page.url()).toEqual([]);
+  if (language === "en") await expectAccessible(page);
+}
+
 for (const language of ["en", "ko", "zh"]) {
-  test(`every step in ${language} opens and fits the screen @phone @full`, async ({ page }) => {
-    test.setTimeout(900_000);
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await open(page, `lessons/${language}/`);
-    const paths = await page.locator(".course-card a").evaluateAll((links) => links.map((a) => a.getAttribute("href")));
-    expect(paths.length).toBeGreaterThan(30);
-    for (const path of paths) {
-      await open(page, `lessons/${language}/${path}`);
-      await fits(page);
-      for (const link of await page.locator(".lesson-steps a").all()) {
-        await link.click();
+  for (const slug of SLUGS) {
+    test(`every step of ${slug} in ${language} is legible, accessible and played by keyboard @phone @full`, async ({ page }) => {
+      test.slow();
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await open(page, `lessons/${language}/${slug}/`);
+      const steps = await page.locator(".lesson-steps a").all();
+      // A challenge has no steps.
+      if (!steps.length) await expectSoundScreen(page, language);
+      for (const link of steps) {
+        await link.press("Enter");
         await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
-        await fits(page);
         if (await page.locator(".question").count()) await expectQuestionClearOfPicture(page);
+        await expectSoundScreen(page, language);
+        if (await playByKeyboard(page)) await expectSoundScreen(page, language);
+        await tabTo(page, page.locator(".lesson-pager .main:visible"));
       }
-    }
-  });
+    });
+  }
 }

@@ -56,7 +56,7 @@ test("dragging and the arrow keys move the cluster, and the bars stay", async ({
   await expectAccessible(page);
 });
 
-test("a comparison has A's lanes beside B's on one scale, in place of the results about time", async ({ page }) => {
+test("a comparison has A's lanes beside B's on one scale", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, `${FIRST}?step=7`);
   const [a, b] = [lanes(page).first(), lanes(page).last()];
@@ -65,9 +65,6 @@ test("a comparison has A's lanes beside B's on one scale, in place of the result
   await expect(b).toHaveAttribute("aria-valuemax", String(await a.getAttribute("aria-valuemax")));
   expect((await a.boundingBox())?.y).toBe((await b.boundingBox())?.y);
   await expect(b).toBeInViewport({ ratio: 1 });
-  const results = page.getByRole("group", { name: /^Later/ });
-  await expect(results).toContainText("Fewest copies");
-  await expect(results).not.toContainText(/Writes|Reads/);
 });
 
 test("an embedded step has its lanes", async ({ page, site }) => {
@@ -85,7 +82,7 @@ test.describe("without scripts", () => {
 
   test("the lanes are a still picture, which waits for the answer", async ({ page }) => {
     await page.goto(`./${FIRST}`);
-    const step = page.getByRole("region", { name: /^ISR:/ });
+    const step = page.getByRole("region").nth(5);
     const picture = step.getByRole("img", { name: /^Charts/ });
     await expect(picture).not.toContainText(/13\ss/);
     await step.getByText("Check answer").click();
