@@ -1,6 +1,6 @@
 //! Checks `highwater-core` as other crates see it.
 
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use xshell::{Shell, cmd};
 
 use crate::report::Counts;
@@ -8,10 +8,39 @@ use crate::{paths, tools};
 
 const LAST_RELEASE_COMMIT: &str = "2f23872f";
 
-/// Fails if a program written against the last release could stop compiling.
-pub fn check_api(sh: &Shell) -> Result<()> {
+/// Runs the checks of `cargo semver-checks`. One fails if a program written against the last release could stop compiling.
+pub fn test_api(sh: &Shell) -> Result<Counts> {
     let tool = tools::find_or_install_semver_checks(sh)?;
-    Ok(cmd!(sh, "{tool} semver-checks --package highwater-core --baseline-rev {LAST_RELEASE_COMMIT} --release-type minor").run()?)
+    let command = cmd!(
+        sh,
+        "{tool} semver-checks --color never --package highwater-core --baseline-rev {LAST_RELEASE_COMMIT} --release-type minor"
+    );
+    let output = command.ignore_status().output()?;
+    let log = String::from_utf8_lossy(&output.stderr);
+    print!("{log}{}", String::from_utf8_lossy(&output.stdout));
+    ensure!(
+        output.status.success(),
+        "the API check ended with {}",
+        output.status
+    );
+    Ok(Counts {
+        passed: passed_api_checks(&log)?,
+        failed: 0,
+    })
+}
+
+/// Reads the number of passed checks from a line such as `Checked [0.2s] 196 checks: 196 pass, 58 skip`.
+fn passed_api_checks(log: &str) -> Result<u64> {
+    let count = |line: &str| {
+        line.split_once(" checks: ")?
+            .1
+            .split_once(" pass")?
+            .0
+            .parse()
+            .ok()
+    };
+    let passed = log.lines().find_map(count).filter(|passed| *passed > 0);
+    passed.context("cargo-semver-checks ran no check")
 }
 
 /// Builds the API docs with warnings denied.
@@ -48,4 +77,19 @@ smallvec = "=1.13.2"
     Counts::of(cmd!(sh, "cargo test --quiet"), |line| {
         line.starts_with("test result:")
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_api_check_that_checked_nothing_fails() {
+        let log =
+            |summary| format!("    Checking highwater-core\n     Checked [   0.2s] {summary}\n");
+        let passed = |summary| passed_api_checks(&log(summary)).ok();
+        assert_eq!(passed("196 checks: 196 pass, 58 skip"), Some(196));
+        assert_eq!(passed("0 checks: 0 pass, 254 skip"), None);
+        assert_eq!(passed(""), None);
+    }
 }

@@ -46,7 +46,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     } else if options.wasm {
         report.tests("wasm against native", || evidence::wasm(sh, options.full));
     } else if options.api {
-        report.check("API compatibility", || library::check_api(sh));
+        report.tests("API compatibility", || library::test_api(sh));
     } else {
         // First, because it also installs the fonts that the native PNG tests draw with.
         let has_browser =
@@ -121,7 +121,7 @@ fn run_native_tests(sh: &Shell, report: &mut TestReport, full: bool) {
     });
     if full {
         evidence::run_full_suites(sh, report);
-        report.check("API compatibility", || library::check_api(sh));
+        report.tests("API compatibility", || library::test_api(sh));
         report.check("fuzz targets", || fuzz::type_check_targets(sh));
         report.tests("core as a git dependency", || {
             library::test_as_dependency(sh)
