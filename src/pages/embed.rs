@@ -65,7 +65,7 @@ pub fn EmbedPage(
             .into_iter()
             .map(|line| view! { <p>{line}</p> });
         view! {
-            <h1>{title}<OlderReleaseLabel /></h1>
+            <h1>{title}<ReleaseLabel /></h1>
             {body}
             <Footer expanded=widget.expanded can_expand=!is_table />
             {(!caption.is_empty()).then(|| view! { <div class="widget-caption">{lines.collect_view()}</div> })}
@@ -117,10 +117,10 @@ fn Content(widget: Widget) -> impl IntoView {
 
 /// Shows a label such as "Kafka 0.10" if the run simulates an older release than the newest.
 #[component]
-fn OlderReleaseLabel() -> impl IntoView {
+fn ReleaseLabel() -> impl IntoView {
     let lab = use_lab();
     move || {
-        naming::older_release_name(&lab.settings.read())
+        naming::non_default_release_name(&lab.settings.read())
             .map(|name| view! { " "<small>{name}</small> })
     }
 }

@@ -6,12 +6,14 @@ use super::error::KafkaError;
 
 macro_rules! versions {
     ($($variant:ident $name:literal)*) => {
-        /// A Kafka release line: a major and minor version such as 3.9, with all its patch releases.
+        /// A Kafka release line up to 4.4: a major and minor version such as 3.9, with all its patch releases.
+        ///
+        /// This enum cannot grow without breaking programs that match on it. [`Release::all`] lists every line.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Version { $(#[doc = concat!("Kafka ", $name, ".")] $variant,)* }
 
         impl Version {
-            /// Every release line, oldest first.
+            /// Every variant, oldest first.
             pub const ALL: [Version; [$($name),*].len()] = [$(Version::$variant),*];
 
             /// The version string, such as `3.9`, as written in settings, URLs and scenario scripts.
@@ -30,7 +32,7 @@ versions! {
 }
 
 impl Version {
-    /// The newest Kafka version that the model supports, and the default for simulations.
+    /// The newest variant, and the default for simulations.
     pub const LATEST: Version = Version::V4_4;
 
     /// The release line that a release such as `4.4.0` or `0.10.2.2` belongs to, if the model knows that line.
@@ -62,12 +64,32 @@ pub struct Release {
     pub version: Version,
     /// The patch number, such as the 2 in 3.3.2. `None` if that patch behaves like the version's default patch.
     pub patch: Option<u32>,
-    /// The major and minor version that the user asked for, if the model does not support it. The model then simulates
-    /// `version` instead and gives a warning.
+    /// The major and minor version that the user asked for, if [`Version`] has no variant for it. `version` is then the
+    /// newest variant with that major version, and [`Release::known_line`] is the line that the model simulates.
     pub unknown_line: Option<(u32, u32)>,
 }
 
 impl Release {
+    /// Every release line that the model knows, oldest first.
+    pub fn all() -> impl DoubleEndedIterator<Item = Release> {
+        Version::ALL.into_iter().map(Release::from)
+    }
+
+    /// The line of [`Release::all`] that this release runs as, which is its own line if the model knows it.
+    ///
+    /// ```
+    /// use highwater_core::kafka::release::Release;
+    ///
+    /// let line = |release| Release::parse(release).unwrap().known_line().to_string();
+    /// assert_eq!(line("3.3.2"), "3.3");
+    /// assert_eq!(line("2.9"), "2.8");
+    /// ```
+    pub fn known_line(self) -> Release {
+        let runs_as =
+            |line: &Release| line.version == self.version && line.unknown_line <= self.unknown_line;
+        Release::all().rfind(runs_as).unwrap_or(self)
+    }
+
     /// Parses a release such as `3.9`, `3.3.2` or `0.10.2.2`. Returns `None` for an unknown major version.
     pub fn parse(text: &str) -> Option<Release> {
         let numbers: Vec<u32> = text

@@ -107,7 +107,7 @@ pub struct Settings {
     pub version: Version,
     /// The Kafka patch number, if that patch release changes the simulated behaviour. See [`Release`].
     pub patch: Option<u32>,
-    /// The major and minor version that the user asked for, if the model does not support it. See
+    /// The major and minor version that the user asked for, if [`Version`] has no variant for it. See
     /// [`Release::unknown_line`].
     pub unknown_line: Option<(u32, u32)>,
     /// Whether omitted settings take Highwater's defaults or those of the chosen Kafka release.

@@ -5,6 +5,7 @@
 use core::fmt;
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
+use crate::kafka::release::{Release, Version};
 
 use super::time;
 use super::unmodelled::{self, Unmodelled};
@@ -68,7 +69,7 @@ pub enum Expected {
     ReplicaOf(Vec<BrokerId>),
     /// A broker list that includes all of these replicas.
     AllReplicas(Vec<BrokerId>),
-    /// A Kafka release from 0.10 to 4.4.
+    /// A Kafka release with a major version that the model knows.
     KafkaVersion,
     /// A name of 1 to 64 characters, none of them a control character.
     Name,
@@ -251,7 +252,10 @@ impl fmt::Display for Expected {
                 let replicas: BrokerSet = replicas.iter().copied().collect();
                 write!(f, "a broker list that includes every replica ({replicas})")
             }
-            Expected::KafkaVersion => f.write_str("a Kafka release from 0.10 to 4.4, such as 4.4.0"),
+            Expected::KafkaVersion => {
+                let newest = Release::all().max().unwrap_or(Version::LATEST.into());
+                write!(f, "a Kafka release from 0.10 to {newest}, such as 4.4.0")
+            }
             Expected::Name => f.write_str("a name of 1 to 64 characters"),
             Expected::Title => {
                 f.write_str("one line of at most 500 characters, without spaces at its ends")

@@ -88,6 +88,11 @@ fn a_release_keeps_its_name() {
     for version in Version::ALL {
         assert_eq!(Version::of_release(version.name()), Some(version));
     }
+    assert!(Release::all().is_sorted());
+    for line in Release::all() {
+        assert_eq!(Release::parse(&line.to_string()), Some(line));
+        assert_eq!(line.known_line(), line);
+    }
     for (given, name) in [
         ("3.9.0", "3.9"),
         ("2.4.1", "2.4"),
@@ -104,8 +109,8 @@ fn a_release_keeps_its_name() {
     ] {
         let release = Release::parse(name).unwrap();
         assert_eq!(
-            (release.to_string().as_str(), release.version.name()),
-            (name, runs_as)
+            [release, release.known_line()].map(|release| release.to_string()),
+            [name, runs_as]
         );
     }
     for unknown in ["0.9", "5.0", "4.x", ""] {

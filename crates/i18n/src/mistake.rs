@@ -1,6 +1,7 @@
 //! Translates script and setting errors.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::release::{Release, Version};
 use highwater_core::scenario::{Counted, Expected, ScriptError};
 
 use super::Text;
@@ -52,7 +53,10 @@ pub fn expected(text: &Text, expected: &Expected) -> String {
         Expected::Time { min, max } => say!(text, ExpectTime, min, max),
         Expected::Name => say!(text, ExpectName),
         Expected::Title => say!(text, ExpectTitle),
-        Expected::KafkaVersion => say!(text, ExpectKafkaVersion),
+        Expected::KafkaVersion => {
+            let newest = Release::all().max().unwrap_or(Version::LATEST.into());
+            say!(text, ExpectKafkaVersion, newest = newest.to_string())
+        }
         Expected::EndOfLine => say!(text, ExpectEndOfLine),
         Expected::ClosingQuote => say!(text, ExpectClosingQuote),
         Expected::Utf8 => "UTF-8".to_owned(),

@@ -60,12 +60,13 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         }
     });
     let settings = &scenario.settings;
-    let unknown = settings.unknown_line.map(|_| {
+    let line = settings.release().known_line();
+    let unknown = (line.unknown_line != settings.unknown_line).then(|| {
         say!(
             text,
             WarningUnknownRelease,
             version,
-            name = settings.version.name()
+            name = line.to_string()
         )
     });
     let removed =

@@ -216,7 +216,7 @@ pub fn shared_settings_for_display<'a>(
 ) -> Vec<String> {
     let mut each = scenarios.map(|scenario| match parts.has(FigurePart::Settings) {
         true => settings_for_display(text, scenario),
-        false => Vec::from_iter(naming::older_release_name(&scenario.settings)),
+        false => Vec::from_iter(naming::non_default_release_name(&scenario.settings)),
     });
     let mut common = each.next().unwrap_or_default();
     for settings in each {

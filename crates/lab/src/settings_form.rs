@@ -1,6 +1,6 @@
 //! The headings of the settings form, and the values that it offers for each setting.
 
-use highwater_core::kafka::rules::Version;
+use highwater_core::kafka::release::Release;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Expected, names};
 use highwater_i18n::Key;
@@ -77,11 +77,7 @@ pub fn choices(name: &str, settings: &Settings) -> Vec<String> {
     let mut choices: Vec<String> = match names::find(name).map(|setting| setting.expected()) {
         Some(Expected::OneOf(words)) => words.iter().map(ToString::to_string).collect(),
         Some(Expected::Words(words)) => words.iter().map(ToString::to_string).collect(),
-        Some(Expected::KafkaVersion) => Version::ALL
-            .iter()
-            .rev()
-            .map(|version| version.name().to_owned())
-            .collect(),
+        Some(Expected::KafkaVersion) => Release::all().rev().map(|line| line.to_string()).collect(),
         Some(Expected::BrokerOr(word)) => std::iter::once(word.to_owned())
             .chain(settings.brokers.iter().map(ToString::to_string))
             .collect(),

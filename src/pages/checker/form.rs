@@ -2,7 +2,7 @@
 
 use highwater_checker::{Query, layout};
 use highwater_core::check::{Bounds, Fault, Property};
-use highwater_core::kafka::rules::Version;
+use highwater_core::kafka::release::Release;
 use highwater_i18n::{kafka_names, say};
 use highwater_lab::toggle::{Toggle, value_label};
 use leptos::prelude::*;
@@ -53,7 +53,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
             </div>
         }
     });
-    let versions = options_from_values(Version::ALL.map(Version::name).iter().rev());
+    let versions = options_from_values(Release::all().rev());
     let lacks_elr = move || {
         query
             .read()

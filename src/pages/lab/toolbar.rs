@@ -16,7 +16,7 @@ pub fn Toolbar() -> impl IntoView {
     let lab = page.lab;
     let comparing = move || page.comparing.get();
     let name = Memo::new(
-        move |_| match naming::older_release_name(&lab.settings.read()) {
+        move |_| match naming::non_default_release_name(&lab.settings.read()) {
             Some(release) => format!("{release} · {}", page.name.get()),
             None => page.name.get(),
         },

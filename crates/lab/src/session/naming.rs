@@ -92,8 +92,8 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     format!("{stem}.{extension}")
 }
 
-/// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is the newest.
-pub fn older_release_name(settings: &Settings) -> Option<String> {
-    (settings.version != Settings::default().version)
+/// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is the default.
+pub fn non_default_release_name(settings: &Settings) -> Option<String> {
+    (settings.release() != Settings::default().release())
         .then(|| format!("Kafka {}", settings.release_name()))
 }
