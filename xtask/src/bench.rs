@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use clap::Args;
 use xshell::{Cmd, Shell, cmd};
 
-use crate::figures::Budget::{self, AtLeast, AtMost, AtMostFigure, TimesBaseline};
+use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
@@ -19,7 +19,6 @@ const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 const NO_REGRESSION: Budget = TimesBaseline(1.1);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
-const SCRUBBING_CHARTS: &str = "scrubbing Charts, p95 frame (ms)";
 const PAGE: &[(&str, Budget)] = &[
     ("gallery figure readable (ms)", AtMost(1500.0)),
     ("first toggle to paint, lab link (ms)", NO_REGRESSION),
@@ -30,11 +29,8 @@ const PAGE: &[(&str, Budget)] = &[
     ("widget to answer (ms)", NO_REGRESSION),
     ("lesson LCP (ms)", NO_REGRESSION),
     ("scrubbing Steps, p95 frame (ms)", NO_REGRESSION),
-    (SCRUBBING_CHARTS, NO_REGRESSION),
-    (
-        "dragging lanes, p95 frame (ms)",
-        AtMostFigure(SCRUBBING_CHARTS),
-    ),
+    ("scrubbing Charts, p95 frame (ms)", NO_REGRESSION),
+    ("dragging lanes, p95 frame (ms)", AtMost(16.7)),
     ("long run, wasm memory (MB)", NO_REGRESSION),
     ("six widgets, renderer memory (MB)", NO_REGRESSION),
     ("What if, every duration (ms)", NO_REGRESSION),

@@ -40,8 +40,6 @@ pub enum Budget {
     AtLeast(f64),
     /// At most this multiple of the baseline's median.
     TimesBaseline(f64),
-    /// At most the median of the named figure in the same build.
-    AtMostFigure(&'static str),
     Unlimited,
 }
 
@@ -53,10 +51,6 @@ pub fn judge(budgets: &[(&str, Budget)], current: &Samples, baseline: &Samples) 
         let (met, limit) = match budget {
             Budget::Unlimited => (true, "no budget".to_owned()),
             Budget::AtMost(limit) => (value <= limit, format!("at most {limit}")),
-            Budget::AtMostFigure(other) => {
-                let limit = current.median(other)?;
-                (value <= limit, format!("at most {limit:.2}"))
-            }
             Budget::AtLeast(limit) => (value >= limit, format!("at least {limit}")),
             Budget::TimesBaseline(factor) => (
                 value <= factor * baseline.median(name)?,
@@ -89,16 +83,5 @@ mod tests {
         assert!(met("load", Budget::AtMost(12.0)) && met("load", Budget::TimesBaseline(1.25)));
         assert!(!met("load", Budget::AtMost(11.0)) && !met("load", Budget::TimesBaseline(1.1)));
         assert!(!met("load", Budget::AtLeast(13.0)) && !met("unmeasured", Budget::AtMost(1.0)));
-    }
-
-    #[test]
-    fn a_figure_can_be_the_budget_of_another() {
-        let mut samples = Samples::default();
-        samples.add("drag: 5\nscrub: 6").unwrap();
-        let met = |name, other| {
-            let budgets = [(name, Budget::AtMostFigure(other))];
-            judge(&budgets, &samples, &Samples::default()).is_ok()
-        };
-        assert!(met("drag", "scrub") && !met("scrub", "drag") && !met("drag", "unmeasured"));
     }
 }

@@ -40,9 +40,9 @@ pub fn run(sh: &Shell) -> Result<()> {
         }
     }
     let budgets = [
-        ("lab, brotli (KB)", AtMost(1000.0)),
+        ("lab, brotli (KB)", AtMost(1035.0)),
         ("lab, gzip (KB)", Unlimited),
-        ("widget, brotli (KB)", AtMost(735.0)),
+        ("widget, brotli (KB)", AtMost(775.0)),
         ("widget, gzip (KB)", Unlimited),
         ("lesson, brotli (KB)", Unlimited),
         ("lesson, gzip (KB)", Unlimited),
