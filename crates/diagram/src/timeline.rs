@@ -228,7 +228,9 @@ pub enum NoLatency {
     Pending,
     /// The write was sent with `acks=0`.
     NotRequested,
-    /// The write failed, and no attempt appended anything.
+    /// The write failed before any request left the producer.
+    NotDelivered,
+    /// Brokers rejected every attempt, so none appended anything.
     Rejected,
     /// The producer cannot tell whether the write was appended.
     Unknown,

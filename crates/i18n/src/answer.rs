@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::{Availability, Data};
 pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
-use highwater_summary::{HypotheticalSend, ServiceOutage};
+use highwater_summary::{HypotheticalSend, SendFailure, ServiceOutage};
 
 use crate::arg::{Arg, broker_list, record_range};
 use crate::headline::{cause_clause, sentence};
@@ -63,9 +63,10 @@ fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
 }
 
 fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
-    (answer.failed > 0).then(|| match answer.all_rejected {
-        true => say!(text, AnswerSendsRejected, n = answer.failed),
-        false => say!(text, AnswerFailed, n = answer.failed),
+    (answer.failed > 0).then(|| match answer.failure {
+        Some(SendFailure::NotDelivered) => say!(text, AnswerSendsNotDelivered, n = answer.failed),
+        Some(SendFailure::Rejected) => say!(text, AnswerSendsRejected, n = answer.failed),
+        Some(SendFailure::Unknown) | None => say!(text, AnswerFailed, n = answer.failed),
     })
 }
 

@@ -4,7 +4,6 @@ use highwater_core::kafka::cause::Value;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, RecordVerdict};
-use highwater_summary::rejection::is_rejected;
 
 use super::arg::record_range;
 use super::because::value;
@@ -54,7 +53,7 @@ fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<Str
             (_, Some(Delivery::Failed(Outcome::Refused(error))))
                 if write.is_some_and(|write| write.attempts > 0) =>
             {
-                if is_rejected(record) {
+                if record.is_refused() {
                     say!(text, FactRefused, error, at = ended)
                 } else {
                     say!(text, FactFailed, error, at = ended)

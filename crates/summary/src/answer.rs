@@ -33,7 +33,7 @@ use crate::cause::WaitReason;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::outages::{ServiceOutage, ServiceOutages};
-use crate::{Analysis, NOTICEABLE};
+use crate::{Analysis, NOTICEABLE, SendFailure};
 
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,8 +52,8 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
-    /// Whether every failed send was rejected, with no attempt that may have appended it. Also true if no send failed.
-    pub all_rejected: bool,
+    /// How the failed sends failed. `None` if there are none, or if they failed in different ways.
+    pub failure: Option<SendFailure>,
     /// The last error with which a broker rejected a send, if the ISR fell below `min.insync.replicas` and writes never resumed.
     pub rejection: Option<KafkaError>,
     /// The condition that blocked the producer longest during the longest outage of writes. See [`ServiceOutage::blocker`].
@@ -139,6 +139,7 @@ impl Answer {
         let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
         let failed = (facts.impact.writes.iter())
             .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut));
+        let mut kinds = (failed.clone()).filter_map(|write| facts.failures.get(&write.send));
         let weakest = WeakestAck::of(facts);
         Answer {
             new_leader: new_leader(facts),
@@ -149,9 +150,7 @@ impl Answer {
             reads: services[1].availability,
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
-            all_rejected: failed
-                .clone()
-                .all(|write| failures::is_write_rejected(facts, write)),
+            failure: (kinds.next().copied()).filter(|first| kinds.all(|kind| kind == first)),
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),

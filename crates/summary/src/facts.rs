@@ -3,7 +3,8 @@
 use highwater_core::kafka::call::Call;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{Millis, SendId};
+use highwater_core::kafka::map::Map;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
@@ -12,6 +13,7 @@ use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
 use crate::index::{ClusterStatus, RunIndex};
 use crate::interval::Interval;
+use crate::send_failure::SendFailure;
 
 /// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
 /// replication.
@@ -28,6 +30,7 @@ pub struct Facts<'a> {
     pub index: &'a RunIndex,
     pub verdict: &'a Verdict,
     pub impact: &'a Impact,
+    pub failures: &'a Map<SendId, SendFailure>,
 }
 
 impl<'a> Facts<'a> {

@@ -154,7 +154,7 @@ pub enum Finding {
     Failed {
         records: Records,
         outcome: Outcome,
-        /// Whether none of the attempts can have appended the records.
+        /// Whether brokers rejected every attempt, so that none appended the records.
         is_rejected: bool,
     },
     /// The producer failed these records without sending them, because their transaction was unusable.

@@ -15,8 +15,8 @@ pub mod losses;
 mod outages;
 pub mod prevention;
 mod prominence;
-pub mod rejection;
 pub mod scenes;
+mod send_failure;
 pub mod trial;
 
 use highwater_core::kafka::ids::EventId;
@@ -32,6 +32,7 @@ pub use limit::Limit;
 use losses::UnnamedLoss;
 pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
 pub use prominence::Prominence;
+pub use send_failure::SendFailure;
 
 /// Everything that is derived from a run's events, before any view is built.
 #[derive(Clone, Debug)]
@@ -77,6 +78,7 @@ impl Summary {
             index: &index,
             verdict,
             impact,
+            failures: &SendFailure::of_sends(&run.events),
         };
         let outages = ServiceOutages::new(facts);
         Summary {

@@ -28,9 +28,10 @@ pub(super) fn send_row(
     let mut wait = latency.unwrap_or_default();
     match (form, latency) {
         (Form::Lanes { now }, Err(NoLatency::Pending)) => wait = now.since(send.at),
-        (Form::Lanes { .. }, Err(NoLatency::Rejected | NoLatency::Unknown))
-            if panel == Panel::Acks =>
-        {
+        (
+            Form::Lanes { .. },
+            Err(NoLatency::NotDelivered | NoLatency::Rejected | NoLatency::Unknown),
+        ) if panel == Panel::Acks => {
             wait = failed_at(timeline, send).unwrap_or(send.at).since(send.at);
             value = format!("{}, {value}", duration(wait));
         }

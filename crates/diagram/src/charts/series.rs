@@ -78,6 +78,7 @@ pub struct Point {
 
 const CROSS: &str = "m-3-3l6 6m0-6l-6 6";
 const SQUARE: &str = "m-2.5-2.5h5v5h-5z";
+const TRIANGLE: &str = "m0-3l3 5.5h-6z";
 const DIAMOND: &str = "m0-3l3 3l-3 3l-3-3z";
 const TICK: &str = "m0-3v6";
 
@@ -86,6 +87,7 @@ pub fn missing_latency_label(text: &Text, why: NoLatency) -> String {
     match why {
         NoLatency::Pending => say!(text, ChartPending),
         NoLatency::NotRequested => say!(text, TimelineNoAck),
+        NoLatency::NotDelivered => say!(text, ChartNotDelivered),
         NoLatency::Rejected => say!(text, ChartRejected),
         NoLatency::Unknown => say!(text, ChartUnknown),
         NoLatency::NeverReadable => say!(text, TimelineNeverReadable),
@@ -203,6 +205,7 @@ impl Chart {
 
         let failures = [
             (None, CROSS, "chart-lost"),
+            (Some(NoLatency::NotDelivered), TRIANGLE, "chart-rejected"),
             (Some(NoLatency::Rejected), SQUARE, "chart-rejected"),
             (Some(NoLatency::NeverReadable), SQUARE, "chart-rejected"),
             (Some(NoLatency::Unknown), DIAMOND, "chart-unknown"),

@@ -11,7 +11,7 @@ use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Run;
-use highwater_summary::rejection::excludes_append;
+use highwater_summary::SendFailure;
 
 /// The number of recent sends that the cluster view lists and checks against the leader's log.
 const LATEST_SENDS: usize = 6;
@@ -57,10 +57,7 @@ pub enum SendState {
     Missing,
     /// The send used `acks=0`, so the broker does not acknowledge it.
     Unconfirmed,
-    /// The send failed, and was certainly not appended.
-    Failed,
-    /// The send failed, but may have been appended.
-    Unknown,
+    Failed(SendFailure),
 }
 
 /// One produce call.
@@ -68,20 +65,6 @@ pub enum SendState {
 pub struct Sent {
     pub records: Records,
     pub state: SendState,
-    may_be_appended: bool,
-}
-
-impl Sent {
-    fn apply_response(&mut self, outcome: Outcome, retry: bool) {
-        self.may_be_appended |= !excludes_append(outcome);
-        self.state = match outcome {
-            Outcome::Ok(offset) => SendState::Acknowledged(offset),
-            Outcome::NoAnswerExpected => SendState::Unconfirmed,
-            _ if retry => SendState::Retrying,
-            _ if self.may_be_appended => SendState::Unknown,
-            _ => SendState::Failed,
-        };
-    }
 }
 
 /// Returns the producer's most recent sends, and whether any earlier sends were left out.
@@ -109,26 +92,24 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
                     Sent {
                         records,
                         state: SendState::Waiting,
-                        may_be_appended: false,
                     },
                 );
             }
-            EventKind::ProduceAnswered {
-                send,
-                outcome,
-                retry,
-                ..
-            } => {
+            EventKind::ProduceAnswered { send, outcome, .. } => {
                 if let Some(sent) = sends.get_mut(&send) {
-                    sent.apply_response(outcome, retry);
-                }
-            }
-            EventKind::DeliveryTimedOut { send } => {
-                if let Some(sent) = sends.get_mut(&send) {
-                    sent.state = SendState::Unknown;
+                    sent.state = match outcome {
+                        Outcome::Ok(offset) => SendState::Acknowledged(offset),
+                        Outcome::NoAnswerExpected => SendState::Unconfirmed,
+                        _ => SendState::Retrying,
+                    };
                 }
             }
             _ => {}
+        }
+    }
+    for (send, failure) in SendFailure::of_sends(&events[start..]) {
+        if let Some(sent) = sends.get_mut(&send) {
+            sent.state = SendState::Failed(failure);
         }
     }
     let mut latest: Vec<Sent> = sends.values().copied().collect();

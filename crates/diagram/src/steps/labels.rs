@@ -205,6 +205,11 @@ impl<'a> Labeller<'a> {
             ),
             MarkKind::NotAcked(why, _, wait) => match why {
                 NoLatency::NotRequested => plain_label(say!(text, TimelineNoAck)),
+                NoLatency::NotDelivered => label(
+                    Tone::Warning,
+                    say!(text, TimelineNotDelivered, records),
+                    say!(text, TimelineAfter, wait = format_latency_range(wait)),
+                ),
                 NoLatency::Rejected => label(
                     Tone::Warning,
                     say!(text, TimelineRejected, records),

@@ -134,6 +134,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let records = Arg::RecordList(&waiting);
     let labels = [
         acked.to_label(text, Tone::Acked, Key::StoryAcked, &within),
+        failed(NoLatency::NotDelivered, Key::TimelineNotDelivered),
         failed(NoLatency::Rejected, Key::TimelineRejected),
         failed(NoLatency::Unknown, Key::StoryUnknown),
         unconfirmed.to_label(text, Tone::Record, Key::StoryRecords, &no_ack),

@@ -570,6 +570,26 @@ fn a_rejected_retry_after_a_timeout_leaves_the_result_unknown() {
 }
 
 #[test]
+fn a_send_that_never_left_the_producer_is_not_delivered() {
+    for (script, label) in [
+        (
+            "set producer.metadata=fresh / at 1s kill 1 / at 2s produce",
+            "m1 not delivered",
+        ),
+        (
+            "set client=java / at 1s kill 1,2,3 / at 2s produce",
+            "m1 not delivered",
+        ),
+        (
+            "set retries=0 / at 1s produce lose=request",
+            "m1 outcome unknown",
+        ),
+    ] {
+        assert_tells(&[&run(script)], label);
+    }
+}
+
+#[test]
 fn a_hw_lag_has_a_length_only_if_the_follower_catches_up() {
     let run = run("start leader=1 isr=1,2 / then pause-fetch 3 / then produce / after 20s stop 1");
     assert_tells(

@@ -41,7 +41,7 @@ pub(super) fn add_record_visibility(
         let readable = add_visibility(timeline, visible_run, write, record, records).unwrap_or(
             match call.ack {
                 Err(NoLatency::Pending) => Err(NoLatency::Pending),
-                Err(NoLatency::Rejected) => Err(NoLatency::NeverReadable),
+                Err(NoLatency::NotDelivered | NoLatency::Rejected) => Err(NoLatency::NeverReadable),
                 _ if visible_run.hidden_from.is_some() => Err(NoLatency::Pending),
                 _ => Err(NoLatency::NeverReadable),
             },

@@ -2,9 +2,8 @@
 
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
-use highwater_core::sim::Verdict;
 use highwater_core::sim::impact::{Blocker, Hold};
-use highwater_summary::rejection::is_rejected_by;
+use highwater_summary::SendFailure;
 
 use super::{Lane, Mark, MarkKind, NoLatency, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
@@ -21,6 +20,7 @@ pub(super) struct ProduceCall {
 
 /// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed by `SendId`.
 pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
+    let failures = SendFailure::of_sends(visible_run.events);
     let mut calls = Vec::new();
     for event in visible_run.events {
         let (send, outcome, retry) = match event.kind {
@@ -51,7 +51,7 @@ pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -
             outcome,
         ) {
             (Some(call), Some(outcome)) if retry => call.retry(timeline, event, outcome),
-            (Some(call), _) => call.finish(timeline, visible_run.verdict, event, outcome),
+            (Some(call), _) => call.finish(timeline, failures.get(&send), event, outcome),
             (None, _) => {}
         }
     }
@@ -75,17 +75,6 @@ impl ProduceCall {
         }
     }
 
-    /// `last` is the outcome of the last attempt, or `None` for a delivery timeout.
-    fn why_not_acked(&self, verdict: &Verdict, event: &Event, last: Option<Outcome>) -> NoLatency {
-        let records = &verdict.records;
-        let first = records.get(records.partition_point(|r| r.record < self.records.first));
-        match last.zip(first) {
-            Some((Outcome::NoAnswerExpected, _)) => NoLatency::NotRequested,
-            Some((last, record)) if is_rejected_by(record, last, event.id) => NoLatency::Rejected,
-            _ => NoLatency::Unknown,
-        }
-    }
-
     fn retry(&mut self, timeline: &mut Timeline, event: &Event, outcome: Outcome) {
         if let Some((_, index)) = self.retried.iter().find(|(other, _)| *other == outcome) {
             timeline.marks[*index].repeat(event.at);
@@ -103,7 +92,7 @@ impl ProduceCall {
     fn finish(
         &mut self,
         timeline: &mut Timeline,
-        verdict: &Verdict,
+        failure: Option<&SendFailure>,
         event: &Event,
         outcome: Option<Outcome>,
     ) {
@@ -112,7 +101,12 @@ impl ProduceCall {
         (self.ack, kind) = match outcome {
             Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
             _ => {
-                let why = self.why_not_acked(verdict, event, outcome);
+                let why = match failure {
+                    Some(SendFailure::NotDelivered) => NoLatency::NotDelivered,
+                    Some(SendFailure::Rejected) => NoLatency::Rejected,
+                    Some(SendFailure::Unknown) => NoLatency::Unknown,
+                    None => NoLatency::NotRequested,
+                };
                 (Err(why), MarkKind::NotAcked(why, outcome, (wait, wait)))
             }
         };

@@ -10,19 +10,12 @@ use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, Records};
 use crate::outages::ServiceOutage;
-use crate::rejection::is_rejected;
+use crate::send_failure::SendFailure;
 
 /// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
     record.appended.is_empty()
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
-}
-
-/// Whether the send ended in an error that [rejects](is_rejected) its records.
-pub fn is_write_rejected(facts: Facts<'_>, write: &Write) -> bool {
-    let records = &facts.verdict.records;
-    let first = records.get(records.partition_point(|record| record.record < write.records.start));
-    matches!(write.delivery, Delivery::Failed(_)) && first.is_some_and(is_rejected)
 }
 
 /// Records whose sends failed in the same way. `first` and `write` describe the earliest one.
@@ -41,7 +34,7 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
         if record.acknowledged.is_none()
             && let Some(write) = facts.impact.record(record.record)
         {
-            let is_rejected = matches!(write.delivery, Delivery::Failed(_)) && is_rejected(record);
+            let is_rejected = facts.failures.get(&write.send) == Some(&SendFailure::Rejected);
             match groups.iter_mut().find(|group| {
                 group.write.delivery == write.delivery && group.is_rejected == is_rejected
             }) {

@@ -9,6 +9,7 @@ use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::release::Feature;
 use highwater_core::scenario::{Action, Scenario};
+use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{self, Instant};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, SendState};
 use highwater_diagram::marks::RecordMark;
@@ -16,7 +17,7 @@ use highwater_diagram::story::LogBlock;
 use highwater_diagram::timeline::NoLatency;
 use highwater_i18n::Text;
 use highwater_i18n::describe::record_line;
-use highwater_summary::Finding;
+use highwater_summary::{Finding, SendFailure};
 
 use super::ViewInputs;
 use crate::MOST_EVENTS;
@@ -188,8 +189,8 @@ impl Oracle<'_> {
 }
 
 /// Checks that the timelines, the cluster view, the record list and the full verdict call the same records rejected, and that
-/// none of them was appended. Returns their number. Skips scripts that send a record twice, for which the views describe
-/// each send and the verdict both.
+/// none of them was appended. Returns their number. Also checks that exactly the failed sends without a request are "not
+/// delivered". Skips scripts that send a record twice, for which the views describe each send and the verdict both.
 ///
 /// # Errors
 ///
@@ -226,6 +227,19 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
             agrees("the record list", record.record, true)?;
         }
     }
+    for send in &views.timeline.sends {
+        let write = views.impact.record(send.records.first);
+        let is_unsent = write.is_some_and(|write| {
+            write.attempts == 0
+                && matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut)
+        });
+        if is_unsent != (send.ack == Err(NoLatency::NotDelivered)) {
+            let record = send.records.first;
+            return Err(format!(
+                "m{record} is \"not delivered\" although it was sent, or the reverse"
+            ));
+        }
+    }
     let full = &views.summary.answer.full;
     for finding in full.title.iter().chain(&full.details) {
         if let Finding::Failed {
@@ -240,8 +254,9 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
         }
     }
     for sent in ClusterSnapshot::new(&views.run, views.run.end(), COLUMNS).sends {
+        let is_rejected = sent.state == SendState::Failed(SendFailure::Rejected);
         (sent.records.first.iter())
-            .try_for_each(|first| agrees("the cluster", *first, sent.state == SendState::Failed))?;
+            .try_for_each(|first| agrees("the cluster", *first, is_rejected))?;
     }
     Ok(rejected.len() as u64)
 }

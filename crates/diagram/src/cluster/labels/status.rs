@@ -11,6 +11,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Voter;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::{Arg, Key, Text, say};
+use highwater_summary::SendFailure;
 
 use super::{Label, Tone, broker_set, isr, name, records};
 use crate::cluster::{ClusterSnapshot, Records, Replica, SendState, Sent, Zone};
@@ -145,8 +146,11 @@ fn send_label(text: &Text, range: Records, state: SendState) -> Label {
         SendState::Unconfirmed => Tone::Quiet
             .label(say!(text, ClusterUnconfirmed, records))
             .term("acks"),
-        SendState::Failed => Tone::Warning.label(say!(text, TimelineRejected, records)),
-        SendState::Unknown => Tone::Warning.label(say!(text, TimelineUnknown, records)),
+        SendState::Failed(failure) => Tone::Warning.label(match failure {
+            SendFailure::NotDelivered => say!(text, TimelineNotDelivered, records),
+            SendFailure::Rejected => say!(text, TimelineRejected, records),
+            SendFailure::Unknown => say!(text, TimelineUnknown, records),
+        }),
     }
 }
 

@@ -1,0 +1,57 @@
+//! Decides what a failed send is called. The answer, the cluster view and the timelines share this rule.
+
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::ids::SendId;
+use highwater_core::kafka::map::Map;
+
+/// What the producer knows about a send that failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SendFailure {
+    /// No request left the producer, so no broker saw the records.
+    NotDelivered,
+    /// Every request got an error that rules out an append.
+    Rejected,
+    /// A request may have been appended. That includes a lost request, which looks like a lost response to the producer.
+    Unknown,
+}
+
+impl SendFailure {
+    /// Classifies every send that fails in `events`. The result is valid for the sends that also begin in `events`.
+    pub fn of_sends(events: &[Event]) -> Map<SendId, SendFailure> {
+        // A send has no entry until its first request.
+        let mut may_be_appended = Map::<SendId, bool>::default();
+        let mut failures = Map::default();
+        for event in events {
+            let (send, excludes_append, is_final) = match event.kind {
+                EventKind::ProduceSent { send, .. } => {
+                    may_be_appended.entry(send).or_default();
+                    continue;
+                }
+                EventKind::ProduceAnswered {
+                    send,
+                    outcome,
+                    retry,
+                    ..
+                } => match outcome {
+                    Outcome::Ok(_) | Outcome::NoAnswerExpected => continue,
+                    Outcome::Refused(error) => (send, error.excludes_append(), !retry),
+                    _ => (send, false, !retry),
+                },
+                EventKind::DeliveryTimedOut { send } => (send, false, true),
+                _ => continue,
+            };
+            if let Some(may_be_appended) = may_be_appended.get_mut(&send) {
+                *may_be_appended |= !excludes_append;
+            }
+            if is_final {
+                let failure = match may_be_appended.get(&send) {
+                    None => SendFailure::NotDelivered,
+                    Some(false) => SendFailure::Rejected,
+                    Some(true) => SendFailure::Unknown,
+                };
+                failures.insert(send, failure);
+            }
+        }
+        failures
+    }
+}
