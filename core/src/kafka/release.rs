@@ -164,6 +164,12 @@ impl Release {
         self.version >= Version::V2_7
     }
 
+    /// Whether the Java producer rejects too many requests in flight even if idempotence is only on by default. Earlier
+    /// releases turn idempotence off instead (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
+    pub(crate) fn always_enforces_in_flight_limit(self) -> bool {
+        self.version >= Version::V4_0
+    }
+
     /// Whether the KRaft controller elects only a replica whose log directory is online (KIP-858,
     /// `ReplicationControlManager.LeaderAcceptor`).
     pub(crate) fn checks_log_directory(self) -> bool {

@@ -426,8 +426,9 @@ impl Settings {
     /// Whether idempotence is in effect, which requires `acks=all` and `retries` above 0
     /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
     pub fn idempotence_in_force(&self) -> bool {
-        let disabled_by_conflict =
-            self.idempotence_by_default && self.max_in_flight > self.idempotent_in_flight_limit();
+        let disabled_by_conflict = self.idempotence_by_default
+            && self.max_in_flight > self.idempotent_in_flight_limit()
+            && !self.release().always_enforces_in_flight_limit();
         self.idempotence
             && self.acks == Acks::All
             && self.retries > 0

@@ -80,19 +80,19 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
     let transactional = settings.rules.transactions && uses(scenario, &Action::TransactionBegin);
     let idempotent =
         settings.rules.idempotence && settings.idempotence && !settings.idempotence_by_default;
-    if transactional || idempotent {
-        let setting = if transactional {
-            "transactional.id"
-        } else {
-            "enable.idempotence=true"
-        };
+    let is_explicit = transactional || idempotent;
+    let setting = if transactional {
+        "transactional.id"
+    } else {
+        "enable.idempotence=true"
+    };
+    if is_explicit {
         let weak_call = scenario.steps.iter().any(|step| match &step.action {
             Action::Produce(call) => {
                 call.transactional && call.acks.is_some_and(|acks| acks != Acks::All)
             }
             _ => false,
         });
-        let limit = settings.idempotent_in_flight_limit();
         require(
             settings.acks == Acks::All && !weak_call,
             setting,
@@ -100,14 +100,18 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
         );
         require(settings.retries > 0, setting, "retries ≥ 1");
         require(
-            settings.max_in_flight <= limit,
-            setting,
-            &format!("max.in.flight.requests.per.connection ≤ {limit}"),
-        );
-        require(
             settings.idempotence || !settings.baseline().idempotence,
             setting,
             "enable.idempotence=true",
+        );
+    }
+    if is_explicit || (settings.idempotence && settings.release().always_enforces_in_flight_limit())
+    {
+        let limit = settings.idempotent_in_flight_limit();
+        require(
+            settings.max_in_flight <= limit,
+            setting,
+            &format!("max.in.flight.requests.per.connection ≤ {limit}"),
         );
     }
     found

@@ -57,6 +57,26 @@ fn only_explicit_settings_conflict() {
 }
 
 #[test]
+fn default_idempotence_gives_way_to_six_requests_in_flight_only_before_4_0() {
+    for (settings, conflicts, in_force) in [
+        ("version=3.9", 0, false),
+        ("version=4.0", 1, true),
+        ("version=4.0 acks=1", 1, false),
+        ("version=4.0 enable.idempotence=true", 1, true),
+        ("version=4.0 enable.idempotence=false", 0, false),
+        ("version=4.0 client=librdkafka", 0, false),
+    ] {
+        let given = scenario(&format!("set defaults=kafka max.in.flight=6 {settings}"));
+        assert_eq!(invalid_configs(&given).len(), conflicts, "{settings}");
+        assert_eq!(
+            given.settings.idempotence_in_force(),
+            in_force,
+            "{settings}"
+        );
+    }
+}
+
+#[test]
 fn kafka_defaults_change_outcomes_and_the_lab_says_so() {
     assert!(
         record(&with_kafka_defaults("lag-time-default"), 2)

@@ -1,5 +1,6 @@
 //! Notes on settings that have no effect, or whose effect differs from their configured value.
 
+use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Produce, Scenario};
 
 use super::Text;
@@ -13,7 +14,12 @@ pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
         sentences.push(say!(text, NoteAcks));
     }
     if settings.idempotence && settings.rules.idempotence && !settings.idempotence_in_force() {
-        sentences.push(say!(text, NoteIdempotence));
+        sentences.push(if settings.acks == Acks::All && settings.retries > 0 {
+            let limit = settings.idempotent_in_flight_limit();
+            say!(text, NoteIdempotenceInFlight, limit)
+        } else {
+            say!(text, NoteIdempotence)
+        });
     }
     if settings.elr && !settings.elr_enabled() {
         sentences.push(say!(text, NoteElr, version = settings.release_name()));

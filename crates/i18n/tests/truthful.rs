@@ -91,6 +91,30 @@ fn warnings_name_the_exception_the_release_and_the_default() {
     assert_says("lag-time-default", &["replica.lag.time.max.ms=10000"], &[]);
 }
 
+fn warnings_of(script: &str) -> String {
+    let run = run(&parse(script).expect("a script"));
+    let all = warnings(&Text::english(), &run);
+    Vec::from_iter(all.into_iter().map(|warning| warning.text)).join(" ")
+}
+
+#[test]
+fn six_requests_in_flight_turn_idempotence_off_on_3_9_and_are_rejected_on_4_0() {
+    let on = |release| {
+        warnings_of(&format!(
+            "set version={release} defaults=kafka max.in.flight=6"
+        ))
+    };
+    let (old, new) = (on("3.9"), on("4.0"));
+    assert!(
+        old.contains("connection of at most 5") && !old.contains("rejects"),
+        "{old}"
+    );
+    assert!(
+        new.contains("ConfigException") && !new.contains("not in force"),
+        "{new}"
+    );
+}
+
 #[test]
 fn a_cut_off_run_is_incomplete_in_every_language() {
     let run = run(&parse("at 0 produce\nat 3h produce").expect("a script"));
