@@ -1,5 +1,6 @@
 //! Warnings and notes about a run, such as skipped steps or settings that Kafka would reject.
 
+use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{ProducerMetadata, Settings};
@@ -77,6 +78,9 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .into_iter()
         .chain(unknown)
         .chain(removed.then(|| say!(text, WarningNoZooKeeper, version)))
+        .chain(
+            replaces_zookeeper_reassignment(run).then(|| say!(text, WarningReplacedReassignment)),
+        )
         .chain(invalid)
         .chain(missing);
     let notes = Scenario::default()
@@ -114,6 +118,16 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     }
     all.sort_by_key(|warning| warning.severity);
     all
+}
+
+/// Whether a reassignment replaced another under ZooKeeper, for which the model has only KRaft's rule
+/// (`kafka-rules.md` 5.8).
+fn replaces_zookeeper_reassignment(run: &Run) -> bool {
+    run.scenario.settings.rules.controller == ControllerKind::ZooKeeper
+        && run.events.iter().any(|event| {
+            matches!(&event.kind, EventKind::PartitionChanged { before, reason: ChangeReason::Reassignment, .. }
+                if before.is_reassigning())
+        })
 }
 
 fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
