@@ -24,16 +24,9 @@ impl StepLanes {
     /// Builds the timeline of each run, without the events from `until` on.
     pub fn timelines(&self, session: &Session, until: Instant) -> Vec<Timeline> {
         let until = until.min(self.end.into());
-        let timelines = session.runs().map(|result| {
-            Timeline::new(
-                &result.run,
-                &result.verdict,
-                &result.impact,
-                &result.summary,
-                Some(until).filter(|until| *until < result.end()),
-            )
-        });
-        timelines.collect()
+        let runs = session.runs();
+        runs.map(|result| result.timeline(Some(until).filter(|until| *until < result.end())))
+            .collect()
     }
 
     /// Builds the lanes of [`StepLanes::timelines`]. A wait that has not ended reaches to `now`.

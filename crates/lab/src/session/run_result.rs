@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Scenario, Script};
 use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Impact, Instant, Run};
+use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::scenes::Scenes;
@@ -80,6 +81,11 @@ impl RunResult {
     /// An index for looking up the faults, broker roles and ISR at any point of the run.
     pub fn index(&self) -> &RunIndex {
         &self.summary.index
+    }
+
+    /// Builds the run's timeline, without the events from `until` on.
+    pub fn timeline(&self, until: Option<Instant>) -> Timeline {
+        Timeline::new(&self.run, &self.verdict, &self.impact, &self.summary, until)
     }
 
     /// Whether this is the run of `script`. Comments and layout make no difference.

@@ -21,16 +21,8 @@ pub fn timeline_view(session: &Session) -> TimelineView {
 /// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an unanswered question.
 pub fn timelines(session: &Session) -> Vec<Timeline> {
     let runs = session.runs();
-    runs.map(|result| {
-        Timeline::new(
-            &result.run,
-            &result.verdict,
-            &result.impact,
-            &result.summary,
-            session.until(),
-        )
-    })
-    .collect()
+    runs.map(|result| result.timeline(session.until()))
+        .collect()
 }
 
 /// Combines each of the session's [`timelines`] with its run and the run's name, as input for drawing.

@@ -4,7 +4,6 @@ use highwater_core::sim::Instant;
 use highwater_diagram::file::SvgFile;
 use highwater_diagram::picture::{self, Highlight};
 use highwater_diagram::steps::Steps;
-use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Source, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
@@ -27,13 +26,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         None => step.clip.outcome,
     };
     let until = Some(Instant::from(shown)).filter(|shown| *shown < result.end());
-    let timeline = Timeline::new(
-        &result.run,
-        &result.verdict,
-        &result.impact,
-        &result.summary,
-        until,
-    );
+    let timeline = result.timeline(until);
     let source = Source {
         run: &result.run,
         index: result.index(),
