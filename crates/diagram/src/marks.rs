@@ -9,7 +9,6 @@ use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_i18n::{Key, Text};
 
-use crate::steps::{Fill, Line};
 pub(crate) use commits::Commits;
 pub(crate) use log::LogMarks;
 pub use log::logs_have_epochs;
@@ -86,6 +85,63 @@ impl RecordMark {
             RecordMark::Offline => Key::MarkOffline,
         };
         text.fill(key, &[])
+    }
+}
+
+/// The vertical line at a table cell's left edge, which shows a broker's role or a client's wait.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Line {
+    /// A thick line, for the leader.
+    Leader,
+    /// A thin line, for a follower in the ISR.
+    InSync,
+    /// A dotted line, for a follower outside the ISR.
+    OutOfSync,
+    /// A grey bar begins in this row. It lasts while a write awaits its result or a record is not yet readable.
+    WaitStart,
+    /// The grey bar that shows a wait continues through this row.
+    Wait,
+    /// The grey bar that shows a wait ends at this row's first line of text.
+    WaitEnd,
+    /// An amber line beside the Story view's rows during a long write or read outage.
+    Outage,
+}
+
+/// The background of a cell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Fill {
+    /// Pale blue: the follower's HW is behind the leader's.
+    Lag,
+    /// A grey background: the broker is down or, in a client's column, the partition has no leader.
+    Down,
+    /// Hatched: the broker is paused, frozen or cut off.
+    Stalled,
+    /// A pale blue, hatched background: the follower's HW lags, and the follower is also paused, frozen or cut off.
+    StalledLag,
+}
+
+impl Line {
+    pub fn class(self) -> &'static str {
+        match self {
+            Line::Leader => "tl-line tl-leads",
+            Line::InSync => "tl-line",
+            Line::OutOfSync => "tl-line tl-out",
+            Line::WaitStart => "tl-wait tl-wait-start",
+            Line::Wait => "tl-wait",
+            Line::WaitEnd => "tl-wait tl-wait-end",
+            Line::Outage => "tl-stopped",
+        }
+    }
+}
+
+impl Fill {
+    pub fn class(self) -> &'static str {
+        match self {
+            Fill::Lag => "tl-lag",
+            Fill::Down => "tl-down",
+            Fill::Stalled => "tl-stalled",
+            Fill::StalledLag => "tl-stalled tl-lag",
+        }
     }
 }
 

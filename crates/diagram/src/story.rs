@@ -26,9 +26,9 @@ use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Text, say};
 use highwater_summary::scenes::Scenes;
 
-use crate::marks::RecordMark;
+use crate::marks::{Fill, Line, RecordMark};
 use crate::steps::labels::of_broker;
-use crate::steps::{Fill, Label, Line, Tone};
+use crate::steps::{Label, Tone};
 use crate::view::Source;
 
 pub use consequences::describe_consequences;

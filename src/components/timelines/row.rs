@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::steps::{Fill, IdleGap, Label, Line, RunCells, StepsCell, StepsRow, Tone};
+use highwater_diagram::marks::{Fill, Line};
+use highwater_diagram::steps::{IdleGap, Label, RunCells, StepsCell, StepsRow, Tone};
 use highwater_diagram::view::Panel;
 use highwater_lab::session::Command;
 use leptos::ev::MouseEvent;

@@ -7,9 +7,8 @@ use highwater_i18n::{Text, say};
 
 use super::flow::{LINE_HEIGHT, TextFlow, TextStyle};
 use super::{Figure, draw_legend};
-use crate::steps::{
-    Fill, Label, Line, RunCells, Steps, StepsHeading, StepsRow, StepsSection, Tone,
-};
+use crate::marks::{Fill, Line};
+use crate::steps::{Label, RunCells, Steps, StepsHeading, StepsRow, StepsSection, Tone};
 use crate::view::Panel;
 
 const TIME_COLUMN_WIDTH: u32 = 72;

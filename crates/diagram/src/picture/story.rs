@@ -8,8 +8,9 @@ use highwater_summary::scenes::Role;
 use super::flow::TextFlow;
 use super::steps::{HATCH_PATTERN, draw_cell_background, tone_style};
 use super::{Figure, TextStyle, draw_legend};
+use crate::marks::Line;
 use crate::part::Parts;
-use crate::steps::{Label, Line, Tone};
+use crate::steps::{Label, Tone};
 use crate::story::{ClientCell, ReplicaCell, SceneHeading, Story, StoryRow};
 use crate::view::Panel;
 

@@ -9,10 +9,8 @@ use highwater_i18n::{Text, say};
 use highwater_summary::BrokerFault;
 
 use super::labels::Labeller;
-use super::{
-    Fill, Line, PanelHeading, RunCells, Steps, StepsCell, StepsHeading, StepsRow, StepsSection,
-    gaps,
-};
+use super::{PanelHeading, RunCells, Steps, StepsCell, StepsHeading, StepsRow, StepsSection, gaps};
+use crate::marks::{Fill, Line};
 use crate::timeline::{Lane, Span, SpanKind};
 use crate::view::{Panel, Source, TimelineOptions};
 

@@ -9,11 +9,12 @@ use highwater_summary::Service;
 
 use super::context::SceneContext;
 use super::{ClientCell, outages};
+use crate::marks::Line;
 use crate::steps::labels::{
     duration, explain_unreadable_record, format_latency_range, label, plain_label, strong_label,
     unnamed_loss_label,
 };
-use crate::steps::{Label, Line, Tone};
+use crate::steps::{Label, Tone};
 use crate::timeline::{Lane, LatencyRange, MarkKind, NoLatency};
 
 /// The shortest latency that is worth showing for a failed write or a newly readable record.

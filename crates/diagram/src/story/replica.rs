@@ -8,9 +8,9 @@ use highwater_summary::{BrokerFault, ReplicaRole};
 
 use super::context::SceneContext;
 use super::{HwLagBar, ReplicaCell, log};
+use crate::marks::{Fill, Line};
 use crate::part::FigurePart;
 use crate::steps::labels::{hw_lag_label, incident};
-use crate::steps::{Fill, Line};
 use crate::timeline::{Span, SpanKind};
 
 /// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones. `None` before the
