@@ -17,6 +17,7 @@ test("the lanes keep a duration secret, grow as the step plays, and then give it
   await expect(stillLanes(page)).toContainText("Producer acks");
   await expect(stillLanes(page)).not.toContainText(/\d\sm?s/);
   await expect(lanes(page)).toHaveCount(0);
+  await expect(page.locator(".tl-handle")).toHaveCount(0);
 
   await page.getByRole("button", { name: "Show me" }).click();
   const bar = stillLanes(page).locator(".chart-bar.chart-warning");
@@ -54,6 +55,20 @@ test("dragging and the arrow keys move the cluster, and the bars stay", async ({
   }
   await expect(producer(page)).not.toContainText("waiting");
   await expectAccessible(page);
+});
+
+test("the handle has the time since the lanes' start, and a fast drag past the edge reaches the end", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, `${FIRST}?step=7`);
+  const [plot, handle] = [lanes(page).first(), lanes(page).first().locator(".tl-handle")];
+  await plot.press("Home");
+  await expect(handle).toHaveText(/^0\sms$/);
+  await handle.hover();
+  await page.mouse.down();
+  await page.mouse.move((page.viewportSize()?.width ?? 0) - 1, 1);
+  await page.mouse.up();
+  await expect(plot).toHaveAttribute("aria-valuenow", String(await plot.getAttribute("aria-valuemax")));
+  await expect(handle).toHaveText(/^13\ss$/);
 });
 
 test("a comparison has A's lanes beside B's on one scale", async ({ page }) => {

@@ -3,23 +3,27 @@
 //! The page and export both show [`Charts::svg`], which `style/charts.css` styles.
 
 mod draw;
+mod drawing;
 mod incidents;
 mod lanes;
 mod rows;
 mod series;
 mod size;
 mod stops;
+#[cfg(test)]
+mod tests;
+mod waits;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::arg::record_range;
+use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source, TimelineOptions};
-pub use draw::{ChartDrawing, LEFT, RIGHT};
+pub use drawing::ChartDrawing;
 pub use incidents::IncidentKind;
-use incidents::{LabelledBar, incident_bars};
+use incidents::{Incident, incident_bars};
 pub use lanes::Lanes;
 use series::Chart;
 pub use size::{ChartSize, PlotSize};
@@ -41,13 +45,29 @@ enum Form {
     /// A lesson's [`Lanes`]. A wait that has not ended reaches to `now`.
     Lanes {
         now: Millis,
+        /// Whether `now` is before the end of the time axis.
+        is_growing: bool,
     },
+}
+
+impl Form {
+    /// The time up to which a wait that has not ended is drawn.
+    fn now(self, source: &Source<'_>) -> Millis {
+        match self {
+            Form::Full => source.timeline.end,
+            Form::Lanes { now, .. } => now.min(source.run.end),
+        }
+    }
+
+    fn is_growing(self) -> bool {
+        matches!(self, Form::Lanes { is_growing, .. } if is_growing)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct RunCharts {
     name: String,
-    incidents: Vec<LabelledBar>,
+    incidents: Vec<Incident>,
     charts: Vec<Chart>,
 }
 
@@ -92,10 +112,28 @@ impl Charts {
             let incidents = side
                 .incidents
                 .iter()
-                .map(|incident| incident.label.as_str());
+                .map(|incident| incident.bar.label.as_str());
             incidents.chain(side.charts.iter().map(|chart| chart.summary.as_str()))
         });
         parts.collect::<Vec<_>>().join("; ")
+    }
+
+    /// The time that the axis calls zero: the start of the run, or of a lesson's lanes.
+    fn origin(&self) -> Millis {
+        match self.form {
+            Form::Full => Millis(0),
+            Form::Lanes { .. } => self.range.0,
+        }
+    }
+
+    /// Formats `at` as the time axis counts it. Lanes round it as they round the lengths of their bars.
+    pub fn time_label(&self, at: Millis) -> String {
+        let origin = self.origin();
+        match self.form {
+            Form::Full => millis(at),
+            Form::Lanes { .. } if at < origin => format!("−{}", duration(origin.since(at))),
+            Form::Lanes { .. } => duration(at.since(origin)),
+        }
     }
 
     /// The position of `at` on the time axis, from 0 (start) to 1 (end). A time outside the axis is clamped.

@@ -217,6 +217,10 @@ pub struct SendLatency {
     pub ack: Result<Millis, NoLatency>,
     /// The time from the send until consumers could read the batch, or the reason that there is none.
     pub readable: Result<Millis, NoLatency>,
+    /// When the producer gave up on the batch, or sent it without asking for an ack.
+    pub ended_without_ack: Option<Millis>,
+    /// When the batch was dropped or aborted, if it had not become readable.
+    pub discarded: Option<Millis>,
     /// Whether the batch's records were later lost from the log.
     pub lost: bool,
 }

@@ -4,9 +4,8 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::{self, ChartSize, Charts, LEFT, PlotSize, RIGHT};
+use highwater_diagram::charts::{self, ChartDrawing, ChartSize, Charts, PlotSize};
 use highwater_diagram::view::TimelineOptions;
-use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use highwater_lab::session::{Command, views};
 use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
@@ -33,9 +32,9 @@ pub fn ChartsView(
     let (lab, text) = (use_lab(), use_text());
     let charts = shared_memo(move || {
         let (timelines, options) = (timelines.get(), options.get());
-        Arc::new(lab.peek(|session| {
-            Charts::new(&views::sources(text, session, &timelines), &options, text)
-        }))
+        Arc::new(
+            lab.peek(|session| views::charts_from_timelines(text, session, &timelines, &options)),
+        )
     });
     let (scroller, resized) = (NodeRef::<Div>::new(), Trigger::new());
     let (size, is_unfolded) = (RwSignal::new(ChartSize::default()), RwSignal::new(false));
@@ -113,18 +112,21 @@ pub fn RunCharts(
             .get()
             .get(side)
             .map(|timeline| charts::values_at(timeline, at, text));
-        format!("{} · {}", millis(at), values.unwrap_or_default())
+        format!(
+            "{} · {}",
+            charts.read().time_label(at),
+            values.unwrap_or_default()
+        )
     });
 
     let time_of = move |event: &MouseEvent| {
         let plot = node.get_untracked().filter(|_| !is_still.get_untracked())?;
         let area = plot.get_bounding_client_rect();
-        let x = f64::from(event.client_x() - LEFT) - area.left();
-        Some(
-            charts
-                .get_untracked()
-                .time(x / (area.width() - f64::from(LEFT + RIGHT))),
-        )
+        // A lesson enlarges its lanes with CSS, so the area can be wider than the drawing.
+        let drawing = drawing.read_untracked();
+        let x =
+            (f64::from(event.client_x()) - area.left()) / area.width() * f64::from(drawing.width);
+        Some(charts.read_untracked().time(drawing.fraction(x)))
     };
     let highlight = move |at: Option<Millis>| {
         let record = at.and_then(|at| {
@@ -147,6 +149,12 @@ pub fn RunCharts(
             lab.dispatch(Command::Seek(
                 lab.peek(|session| session.instant_after_events_at(at)),
             ));
+        }
+    };
+    // With the pointer captured, a drag goes on outside the charts, and so reaches their ends.
+    let grab = move |event: PointerEvent| {
+        if let Some(plot) = node.get_untracked().filter(|_| !is_still.get_untracked()) {
+            let _ = plot.set_pointer_capture(event.pointer_id());
         }
     };
     let drag = move |event: PointerEvent| {
@@ -187,21 +195,32 @@ pub fn RunCharts(
                 .at,
         )
     };
-    let position = move |at: Option<Millis>| match at {
-        Some(at) => {
-            let x = f64::from(LEFT)
-                + charts.get().fraction(at) * (f64::from(width()) - f64::from(LEFT + RIGHT));
-            format!("translate:{}px", x as i32)
-        }
-        None => "display:none".to_owned(),
+    let x_of = move |at| drawing.read().x(charts.read().fraction(at));
+    let playhead_x =
+        Memo::new(move |_| (measured.get() != 0 && !is_still.get()).then(|| x_of(playhead())));
+    let pointer_x = Memo::new(move |_| {
+        let at = pointer.get().or_else(record_sent);
+        at.filter(|_| !is_still.get()).map(x_of)
+    });
+    let time = Memo::new(move |_| charts.read().time_label(playhead()));
+    let handle =
+        Memo::new(move |_| Some(drawing.read().handle_at(playhead_x.get()?, &time.read())));
+    let handle_style = move || {
+        let (x, top) = (
+            handle.get().unwrap_or_default(),
+            drawing.read().bottom_axis(),
+        );
+        format!("top:{top}px;translate:{}px;width:{}px", x.start, x.len())
     };
-    // Draw the playhead and pointer lines as one segment per plot, so that they do not cross titles and labels.
-    let segments = move || {
-        let plots = drawing.read().plots.clone().into_iter();
-        let style = plots.map(|plot| format!("top:{}px;height:{}px", plot.start, plot.len()));
-        style
-            .map(|style| view! { <b style=style /> })
-            .collect_view()
+    let covered = Memo::new(move |_| {
+        handle
+            .get()
+            .map(|handle| drawing.read().markup_under(&handle))
+    });
+    let markup = move || {
+        let mut markup = drawing.read().markup.clone();
+        markup.replace_range(covered.get().unwrap_or_default(), "");
+        markup
     };
     let label = move || {
         let charts = charts.get();
@@ -235,6 +254,7 @@ pub fn RunCharts(
                 aria-valuemax=move || if_slider(charts.read().range.1)
                 aria-valuenow=move || if_slider(playhead().min(charts.read().range.1).max(charts.read().range.0))
                 aria-valuetext=move || (!is_still.get()).then(|| values.get())
+                on:pointerdown=grab
                 on:pointermove=drag
                 on:pointerleave=move |_| point(None)
                 on:blur=move |_| highlight(None)
@@ -245,11 +265,32 @@ pub fn RunCharts(
                     aria-hidden="true"
                     width=width
                     viewBox=move || format!("0 0 {} {}", width(), drawing.read().height)
-                    inner_html=move || drawing.read().markup.clone()
+                    inner_html=markup
                 />
-                <i class="tl-pointer" style=move || position(pointer.get().or_else(record_sent))>{segments}</i>
-                <i style=move || position((measured.get() != 0).then(playhead))>{segments}</i>
+                <VerticalLine class="tl-pointer" x=pointer_x drawing />
+                <VerticalLine class="tl-playhead" x=playhead_x drawing />
+                <Show when=move || handle.read().is_some()>
+                    <span class="tl-handle" aria-hidden="true" style=handle_style>{time}</span>
+                </Show>
             </div>
         </div>
     }
+}
+
+/// A line across the charts at `x`, which breaks at every text.
+#[component]
+fn VerticalLine(
+    class: &'static str,
+    x: Memo<Option<i32>>,
+    drawing: Memo<ChartDrawing>,
+) -> impl IntoView {
+    let pieces = Memo::new(move |_| x.get().map_or_else(Vec::new, |x| drawing.read().line_at(x)));
+    let elements = move || {
+        let styles =
+            (pieces.get().into_iter()).map(|y| format!("top:{}px;height:{}px", y.start, y.len()));
+        styles
+            .map(|style| view! { <b style=style /> })
+            .collect_view()
+    };
+    view! { <i class=class style=move || format!("translate:{}px", x.get().unwrap_or(0))>{elements}</i> }
 }

@@ -148,6 +148,13 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_occasional_sends,
         views::durations::check_durations,
     ),
+    experiment("bars", 5, random::scenario, views::bars::check_bars),
+    experiment(
+        "bars in incidents",
+        23,
+        incidents::scenario_with_occasional_sends,
+        views::bars::check_bars,
+    ),
     experiment(
         "record marks",
         4,

@@ -2,6 +2,7 @@
 //!
 //! The checks read what a user sees: each cell's line style and background, and its English text.
 
+pub mod bars;
 pub mod durations;
 pub mod records;
 

@@ -1,10 +1,13 @@
 //! Writes the charts of one run as SVG. All lengths are in px.
 
+mod bars;
+
 use std::fmt::Write;
 use std::ops::Range;
 
 use highwater_core::kafka::ids::Millis;
 
+use super::drawing::{ChartDrawing, TextBox};
 use super::incidents::LabelledBar;
 use super::series::{Chart, MAX_SENDS_DRAWN_AS_BARS, Point, Series, SeriesStyle};
 use super::{ChartSize, Charts, PlotSize};
@@ -12,10 +15,10 @@ use crate::picture::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
 
-/// The margin left of the plots, which holds the labels of the y axis.
-pub const LEFT: i32 = 50;
-/// The margin right of the plots.
-pub const RIGHT: i32 = 10;
+/// The margin left of the time axis if a chart is a plot. It holds the labels of the y axis.
+const Y_AXIS_WIDTH: i32 = 50;
+/// The margin at the ends of the time axis otherwise.
+const MARGIN: i32 = 10;
 const LINE_HEIGHT: i32 = 16;
 const TITLE_FONT: Font = Font {
     size: 13,
@@ -34,8 +37,6 @@ const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
 /// The height of one row of symbols above a plot, such as the crosses of lost records.
 const SYMBOL_STRIP_HEIGHT: i32 = 9;
 pub(super) const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
-/// The radius of the dot that keeps a very short bar visible.
-const DOT_RADIUS: i32 = 4;
 /// The vertical offset between the followers' lines, so that equal values do not cover each other.
 const LINE_SHIFT: i32 = 2;
 const LEGEND_SAMPLE_WIDTH: i32 = 20;
@@ -52,29 +53,27 @@ enum Sample<'a> {
     Stop(&'a str),
 }
 
+#[derive(Clone, Copy)]
+enum TextKind {
+    Plain,
+    Title,
+    /// The label of a bar in a chart.
+    Row,
+    /// A label of the y axis, which ends at its x.
+    Value,
+    /// A label of the time axis, which is centred on its x.
+    Time,
+    /// The label of a plot's peak, which is centred on its x.
+    Peak,
+}
+
 struct ChartWriter<'a> {
     charts: &'a Charts,
     width: i32,
     plot_size: PlotSize,
-    out: String,
-    plots: Vec<Range<i32>>,
+    drawing: ChartDrawing,
     /// Whether the chart being drawn labels its time axis.
     has_time_labels: bool,
-}
-
-/// The SVG of one run's charts, and the positions of its plots.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ChartDrawing {
-    /// The markup inside the `<svg>`.
-    pub markup: String,
-    /// The height of the whole drawing, in px.
-    pub height: u32,
-    /// The top and bottom of each plot, without its title and the labels of its time axis.
-    pub plots: Vec<Range<i32>>,
-    /// The number of incidents that are left out.
-    pub folded_incidents: usize,
-    /// The top of the row that stays empty in their place, for a button.
-    pub fold_top: i32,
 }
 
 impl Charts {
@@ -88,57 +87,39 @@ impl Charts {
         let Some(own) = self.sides.get(side) else {
             return ChartDrawing::default();
         };
+        let max_rows = match size.plots {
+            PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
+            PlotSize::Compact => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
+            PlotSize::Minimal => 1,
+        };
+        let mut all_charts = self.sides.iter().flat_map(|side| &side.charts);
+        let has_bars = all_charts.all(|chart| chart.send_count <= max_rows);
+        let width = width.clamp(200, 10_000);
+        let left = if has_bars { MARGIN } else { Y_AXIS_WIDTH };
         let mut writer = ChartWriter {
             charts: self,
-            width: width.clamp(200, 10_000) as i32,
+            width: width as i32,
             plot_size: size.plots,
-            out: String::new(),
-            plots: Vec::new(),
+            drawing: ChartDrawing {
+                width,
+                axis: left..width as i32 - MARGIN,
+                ..ChartDrawing::default()
+            },
             has_time_labels: true,
         };
-        let incidents: Vec<_> = (self.sides.iter())
-            .map(|side| size.order_incidents(&side.incidents))
-            .collect();
-        let positions = incidents
-            .iter()
-            .flat_map(|bars| writer.layout_incident_labels(bars));
-        let rows = positions.map(|(_, row)| row + 1).max().unwrap_or(0);
-        let shown_rows = (rows - size.folded_rows as i32).max(0);
-        let mut folded_incidents = 0;
-        for (incident, (x, row)) in incidents[side]
-            .iter()
-            .zip(writer.layout_incident_labels(&incidents[side]))
-        {
-            if row >= shown_rows {
-                folded_incidents += 1;
-                continue;
-            }
-            let top = 2 + row * ROW_HEIGHT;
-            writer.write_text("", x, top + 12, &incident.label);
-            let path = writer.rectangles_path(&incident.intervals, top + LINE_HEIGHT, 4);
-            writer.write_path("chart-bar", incident.class, &path);
-        }
-        let mut y = 2 + rows.min(shown_rows + 1) * ROW_HEIGHT;
+        let mut y = writer.draw_incidents(side, size);
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
             writer.has_time_labels = size.plots == PlotSize::Full || index + 1 == own.charts.len();
-            let max_rows = match size.plots {
-                PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
-                PlotSize::Compact => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
-                PlotSize::Minimal => 1,
-            };
-            y = if peers.iter().all(|peer| peer.send_count <= max_rows) {
+            y = if has_bars {
                 writer.draw_as_bars(chart, &peers, y + 4)
             } else {
                 writer.draw_as_plot(chart, &peers, y + 4)
             };
         }
         ChartDrawing {
-            markup: writer.out,
             height: y.unsigned_abs(),
-            plots: writer.plots,
-            folded_incidents,
-            fold_top: shown_rows * ROW_HEIGHT,
+            ..writer.drawing
         }
     }
 }
@@ -187,21 +168,38 @@ impl Sample<'_> {
 
 impl ChartWriter<'_> {
     fn x(&self, at: Millis) -> i32 {
-        LEFT + (self.charts.fraction(at) * f64::from(self.width - LEFT - RIGHT)).round() as i32
+        self.drawing.x(self.charts.fraction(at))
     }
 
-    fn write_text(&mut self, class: &str, x: i32, y: i32, text: &str) {
-        let _ = write!(
-            self.out,
-            r#"<text class="chart-text {class}" x="{x}" y="{y}">"#
-        );
-        escape(&mut self.out, text);
-        self.out.push_str("</text>");
+    /// Writes a text whose baseline is at `y`, and notes the area that it takes.
+    fn write_text(&mut self, kind: TextKind, x: i32, y: i32, text: &str) {
+        let width = match kind {
+            TextKind::Title | TextKind::Peak => bold_width(text),
+            _ => text_width(text),
+        };
+        let (class, left) = match kind {
+            TextKind::Plain => ("", x),
+            TextKind::Title => ("chart-title", x),
+            TextKind::Row => ("chart-row", x),
+            TextKind::Value => ("chart-value", x - width),
+            TextKind::Time => ("chart-time", x - width / 2),
+            TextKind::Peak => ("chart-peak", x - width / 2),
+        };
+        let out = &mut self.drawing.markup;
+        let start = out.len();
+        let _ = write!(out, r#"<text class="chart-text {class}" x="{x}" y="{y}">"#);
+        escape(out, text);
+        out.push_str("</text>");
+        self.drawing.texts.push(TextBox {
+            x: left..left + width,
+            y: y - 12..y + 4,
+            bytes: start..out.len(),
+        });
     }
 
     fn write_path(&mut self, base_class: &str, class: &str, path: &str) {
         let _ = write!(
-            self.out,
+            self.drawing.markup,
             r#"<path class="{base_class} {class}" d="{path}"/>"#
         );
     }
@@ -216,73 +214,7 @@ impl ChartWriter<'_> {
         path
     }
 
-    /// Places the incidents in rows so that their labels and bars do not overlap. Returns each label's x and row.
-    fn layout_incident_labels(&self, incidents: &[LabelledBar]) -> Vec<(i32, i32)> {
-        let mut placed: Vec<(i32, i32, i32)> = Vec::new();
-        for LabelledBar {
-            label, intervals, ..
-        } in incidents
-        {
-            let start = intervals.first().map_or(LEFT, |(from, _)| self.x(*from));
-            let end = intervals.last().map_or(LEFT, |(_, to)| self.x(*to));
-            let left = start.min(self.width - text_width(label)).max(0);
-            let right = end.max(left + text_width(label)) + 8;
-            let mut row = 0;
-            while placed
-                .iter()
-                .any(|&(from, to, other)| other == row && from < right && left < to)
-            {
-                row += 1;
-            }
-            placed.push((left, right, row));
-        }
-        placed
-            .into_iter()
-            .map(|(left, _, row)| (left, row))
-            .collect()
-    }
-
-    /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of each compared run.
-    fn draw_as_bars(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
-        let top = self.draw_heading(chart, peers, false, top);
-        let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
-        let bottom = top + count as i32 * ROW_HEIGHT + DOT_RADIUS + 2;
-        self.register_and_shade_plot(&chart.stops, top..bottom);
-        for (index, row) in (0..).zip(&chart.rows) {
-            let y = top + index * ROW_HEIGHT;
-            self.label_row(row, y + 13);
-            if !row.intervals.is_empty() {
-                // Without a line for each row, the dots would look like points of a plot.
-                let line = format!("M{LEFT} {}H{}", y + LINE_HEIGHT + 3, self.width - RIGHT);
-                self.write_path("chart-grid", "", &line);
-            }
-            let mut path = self.rectangles_path(&row.intervals, y + LINE_HEIGHT + 1, 4);
-            for &(from, to) in &row.intervals {
-                if self.x(to) - self.x(from) < 2 * DOT_RADIUS {
-                    let (x, y) = (self.x(from), y + LINE_HEIGHT + 3 - DOT_RADIUS);
-                    let _ = write!(path, "M{x} {y}a{DOT_RADIUS} {DOT_RADIUS} 0 1 1-.1 0z");
-                }
-            }
-            self.write_path("chart-bar", row.class, &path);
-        }
-        self.draw_time_axis(bottom);
-        bottom + self.time_axis_height()
-    }
-
-    /// Writes a row's label after the start of the piece that it describes or, without room there, before it.
-    fn label_row(&mut self, row: &LabelledBar, y: i32) {
-        let piece = row.intervals.get(row.labelled);
-        let start = piece.map_or(LEFT, |(at, _)| self.x(*at));
-        let (gap, width) = (DOT_RADIUS + 3, text_width(&row.label));
-        if start + gap + width <= self.width {
-            self.write_text("chart-row", start + gap, y, &row.label);
-        } else {
-            let end = (start - gap).max(width).min(self.width);
-            self.write_text("chart-row chart-before", end, y, &row.label);
-        }
-    }
-
-    /// Adds `plot` to `self.plots`, and shades it during each of `stops`.
+    /// Adds `plot` to the drawing's plots, and shades it during each of `stops`.
     fn register_and_shade_plot(&mut self, stops: &[LabelledBar], plot: Range<i32>) {
         for stop in stops {
             let [band, edge] = [plot.end - plot.start, STOP_EDGE_HEIGHT]
@@ -290,15 +222,15 @@ impl ChartWriter<'_> {
             self.write_path("chart-band", stop.class, &band);
             self.write_path("chart-bar", stop.class, &edge);
         }
-        self.plots.push(plot);
+        self.drawing.plots.push(plot);
     }
 
     /// Draws a chart's title and legend, and returns the top of its plot. Compared runs get the same top.
     fn draw_heading(&mut self, chart: &Chart, peers: &[&Chart], is_plot: bool, top: i32) -> i32 {
-        self.write_text("chart-title", 0, top + 13, &chart.title);
+        self.write_text(TextKind::Title, 0, top + 13, &chart.title);
         for (x, line, name, sample) in self.layout_legend(chart, is_plot) {
             let y = top + line * LINE_HEIGHT + 13;
-            self.write_text("", x + sample.width(), y, name);
+            self.write_text(TextKind::Plain, x + sample.width(), y, name);
             match sample {
                 Sample::None => {}
                 Sample::Series(series) => {
@@ -356,14 +288,14 @@ impl ChartWriter<'_> {
             self.write_path(
                 "chart-grid",
                 "",
-                &format!("M{LEFT} {}H{}", y(value), self.width - RIGHT),
+                &format!("M{Y_AXIS_WIDTH} {}H{}", y(value), self.width - MARGIN),
             );
             let label = if chart.panel == Panel::Lag {
                 count_tick(value)
             } else {
                 time_tick(value)
             };
-            self.write_text("chart-value", LEFT - 6, y(value) + 3, &label);
+            self.write_text(TextKind::Value, Y_AXIS_WIDTH - 6, y(value) + 3, &label);
         }
         self.draw_time_axis(bottom);
         let mut strip = top + SYMBOL_STRIP_HEIGHT / 2;
@@ -420,22 +352,21 @@ impl ChartWriter<'_> {
     }
 
     fn draw_time_axis(&mut self, y: i32) {
-        let (from, to) = self.charts.range;
+        let ((from, to), origin) = (self.charts.range, self.charts.origin());
         let step = tick_step(to.since(from).0, u64::from(self.width.unsigned_abs() / 70));
-        let mut path = format!("M{LEFT} {y}H{}", self.width - RIGHT);
-        let ticks = (from.0.div_ceil(step)..=to.0 / step).map(|index| index * step);
-        for at in ticks.filter(|_| self.charts.has_scale) {
-            let (x, label) = (self.x(Millis(at)), time_tick(at));
+        let mut path = format!("M{} {y}H{}", self.drawing.axis.start, self.drawing.axis.end);
+        let ticks = from.since(origin).0.div_ceil(step)..=to.since(origin).0 / step;
+        for ms in ticks
+            .map(|index| index * step)
+            .filter(|_| self.charts.has_scale)
+        {
+            let (x, label) = (self.x(origin.plus(Millis(ms))), time_tick(ms));
             let _ = write!(path, "M{x} {y}v4");
-            if !self.has_time_labels {
-                continue;
+            if self.has_time_labels {
+                let half = text_width(&label) / 2;
+                let x = x.min(self.width - half).max(half);
+                self.write_text(TextKind::Time, x, y + LINE_HEIGHT + 1, &label);
             }
-            self.write_text(
-                "chart-time",
-                x.min(self.width - text_width(&label) / 2),
-                y + LINE_HEIGHT + 1,
-                &label,
-            );
         }
         self.write_path("chart-axis", "", &path);
     }
@@ -457,6 +388,9 @@ impl ChartWriter<'_> {
             };
             previous_end = Some(point.to);
         }
+        if path.is_empty() {
+            return;
+        }
         if series.style == SeriesStyle::Stems {
             self.write_path("chart-stems", &series.class, &path);
             self.write_path("chart-dots", &series.class, &dots);
@@ -470,7 +404,10 @@ impl ChartWriter<'_> {
     fn label_peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
         let extent = |point: &Point, label: &str| {
             let half = bold_width(label) / 2;
-            let middle = self.x(point.from).min(self.width - half).max(LEFT + half);
+            let middle = self
+                .x(point.from)
+                .min(self.width - half)
+                .max(Y_AXIS_WIDTH + half);
             (middle - half, middle + half)
         };
         let mut candidates: Vec<_> = chart
@@ -484,7 +421,7 @@ impl ChartWriter<'_> {
             else {
                 break;
             };
-            self.write_text("chart-peak", (left + right) / 2, y(value) - 6, label);
+            self.write_text(TextKind::Peak, (left + right) / 2, y(value) - 6, label);
             candidates.retain(|(other, name, (from, to))| {
                 *other > value / 10 && *name != label && (*to < left || *from > right)
             });

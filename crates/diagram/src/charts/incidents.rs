@@ -60,6 +60,8 @@ pub struct LabelledBar {
     pub intervals: Vec<(Millis, Millis)>,
     /// The index of the interval that the label describes.
     pub labelled: usize,
+    /// Whether the bar is a wait that has not ended.
+    pub is_open: bool,
 }
 
 /// A period on the time axis, and its duration if it has one. The duration does not depend on the range shown.
@@ -73,6 +75,7 @@ impl LabelledBar {
             class,
             intervals: vec![interval],
             labelled: 0,
+            is_open: false,
         }
     }
 
@@ -100,6 +103,7 @@ impl LabelledBar {
                 class,
                 intervals: own.iter().map(|index| occurrences[*index].0).collect(),
                 labelled,
+                is_open: false,
             })
         };
         [true, false].into_iter().filter_map(bar).collect()
@@ -121,16 +125,25 @@ impl LabelledBar {
     }
 }
 
+/// A labelled bar above the charts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Incident {
+    pub bar: LabelledBar,
+    pub kind: IncidentKind,
+    /// Whether it begins in a scene that contributed to the run's result.
+    pub is_cause: bool,
+}
+
 /// All occurrences of one kind of incident.
 struct IncidentGroup {
+    kind: IncidentKind,
     broker: Option<BrokerId>,
     name: String,
-    class: &'static str,
     occurrences: Vec<Occurrence>,
 }
 
 impl IncidentGroup {
-    fn labelled_bars(&self, text: &Text) -> Vec<LabelledBar> {
+    fn incidents(&self, text: &Text) -> impl Iterator<Item = Incident> {
         let label = |index: usize| {
             let label = with_duration(text, self.name.clone(), self.occurrences[index].1);
             match self.broker {
@@ -138,7 +151,18 @@ impl IncidentGroup {
                 None => label,
             }
         };
-        LabelledBar::separate_or_merged(text, &self.occurrences, self.class, &label)
+        let class = match self.kind {
+            _ if self.occurrences.iter().all(|((from, to), _)| from == to) => "chart-instant",
+            IncidentKind::Hold => WARNING_CLASS,
+            // The state of the partition is only a cause. Each chart shows its own stops, which can last longer.
+            _ => "chart-quiet",
+        };
+        let bars = LabelledBar::separate_or_merged(text, &self.occurrences, class, &label);
+        bars.into_iter().map(|bar| Incident {
+            bar,
+            kind: self.kind,
+            is_cause: false,
+        })
     }
 }
 
@@ -148,24 +172,29 @@ pub fn incident_bars(
     (from, to): (Millis, Millis),
     is_shown: &dyn Fn(IncidentKind) -> bool,
     text: &Text,
-) -> Vec<LabelledBar> {
+) -> Vec<Incident> {
     let mut groups: Vec<IncidentGroup> = Vec::new();
-    let mut add = |broker, name, class, occurrence| match groups
+    let mut add = |kind, broker, name, occurrence| match groups
         .iter_mut()
-        .find(|group| (group.broker, &group.name, group.class) == (broker, &name, class))
+        .find(|group| (group.broker, &group.name) == (broker, &name))
     {
         Some(group) => group.occurrences.push(occurrence),
         None => groups.push(IncidentGroup {
+            kind,
             broker,
             name,
-            class,
             occurrences: vec![occurrence],
         }),
     };
     let marks = (source.timeline.marks.iter()).filter(|mark| is_shown(IncidentKind::of_mark(mark)));
     for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
         if let Some(name) = point_event_label(text, source.run, mark) {
-            add(None, name, "chart-instant", ((mark.at, mark.at), None));
+            add(
+                IncidentKind::of_mark(mark),
+                None,
+                name,
+                ((mark.at, mark.at), None),
+            );
         }
     }
     let spans =
@@ -176,36 +205,25 @@ pub fn incident_bars(
         };
         let is_brief = span.duration().is_some_and(|length| length < NOTICEABLE);
         let occurrence = ((span.start, span.end.unwrap_or(to)), span.duration());
+        let kind = IncidentKind::of_span(span.kind);
         match (span.lane, span.kind) {
             // A brief shutdown would have no visible width, so draw it as a point event.
             (Lane::Broker(broker), SpanKind::ShuttingDown) if is_brief => {
                 let name = say!(text, TimelineShutsDown, broker);
-                add(
-                    None,
-                    name,
-                    "chart-instant",
-                    ((span.start, span.start), None),
-                );
+                add(kind, None, name, ((span.start, span.start), None));
             }
             (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down))
                 if source.index.at(span.start).crashed.contains(id) =>
             {
-                add(
-                    Some(id),
-                    say!(text, ChartCrashed),
-                    "chart-quiet",
-                    occurrence,
-                );
+                add(kind, Some(id), say!(text, ChartCrashed), occurrence);
             }
-            (Lane::Broker(id), SpanKind::HoldsHw) => add(Some(id), name, WARNING_CLASS, occurrence),
-            (Lane::Broker(id), _) => add(Some(id), name, "chart-quiet", occurrence),
-            // The state of the partition is only a cause. Each chart shows its own stops, which can last longer.
-            _ => add(None, name, "chart-quiet", occurrence),
+            (Lane::Broker(id), _) => add(kind, Some(id), name, occurrence),
+            _ => add(kind, None, name, occurrence),
         }
     }
     groups
         .iter()
-        .flat_map(|group| group.labelled_bars(text))
+        .flat_map(|group| group.incidents(text))
         .collect()
 }
 

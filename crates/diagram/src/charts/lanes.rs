@@ -25,9 +25,11 @@ impl Lanes {
         let (from, to) = (Millis(self.range.0), Millis(self.range.1));
         let range = (from, to.max(from.plus(Millis(1))));
         let now = now.min(to);
+        let is_growing = now < to;
+        let form = Form::Lanes { now, is_growing };
         let is_chosen = |kind| self.incidents.contains(&kind);
         let lane = |panel, source: &Source<'_>| {
-            let mut chart = Chart::new(panel, source, range, Form::Lanes { now }, text);
+            let mut chart = Chart::new(panel, source, range, form, text);
             chart.stops.retain(|_| is_chosen(IncidentKind::Stops));
             if !chart.rows.is_empty() {
                 let bars = chart.rows.iter().chain(&chart.stops);
@@ -46,7 +48,7 @@ impl Lanes {
         };
         Charts {
             range,
-            form: Form::Lanes { now },
+            form,
             has_scale: true,
             sides: sources.iter().map(side).collect(),
         }
@@ -71,7 +73,7 @@ impl Charts {
         let sides = self.sides.iter().filter(|_| self.form != Form::Full);
         let bars = sides.flat_map(|side| {
             let rows = side.charts.iter().flat_map(|chart| &chart.rows);
-            side.incidents.iter().chain(rows)
+            (side.incidents.iter().map(|incident| &incident.bar)).chain(rows)
         });
         bars.flat_map(|bar| &bar.intervals)
             .flat_map(|&(from, to)| [from, to])

@@ -6,67 +6,36 @@ use highwater_i18n::{Text, say};
 
 use super::Form;
 use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
-use super::series::missing_latency_label;
+use super::waits::Wait;
 use crate::steps::labels::{duration, hw_lag_label, of_broker};
-use crate::timeline::{MarkKind, NoLatency, SendLatency, Timeline};
-use crate::view::Panel;
+use crate::timeline::{NoLatency, SendLatency};
+use crate::view::{Panel, Source};
 
-/// Returns a bar as long as the send's latency in `panel`, labelled like "m1: 5 ms". In a lesson, a send without a latency
-/// also has a bar, for as long as it has waited.
-pub(super) fn send_row(
-    timeline: &Timeline,
-    send: &SendLatency,
-    panel: Panel,
-    form: Form,
-    text: &Text,
-) -> LabelledBar {
-    let (latency, class) = match panel {
-        Panel::Acks => (send.ack, "chart-acked"),
-        _ => (send.readable, "chart-readable"),
-    };
-    let mut value = latency.map_or_else(|why| missing_latency_label(text, why), duration);
-    let mut wait = latency.unwrap_or_default();
-    match (form, latency) {
-        (Form::Lanes { now }, Err(NoLatency::Pending)) => wait = now.since(send.at),
-        (
-            Form::Lanes { .. },
-            Err(NoLatency::NotDelivered | NoLatency::Rejected | NoLatency::Unknown),
-        ) if panel == Panel::Acks => {
-            wait = failed_at(timeline, send).unwrap_or(send.at).since(send.at);
-            value = format!("{}, {value}", duration(wait));
-        }
-        _ => {}
-    }
+/// Returns a bar as long as the send's `wait` in `panel`, labelled like "m1: 5 ms".
+pub(super) fn send_row(send: &SendLatency, wait: &Wait, panel: Panel, text: &Text) -> LabelledBar {
     let records = record_range(send.records.first, send.records.count);
-    let label = say!(text, TimelineDetail, a = records, b = value);
-    let (label, class) = match latency {
+    let label = say!(text, TimelineDetail, a = records, b = wait.label);
+    let (label, class) = match (wait.failure, panel) {
         _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-loss"),
-        Ok(_) => (label, class),
-        Err(_) => (label, WARNING_CLASS),
+        (Some(_), _) => (label, WARNING_CLASS),
+        (None, Panel::Acks) => (label, "chart-acked"),
+        (None, _) => (label, "chart-readable"),
     };
-    LabelledBar::single(label, class, (send.at, send.at.plus(wait)))
-}
-
-/// The time at which the producer gave up on a send.
-fn failed_at(timeline: &Timeline, send: &SendLatency) -> Option<Millis> {
-    let failure = timeline.marks.iter().find(|mark| {
-        matches!(mark.kind, MarkKind::NotAcked(..))
-            && (mark.records).is_some_and(|records| records.contains(send.records.first))
-    });
-    failure.map(|mark| mark.at)
+    let end = send.at.plus(wait.length.unwrap_or_default());
+    LabelledBar {
+        is_open: wait.failure == Some(NoLatency::Pending),
+        ..LabelledBar::single(label, class, (send.at, end))
+    }
 }
 
 /// Returns the bars of each follower's HW lags. A follower that never lagged gets no bar.
 pub(super) fn lag_rows(
-    timeline: &Timeline,
+    source: &Source<'_>,
     (from, to): (Millis, Millis),
     form: Form,
     text: &Text,
 ) -> Vec<LabelledBar> {
-    let now = match form {
-        Form::Full => timeline.end,
-        Form::Lanes { now } => now,
-    };
+    let (timeline, now) = (source.timeline, form.now(source));
     let mut rows = Vec::new();
     for &broker in &timeline.brokers {
         let lags: Vec<Occurrence> = (timeline.hw_lags(broker).iter())
@@ -94,5 +63,6 @@ pub(super) fn placeholder_row(panel: Panel, form: Form, text: &Text) -> Labelled
         class: "",
         intervals: Vec::new(),
         labelled: 0,
+        is_open: false,
     }
 }

@@ -1,11 +1,12 @@
-//! The data of one chart: its series, its peaks, and symbols for records that were lost or have no latency to plot.
+//! The data of one chart: its series, its peaks, and symbols for records that were lost or whose wait did not end well.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Arg, Text, say};
 
 use super::incidents::LabelledBar;
+use super::waits::Wait;
 use super::{Form, rows, stops};
-use crate::steps::labels::{duration, of_broker};
+use crate::steps::labels::of_broker;
 use crate::timeline::{NoLatency, SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source};
 
@@ -63,8 +64,7 @@ pub enum SeriesStyle {
     Stems,
     /// A step line, interrupted where there is no value.
     Line,
-    /// A symbol, given as SVG path data, at the time of each point. The points have no value to plot, so the symbols go
-    /// in a strip above the plot.
+    /// A symbol, given as SVG path data, at the time of each point, in a strip above the plot.
     Symbol(&'static str),
 }
 
@@ -129,19 +129,21 @@ impl Chart {
             .iter()
             .filter(|send| (range.0..=range.1).contains(&send.at))
             .collect();
+        let waits = || {
+            let wait = |send| (send, Wait::of(send, panel, source, form, text));
+            sends.iter().copied().map(wait)
+        };
         match panel {
-            Panel::Acks => chart.add_latencies(&sends, |send| send.ack, "chart-ack", text),
+            Panel::Acks => chart.add_waits(&Vec::from_iter(waits()), "chart-ack", text),
             Panel::Lag => chart.add_lags(timeline, range, text),
-            Panel::Visibility => {
-                chart.add_latencies(&sends, |send| send.readable, "chart-read", text)
-            }
+            Panel::Visibility => chart.add_waits(&Vec::from_iter(waits()), "chart-read", text),
         }
         chart.send_count = sends.len();
         if sends.len() <= MAX_SENDS_DRAWN_AS_BARS {
             chart.rows = match panel {
-                Panel::Lag => rows::lag_rows(timeline, range, form, text),
-                Panel::Acks | Panel::Visibility => (sends.iter())
-                    .map(|send| rows::send_row(timeline, send, panel, form, text))
+                Panel::Lag => rows::lag_rows(source, range, form, text),
+                Panel::Acks | Panel::Visibility => waits()
+                    .map(|(send, wait)| rows::send_row(send, &wait, panel, text))
                     .collect(),
             };
             if chart.rows.is_empty() {
@@ -159,7 +161,7 @@ impl Chart {
         chart
     }
 
-    /// The series drawn as symbols: records that were lost or have no latency to plot.
+    /// The series drawn as symbols: records that were lost or whose wait did not end well.
     pub fn symbols(&self) -> impl Iterator<Item = &Series> {
         self.series
             .iter()
@@ -177,31 +179,30 @@ impl Chart {
         points.map(|point| point.value).fold(least, u64::max)
     }
 
-    fn add_latencies(
-        &mut self,
-        sends: &[&SendLatency],
-        latency: fn(&SendLatency) -> Result<Millis, NoLatency>,
-        class: &str,
-        text: &Text,
-    ) {
-        let point = |send: &SendLatency, value| Point {
+    fn add_waits(&mut self, waits: &[(&SendLatency, Wait)], class: &str, text: &Text) {
+        let point = |(send, wait): &(&SendLatency, Wait)| Point {
             from: send.at,
             to: send.at,
-            value,
+            value: wait.length.unwrap_or_default().0,
         };
-        let points: Vec<Point> = sends
-            .iter()
-            .filter_map(|send| Some(point(send, latency(send).ok()?.0)))
-            .collect();
-        self.peaks = peaks(&points)
-            .map(|peak| (peak, duration(Millis(peak.value))))
-            .collect();
-        self.series.push(Series {
-            style: SeriesStyle::Stems,
-            class: class.to_owned(),
-            name: String::new(),
-            points,
-        });
+        let measured = || waits.iter().filter(|(_, wait)| wait.length.is_some());
+        let points: Vec<Point> = measured().map(point).collect();
+        let label = |peak| {
+            Some((
+                peak,
+                measured().find(|wait| point(wait) == peak)?.1.label.clone(),
+            ))
+        };
+        self.peaks = peaks(&points).filter_map(label).collect();
+        for (has_failed, class) in [(false, class), (true, "chart-rejected")] {
+            let own = measured().filter(|(_, wait)| wait.failure.is_some() == has_failed);
+            self.series.push(Series {
+                style: SeriesStyle::Stems,
+                class: class.to_owned(),
+                name: String::new(),
+                points: own.map(point).collect(),
+            });
+        }
 
         let failures = [
             (None, CROSS, "chart-lost"),
@@ -213,10 +214,10 @@ impl Chart {
             (Some(NoLatency::NotRequested), TICK, "chart-pending"),
         ];
         for (why, symbol, class) in failures {
-            let failed = sends
+            let failed = waits
                 .iter()
-                .filter(|send| latency(send).err() == why && (why.is_some() || send.lost));
-            let count = failed.clone().map(|send| send.records.count).sum();
+                .filter(|(send, wait)| wait.failure == why && (why.is_some() || send.lost));
+            let count = failed.clone().map(|(send, _)| send.records.count).sum();
             if count > 0 {
                 let name = why.map_or_else(
                     || say!(text, ChartLost),
@@ -226,7 +227,7 @@ impl Chart {
                     style: SeriesStyle::Symbol(symbol),
                     class: class.to_owned(),
                     name: say!(text, TimelineDetail, a = name, b = Arg::SomeRecords(count)),
-                    points: failed.map(|send| point(send, 0)).collect(),
+                    points: failed.map(point).collect(),
                 });
             }
         }

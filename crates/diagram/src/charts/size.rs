@@ -1,14 +1,18 @@
 //! The sizes at which the charts can be drawn, for a view whose height is limited.
 
+use std::cmp::Reverse;
+
+use highwater_summary::scenes::{Role, Scenes};
+
 use super::Charts;
 use super::draw::ROW_HEIGHT;
-use super::incidents::{LabelledBar, WARNING_CLASS};
+use super::incidents::{Incident, IncidentKind, LabelledBar};
 
 /// How much height the charts take. The default draws everything at full size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChartSize {
     pub plots: PlotSize,
-    /// How many of the last rows of incidents are left out.
+    /// How many of the last rows of incidents are left out. The first row always stays.
     pub folded_rows: usize,
 }
 
@@ -31,26 +35,46 @@ impl From<PlotSize> for ChartSize {
 }
 
 impl ChartSize {
-    /// Returns the incidents in the order in which they take the top rows. When rows are folded, those that hold up clients
-    /// come first, and those without a duration last.
-    pub(super) fn order_incidents(self, incidents: &[LabelledBar]) -> Vec<LabelledBar> {
-        let mut ordered = incidents.to_vec();
+    /// Returns the bars of the incidents in the order in which they take the top rows. When rows are folded, the latest fault
+    /// that caused the result comes first.
+    pub(super) fn order_incidents(self, incidents: &[Incident]) -> Vec<&LabelledBar> {
+        let mut ordered = Vec::from_iter(incidents);
         if self.folded_rows > 0 {
-            ordered.sort_by_key(|bar| {
-                let is_instant = bar.intervals.iter().all(|(from, to)| from == to);
-                (bar.class != WARNING_CLASS, is_instant)
+            ordered.sort_by_key(|incident| {
+                let rank = match (incident.kind, incident.is_cause) {
+                    (IncidentKind::Broker, true) => 0,
+                    (IncidentKind::Hold, _) => 1,
+                    (IncidentKind::Broker, false) => 2,
+                    (_, true) => 3,
+                    (_, false) => 4,
+                };
+                let start = incident.bar.intervals.last().map(|(from, _)| *from);
+                (rank, Reverse(start))
             });
         }
-        ordered
+        ordered.into_iter().map(|incident| &incident.bar).collect()
     }
 }
 
 impl Charts {
+    /// Notes which incidents caused each run's result, given its `scenes`, so that those are the last to be folded.
+    pub fn with_causes<'a>(mut self, scenes: impl Iterator<Item = &'a Scenes>) -> Charts {
+        for (side, scenes) in self.sides.iter_mut().zip(scenes) {
+            let causes = || (scenes.all().iter()).filter(|scene| scene.role != Role::Context);
+            for incident in &mut side.incidents {
+                incident.is_cause = incident.bar.intervals.iter().any(|(from, _)| {
+                    causes().any(|scene| (scene.start.at..=scene.end.at).contains(from))
+                });
+            }
+        }
+        self
+    }
+
     /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the smallest. Incidents are
     /// folded, but a timeline never is.
     pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
         let counts = self.sides.iter().map(|side| side.incidents.len());
-        let can_fold = size.folded_rows < counts.max().unwrap_or(0);
+        let can_fold = size.folded_rows + 1 < counts.max().unwrap_or(0);
         match size.plots {
             PlotSize::Full => Some(PlotSize::Compact.into()),
             _ if can_fold => {

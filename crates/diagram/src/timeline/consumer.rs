@@ -85,6 +85,9 @@ pub(super) fn add_record_visibility(
             at: call.at,
             ack: call.ack,
             readable: readable.map(|at| at.since(call.at)),
+            ended_without_ack: call.ended_without_ack,
+            discarded: (write.discarded_at())
+                .filter(|at| readable == Err(NoLatency::NeverReadable) && visible_run.covers(*at)),
             lost: loss.is_some(),
         });
     }

@@ -11,6 +11,7 @@ use super::{Lane, Mark, MarkKind, NoLatency, RecordRange, Span, SpanKind, Timeli
 pub(super) struct ProduceCall {
     pub at: Millis,
     pub ack: Result<Millis, NoLatency>,
+    pub ended_without_ack: Option<Millis>,
     records: RecordRange,
     /// The index of the call's `Wait` interval in `Timeline::spans`.
     span: usize,
@@ -69,6 +70,7 @@ impl ProduceCall {
         ProduceCall {
             at,
             ack: Err(NoLatency::Pending),
+            ended_without_ack: None,
             records,
             span,
             retried: Vec::new(),
@@ -110,6 +112,7 @@ impl ProduceCall {
                 (Err(why), MarkKind::NotAcked(why, outcome, (wait, wait)))
             }
         };
+        self.ended_without_ack = self.ack.is_err().then_some(event.at);
         timeline.spans[self.span].end = Some(event.at);
         timeline.marks.push(Mark::from_event(
             Lane::Producer,

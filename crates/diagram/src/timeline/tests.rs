@@ -360,7 +360,7 @@ fn shrinking_charts_counts_the_folded_incidents_and_keeps_every_timeline() {
         assert_eq!(incident_count(drawing), incident_count(&drawings[0]));
     }
     let smallest = drawings.last().unwrap();
-    assert_eq!(smallest.folded_incidents, incident_count(smallest));
+    assert_eq!(smallest.fold_top, 0);
     assert!(smallest.folded_incidents > 0);
     assert!(smallest.height < drawings[0].height * 2 / 3);
 }
@@ -405,17 +405,13 @@ fn charts_label_each_of_a_few_sends() {
 }
 
 #[test]
-fn charts_shade_only_stops_and_draw_a_short_one_as_a_dot() {
+fn charts_shade_only_stops() {
     let markup = |script| views(&[&run(script)], None).1.svg(0, 600).markup;
     let handover = markup("at 0ms produce\nat 1s stop 1\nat 5s produce");
     assert!(!handover.contains("chart-band"), "{handover}");
     let crash = markup(FOUR_TOGGLES);
     // Writes and reads each have a band, and its sample in the legend.
     assert_eq!(crash.matches("chart-band").count(), 4, "{crash}");
-    for class in ["chart-acked", "chart-readable", "chart-loss"] {
-        let (_, rest) = crash.split_once(class).unwrap();
-        assert!(rest.split_once('>').unwrap().0.contains("a4 4"), "{class}");
-    }
 }
 
 #[test]

@@ -101,11 +101,23 @@ pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
 }
 
 pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
-    Charts::new(
-        &sources(text, session, &timelines(session)),
-        &timeline_options(session, panels),
-        text,
-    )
+    let options = timeline_options(session, panels);
+    charts_from_timelines(text, session, &timelines(session), &options)
+}
+
+/// Like [`charts`], but reuses the result of [`timelines`].
+pub fn charts_from_timelines(
+    text: &Text,
+    session: &Session,
+    timelines: &[Timeline],
+    options: &TimelineOptions,
+) -> Charts {
+    let charts = Charts::new(&sources(text, session, timelines), options, text);
+    match session.until() {
+        // The causes depend on the result, which a question hides.
+        Some(_) => charts,
+        None => charts.with_causes(session.runs().map(|result| &result.scenes)),
+    }
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no room for the tree layout.

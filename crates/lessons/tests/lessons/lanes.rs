@@ -61,7 +61,7 @@ fn a_number_in_the_text_is_the_number_on_the_bar() {
 #[test]
 fn a_write_that_fails_keeps_its_bar() {
     let labels = finished_labels(&lesson("refused-before-or-after").steps[0], 0);
-    assert!(labels.contains("m2: 9 s, "), "{labels}");
+    assert!(labels.contains("m2: result unknown after 9 s"), "{labels}");
 }
 
 #[test]

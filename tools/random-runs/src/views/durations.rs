@@ -23,15 +23,11 @@ use crate::MOST_EVENTS;
 ///
 /// Fails at the first duration that the run does not support.
 pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
-    let mut states: Vec<HwState> = Vec::new();
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
-        states.pop_if(|last| last.at == simulation.now);
-        states.push(HwState::of(simulation));
-    });
+    let (run, lags) = run_with_lags(scenario);
     if run.cut_off {
         return Ok(0);
     }
-    let (lags, views) = (find_lags(&states, &run), ViewInputs::of(run));
+    let views = ViewInputs::of(run);
     let steps = steps_of(&views, None);
     let whole_charts = chart_labels(&views, None);
     let mut checked = check_story_lags(&views.story(), &lags)?
@@ -73,6 +69,17 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
     Ok(checked)
 }
 
+/// Runs a scenario, and finds its HW lags in the simulator's states.
+pub(super) fn run_with_lags(scenario: &Scenario) -> (Run, Vec<Lag>) {
+    let mut states: Vec<HwState> = Vec::new();
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
+        states.pop_if(|last| last.at == simulation.now);
+        states.push(HwState::of(simulation));
+    });
+    let lags = find_lags(&states, &run);
+    (run, lags)
+}
+
 /// The HWs at the end of a millisecond.
 struct HwState {
     at: Millis,
@@ -105,9 +112,11 @@ impl HwState {
 }
 
 /// A period in which a follower's HW is below the leader's.
-struct Lag {
-    broker: BrokerId,
-    start: Millis,
+pub(super) struct Lag {
+    pub broker: BrokerId,
+    pub start: Millis,
+    /// `None` if the period lasts until the end of the run.
+    pub end: Option<Millis>,
     /// When the follower's HW reached the leader's, if that is how the period ended.
     caught_up: Option<Millis>,
 }
@@ -126,6 +135,7 @@ fn find_lags(states: &[HwState], run: &Run) -> Vec<Lag> {
                 lags.push(Lag {
                     broker,
                     start,
+                    end: Some(state.at),
                     caught_up,
                 });
             }
@@ -133,6 +143,7 @@ fn find_lags(states: &[HwState], run: &Run) -> Vec<Lag> {
         lags.extend(open.map(|(start, _)| Lag {
             broker,
             start,
+            end: None,
             caught_up: None,
         }));
     }

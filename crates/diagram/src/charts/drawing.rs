@@ -1,0 +1,99 @@
+//! A finished drawing of one run's charts, and the room that it leaves for the playhead. All lengths are in px.
+
+use std::ops::Range;
+
+use crate::picture::Font;
+
+const HANDLE_FONT: Font = Font {
+    size: 12,
+    bold: true,
+};
+/// The width of the playhead's handle without its text. It holds an arrow on each side.
+const HANDLE_PADDING: i32 = 28;
+/// The least distance between the playhead and a text.
+const CLEARANCE: i32 = 2;
+/// A shorter piece of the playhead's line would look like a speck.
+const MIN_LINE_PIECE: i32 = 4;
+
+/// The SVG of one run's charts, and the positions of its parts.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ChartDrawing {
+    /// The markup inside the `<svg>`.
+    pub markup: String,
+    pub width: u32,
+    pub height: u32,
+    /// The x at which the time axis begins, and the x at which it ends.
+    pub axis: Range<i32>,
+    /// The top and bottom of each plot, without its title and the labels of its time axis.
+    pub plots: Vec<Range<i32>>,
+    /// The number of incidents that are left out.
+    pub folded_incidents: usize,
+    /// The top of the last row of incidents, whose right end then stays empty for a button.
+    pub fold_top: i32,
+    pub(super) texts: Vec<TextBox>,
+}
+
+/// The area that a text takes in the drawing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct TextBox {
+    pub x: Range<i32>,
+    pub y: Range<i32>,
+    /// The position of its element in the markup.
+    pub bytes: Range<usize>,
+}
+
+impl TextBox {
+    fn is_near(&self, left: i32, right: i32) -> bool {
+        left < self.x.end + CLEARANCE && self.x.start - CLEARANCE < right
+    }
+}
+
+impl ChartDrawing {
+    /// The x of a position on the time axis, which goes from 0 (start) to 1 (end).
+    pub fn x(&self, fraction: f64) -> i32 {
+        self.axis.start + (fraction * self.axis.len() as f64).round() as i32
+    }
+
+    /// The inverse of [`ChartDrawing::x`].
+    pub fn fraction(&self, x: f64) -> f64 {
+        (x - f64::from(self.axis.start)) / self.axis.len() as f64
+    }
+
+    /// The y of the last time axis. The playhead's handle is below it, among its labels.
+    pub fn bottom_axis(&self) -> i32 {
+        self.plots.last().map_or(0, |plot| plot.end)
+    }
+
+    /// The top and bottom of each piece of a vertical line at `x`. The line crosses every plot, and breaks at every text.
+    pub fn line_at(&self, x: i32) -> Vec<Range<i32>> {
+        let mut gaps = Vec::from_iter(self.texts.iter().filter(|text| text.is_near(x, x)));
+        gaps.sort_by_key(|text| text.y.start);
+        let (mut top, bottom) = (
+            self.plots.first().map_or(0, |plot| plot.start),
+            self.bottom_axis(),
+        );
+        let mut pieces = Vec::new();
+        for gap in gaps {
+            pieces.push(top..gap.y.start.min(bottom));
+            top = top.max(gap.y.end);
+        }
+        pieces.push(top..bottom);
+        pieces.retain(|piece| piece.end - piece.start >= MIN_LINE_PIECE);
+        pieces
+    }
+
+    /// The left and right edge of the playhead's handle at `x`, with the text `label`. It stays inside the drawing.
+    pub fn handle_at(&self, x: i32, label: &str) -> Range<i32> {
+        let width = HANDLE_FONT.width(label) as i32 + HANDLE_PADDING;
+        let left = (x - width / 2).min(self.width as i32 - width).max(0);
+        left..left + width
+    }
+
+    /// The part of the markup that has the time labels under `handle`. It is empty if there are none.
+    pub fn markup_under(&self, handle: &Range<i32>) -> Range<usize> {
+        let labels = (self.texts.iter()).filter(|text| text.y.start > self.bottom_axis());
+        let covered = labels.filter(|text| text.is_near(handle.start, handle.end));
+        let bytes = covered.map(|text| text.bytes.clone());
+        bytes.reduce(|a, b| a.start..b.end).unwrap_or_default()
+    }
+}

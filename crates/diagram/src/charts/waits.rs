@@ -1,0 +1,66 @@
+//! How long a send waited for its ack or to become readable, and how that wait ended.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::{Text, say};
+
+use super::Form;
+use super::series::missing_latency_label;
+use crate::steps::labels::duration;
+use crate::timeline::{NoLatency, SendLatency};
+use crate::view::{Panel, Source};
+
+/// One send's wait in the producer's or the consumer's chart.
+pub(super) struct Wait {
+    /// `None` if nobody waited: no ack was requested, or the record reached no log.
+    pub length: Option<Millis>,
+    /// Why the wait did not end with an ack or a readable record.
+    pub failure: Option<NoLatency>,
+    /// The length and the ending, such as "5 ms" or "rejected after 9 s".
+    pub label: String,
+}
+
+impl Wait {
+    pub fn of(
+        send: &SendLatency,
+        panel: Panel,
+        source: &Source<'_>,
+        form: Form,
+        text: &Text,
+    ) -> Wait {
+        let is_ack = panel == Panel::Acks;
+        let why = match if is_ack { send.ack } else { send.readable } {
+            Ok(length) => {
+                return Wait {
+                    length: Some(length),
+                    failure: None,
+                    label: duration(length),
+                };
+            }
+            Err(why) => why,
+        };
+        let end = match why {
+            NoLatency::Pending => Some(form.now(source)),
+            NoLatency::NotRequested => None,
+            NoLatency::NeverReadable => send.discarded,
+            _ => send.ended_without_ack,
+        };
+        let length = end.map(|end| end.since(send.at));
+        let ending = match why {
+            NoLatency::Pending if !is_ack => say!(text, ChartNotReadable),
+            _ => missing_latency_label(text, why),
+        };
+        let label = match (why, length.map(duration)) {
+            (_, None) => ending,
+            // The length of a growing bar would give the scale of the axis, which a question hides.
+            (NoLatency::Pending, _) if form.is_growing() => ending,
+            (NoLatency::Pending, Some(wait)) => say!(text, ChartOpenAfter, ending, wait),
+            (NoLatency::NeverReadable, Some(wait)) => say!(text, ChartWaitsInVain, ending, wait),
+            (_, Some(wait)) => say!(text, ChartEndsAfter, ending, wait),
+        };
+        Wait {
+            length,
+            failure: Some(why),
+            label,
+        }
+    }
+}

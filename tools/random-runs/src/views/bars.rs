@@ -1,0 +1,213 @@
+//! Checks the position, length and label of the bars that Charts draws against the simulator's events and states.
+
+use highwater_core::kafka::event::{EventKind, Outcome};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::scenario::Scenario;
+use highwater_core::sim::RecordVerdict;
+use highwater_diagram::charts::Charts;
+use highwater_diagram::view::TimelineOptions;
+use highwater_i18n::Text;
+use highwater_i18n::impact::duration;
+
+use super::ViewInputs;
+use super::durations::run_with_lags;
+
+/// A bar may be this many px longer than its wait, so that a short wait stays visible.
+const MIN_WIDTH: i32 = 4;
+
+/// A labelled bar, as read from the SVG.
+#[derive(Debug)]
+struct Bar {
+    /// The title of its chart. Empty for a fault above the charts.
+    chart: String,
+    label: String,
+    /// The left edge and the width of each piece.
+    pieces: Vec<(i32, i32)>,
+}
+
+/// Checks the bars of sends, HW lags and stopped brokers. Returns their number, or 0 if the run is cut off.
+///
+/// # Errors
+///
+/// Fails at the first bar that differs from the run, and if a send or a lag has no bar.
+pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
+    let (run, lags) = run_with_lags(scenario);
+    if run.cut_off {
+        return Ok(0);
+    }
+    let views = ViewInputs::of(run);
+    let options = TimelineOptions::default();
+    let charts = Charts::new(&[views.source()], &options, &Text::english());
+    let drawing = charts.svg(0, 2_000);
+    let bars = read_bars(&drawing.markup);
+    let is_drawn_as = |(from, to): (Millis, Millis), &(left, width): &(i32, i32)| {
+        let [start, end] = [from, to].map(|at| drawing.x(charts.fraction(at)));
+        left == start && (end - start..=(end - start).max(MIN_WIDTH)).contains(&width)
+    };
+    let mut checked = 0;
+    for broker in views.run.scenario.all_replicas() {
+        let downtimes = downtimes(&views, broker);
+        let names = ["down", "crashed"].map(|state| format!("Broker {broker}: {state}"));
+        for bar in (bars.iter()).filter(|bar| names.iter().any(|name| bar.label.starts_with(name)))
+        {
+            let is_real = |piece| downtimes.iter().any(|time| is_drawn_as(*time, piece));
+            if !bar.pieces.iter().all(is_real) {
+                return Err(format!("a broker is down at other times: {bar:?}"));
+            }
+            checked += 1;
+        }
+    }
+    // With many sends, the charts are plots.
+    if !drawing.markup.contains("chart-row") {
+        return Ok(checked);
+    }
+    for broker in views.run.scenario.all_replicas() {
+        let name = format!("Broker {broker}: HW");
+        let own = bars.iter().filter(|bar| bar.label.starts_with(&name));
+        let pieces = Vec::from_iter(own.flat_map(|bar| &bar.pieces));
+        let own = lags.iter().filter(|lag| lag.broker == broker);
+        let times = Vec::from_iter(own.map(|lag| (lag.start, lag.end.unwrap_or(views.run.end))));
+        let is_drawn = |time: &_| pieces.iter().any(|piece| is_drawn_as(*time, piece));
+        if pieces.len() != times.len() || !times.iter().all(is_drawn) {
+            return Err(format!(
+                "the bars of HW lags differ: {pieces:?}, not {times:?}"
+            ));
+        }
+        checked += times.len() as u64;
+    }
+    for record in &views.verdict.records {
+        for (chart, (end, words)) in [
+            ("Producer acks", ack_wait(&views, record)),
+            ("Consumer visibility", read_wait(&views, record)),
+        ] {
+            let mut own = bars.iter().filter(|bar| bar.chart == chart);
+            let bar = own.find(|bar| names_record(&bar.label, record.record));
+            let time = (record.sent.at, end);
+            let is_right = bar.is_some_and(|bar| {
+                bar.label.trim_end_matches(", then lost").ends_with(&words)
+                    && matches!(&bar.pieces[..], [piece] if is_drawn_as(time, piece))
+            });
+            if !is_right {
+                return Err(format!(
+                    "a send's bar differs: {bar:?}, not {time:?} and {words:?}"
+                ));
+            }
+        }
+        checked += 1;
+    }
+    Ok(checked)
+}
+
+/// When the producer stopped waiting for a record's ack, and how its label must end.
+fn ack_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
+    let ending = views.run.events.iter().find_map(|event| match event.kind {
+        EventKind::ProduceAnswered {
+            send,
+            outcome,
+            retry: false,
+            ..
+        } if send == record.send => Some((event.at, Some(outcome))),
+        EventKind::DeliveryTimedOut { send } if send == record.send => Some((event.at, None)),
+        _ => None,
+    });
+    let end = ending.map_or(views.run.end, |(at, _)| at);
+    let length = duration(end.since(record.sent.at));
+    match ending.map(|(_, outcome)| outcome) {
+        None => (end, format!(": still waiting after {length}")),
+        Some(Some(Outcome::Ok(_))) => (end, format!(": {length}")),
+        Some(Some(Outcome::NoAnswerExpected)) => (record.sent.at, ": no ack requested".to_owned()),
+        Some(_) => (end, format!(" after {length}")),
+    }
+}
+
+/// When a record became readable or was discarded, and how its label must end.
+fn read_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
+    let (sent, write) = (record.sent.at, views.impact.record(record.record));
+    let hidden = write.and_then(|write| write.hidden.as_ref());
+    let length = |end: Millis| duration(end.since(sent));
+    let is_in_flight = || ack_wait(views, record).1.contains("still waiting");
+    if let Some(end) = hidden.and_then(|wait| wait.end) {
+        (end, format!(": {}", length(end)))
+    } else if let Some(end) = write.and_then(|write| write.discarded_at()) {
+        (end, format!(": waits {}, never readable", length(end)))
+    } else if hidden.is_some() || is_in_flight() {
+        let end = views.run.end;
+        (end, format!(": still not readable after {}", length(end)))
+    } else {
+        (sent, ": never readable".to_owned())
+    }
+}
+
+/// The periods in which a broker is down.
+fn downtimes(views: &ViewInputs, id: BrokerId) -> Vec<(Millis, Millis)> {
+    let (run, mut periods) = (&views.run, Vec::new());
+    let is_down_at_first = views.summary.index.status_after_events(0).down.contains(id);
+    let mut since = is_down_at_first.then_some(Millis(0));
+    for event in &run.events {
+        match event.kind {
+            EventKind::BrokerStopped { broker, .. } if broker == id && since.is_none() => {
+                // A restart that fails in the same millisecond does not interrupt the bar.
+                let earlier = periods.pop_if(|(_, end)| *end == event.at);
+                since = Some(earlier.map_or(event.at, |(start, _)| start));
+            }
+            EventKind::BrokerStarted { broker, .. } if broker == id => {
+                periods.extend(since.take().map(|start| (start, event.at)));
+            }
+            _ => {}
+        }
+    }
+    periods.extend(since.map(|start| (start, run.end)));
+    periods
+}
+
+/// Whether a label such as "m2–m5: 4 ms" includes `record`.
+fn names_record(label: &str, record: u64) -> bool {
+    let names = label.split(':').next().unwrap_or(label);
+    let (first, last) = names.split_once('–').unwrap_or((names, names));
+    let number = |name: &str| name.strip_prefix('m')?.parse::<u64>().ok();
+    (number(first).zip(number(last))).is_some_and(|(first, last)| (first..=last).contains(&record))
+}
+
+/// A fault's bar follows its label in the markup, and a row's bar precedes it.
+fn read_bars(markup: &str) -> Vec<Bar> {
+    let (mut bars, mut chart, mut pieces) = (Vec::<Bar>::new(), String::new(), Vec::new());
+    let mut is_stop = false;
+    for element in markup.split('<') {
+        let (tag, text) = element.split_once('>').unwrap_or_default();
+        let label = text.replace('\u{a0}', " ");
+        if tag.contains("chart-title") {
+            chart = label;
+        } else if tag.contains("chart-row") || (tag.contains("chart-text") && chart.is_empty()) {
+            let (chart, pieces) = (chart.clone(), std::mem::take(&mut pieces));
+            bars.push(Bar {
+                chart,
+                label,
+                pieces,
+            });
+        } else if tag.contains("chart-bar") && !is_stop {
+            match bars.last_mut().filter(|_| chart.is_empty()) {
+                Some(fault) => fault.pieces.extend(read_pieces(tag)),
+                None => pieces.extend(read_pieces(tag)),
+            }
+        }
+        // The shading of a stop is followed by its solid edge, which is no bar.
+        is_stop = tag.contains("chart-band");
+    }
+    bars
+}
+
+/// Reads shapes such as `M10 4h90v18h-90z`, or `M10 4h84l6 9l-6 9h-84z` with a point.
+fn read_pieces(tag: &str) -> impl Iterator<Item = (i32, i32)> {
+    tag.split('M').skip(1).filter_map(|shape| {
+        let numbers = shape
+            .split([' ', 'h', 'v', 'l'])
+            .map_while(|n| n.parse().ok());
+        let numbers: Vec<i32> = numbers.collect();
+        let point = if shape.contains('l') {
+            *numbers.get(3)?
+        } else {
+            0
+        };
+        Some((*numbers.first()?, numbers.get(2)? + point))
+    })
+}
