@@ -20,7 +20,7 @@ mod title;
 
 use std::sync::Arc;
 
-use highwater_core::kafka::ids::{BrokerId, LeaderEpoch};
+use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis};
 use highwater_core::scenario::Placement;
 use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Text, say};
@@ -84,8 +84,12 @@ pub struct StoryRow {
     pub start: Instant,
     /// The cells show the state at this instant. It is the end of the scene, unless the story is cut off earlier.
     pub end: Instant,
+    /// The time from the end of the previous scene's steps to the end of this one's. It includes the pause before the scene.
+    pub elapsed: Millis,
     /// The number of scenes left out just before this row because the story exceeds its row limit.
     pub omitted: usize,
+    /// The time that passes in those scenes.
+    pub omitted_time: Millis,
     /// The title of the first of those scenes.
     pub first_omitted_title: String,
 }
@@ -146,7 +150,7 @@ pub struct ReplicaCell {
 }
 
 /// A bar that shows how long a follower's HW lagged behind the leader's. If several lags began in the scene, it shows the
-/// longest.
+/// one that contributes to a loss, or else the longest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HwLagBar {
     /// The label below the bar, such as "HW 5 ms late", or "HW behind" if the follower does not catch up.
@@ -178,23 +182,25 @@ impl Story {
             .rows
             .iter()
             .position(|row| row.heading.role == Role::Loss);
+        let is_before_loss = |index| loss.is_none_or(|loss| index < loss);
+        let deciding_fault = (0..self.rows.len())
+            .rfind(|&index| self.rows[index].heading.is_cause && is_before_loss(index));
         let mut order: Vec<usize> = (0..self.rows.len()).collect();
         order.sort_by_key(|&index| {
             let row = &self.rows[index];
             let has_ack = (row.producer.labels.iter()).any(|label| label.tone == Tone::Acked);
             let has_failure = (row.producer.labels.iter()).any(|label| label.tone == Tone::Warning);
-            let is_before_loss = loss.is_none_or(|loss| index < loss);
+            let drops_records = row.replicas.iter().any(ReplicaCell::drops_records);
             match row.heading.role {
-                Role::Loss => 5,
+                Role::Loss => 6,
+                _ if Some(index) == deciding_fault => 5,
                 _ if Some(row.heading.number) == last => 4,
                 Role::AckOfLost => 3,
-                Role::Cause
-                    if is_before_loss && row.replicas.iter().any(ReplicaCell::drops_records) =>
-                {
-                    3
-                }
+                Role::Cause if is_before_loss(index) && drops_records => 3,
                 // Rank a cause higher if it precedes the first loss, because later causes add little to the explanation.
-                Role::Cause if is_before_loss && row.heading.is_cause => 2,
+                Role::Cause if is_before_loss(index) && row.heading.is_cause => 2,
+                // Without this row, records would vanish from a log unexplained.
+                _ if drops_records => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,
                 Role::Context => u8::from(has_ack),

@@ -7,6 +7,8 @@ use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_summary::scenes::{Opening, Role, Scene};
 
+use crate::timeline::{Lane, Span};
+
 /// Whether the scene opens with a fault, such as a crash or a timeout, and contributed to the run's loss or delay.
 pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
@@ -30,17 +32,45 @@ pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
 }
 
-/// Returns `(broker, time)` for each time that a follower dropped records by truncating to its own HW. Searches only the
-/// scenes that contributed to the run's loss or delay.
-pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
-    let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
-    let events = involved
-        .flat_map(|scene| &run.events[scene.events.start as usize..scene.events.end as usize]);
-    let truncation = |event: &Event| match event.kind {
+/// A follower dropped records by truncating to its own HW.
+pub struct StaleHwTruncation {
+    broker: BrokerId,
+    /// When the truncation's scene opens.
+    scene_start: Millis,
+    /// When the follower's HW last advanced before the truncation.
+    hw_since: Millis,
+}
+
+impl StaleHwTruncation {
+    /// Whether the follower still had the old HW of `lag` when it truncated.
+    pub fn follows_from(&self, lag: &Span) -> bool {
+        lag.lane == Lane::Broker(self.broker)
+            && lag.start < self.scene_start
+            && lag.end.is_none_or(|end| self.hw_since < end)
+    }
+}
+
+/// Finds the truncations to a HW in the scenes that contributed to the run's loss or delay.
+pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<StaleHwTruncation> {
+    let truncation = |scene: &Scene, event: &Event| match event.kind {
         EventKind::Truncated {
             broker, from, to, ..
-        } if to < from && event.cause.rule == Rule::TruncateToHw => Some((broker, event.at)),
+        } if to < from && event.cause.rule == Rule::TruncateToHw => {
+            let advance = run.events[..event.id.0 as usize].iter().rfind(|earlier| {
+                matches!(earlier.kind, EventKind::HwChanged { broker: own, from, to, .. } if own == broker && from < to)
+            });
+            Some(StaleHwTruncation {
+                broker,
+                scene_start: scene.start.at,
+                hw_since: advance.map_or(Millis(0), |event| event.at),
+            })
+        }
         _ => None,
     };
-    events.filter_map(truncation).collect()
+    let mut found = Vec::new();
+    for scene in scenes.iter().filter(|scene| scene.role != Role::Context) {
+        let events = &run.events[scene.events.start as usize..scene.events.end as usize];
+        found.extend(events.iter().filter_map(|event| truncation(scene, event)));
+    }
+    found
 }

@@ -3,12 +3,13 @@
 use std::ops::Range;
 
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
+use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::Text;
 use highwater_summary::{ClusterStatus, RunIndex};
 
 use super::StorySource;
+use super::causes::StaleHwTruncation;
 use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Mark, SpanKind, Timeline};
@@ -32,7 +33,7 @@ pub struct SceneContext<'a> {
     pub hides_future: bool,
     /// When each follower dropped records by truncating to its own HW, used to highlight the HW lag behind a loss. Empty if
     /// the run loses nothing or `hides_future` is set.
-    pub stale_hw_truncations: &'a [(BrokerId, Millis)],
+    pub stale_hw_truncations: &'a [StaleHwTruncation],
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
     pub status: &'a ClusterStatus,

@@ -1,13 +1,16 @@
 //! The line that stands for scenes that a story leaves out.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
+use highwater_summary::scenes::LONG_PAUSE;
 
 use super::Story;
 use crate::picture::TextStyle;
+use crate::steps::labels::duration;
 
 impl Story {
-    /// Describes the scenes between the row at `index` and the previous row that is not folded, such as "5 scenes: Broker 2
-    /// crashes · Broker 1 crashes · …". It names the most important scene, and others while the line fits `width` px.
+    /// Describes the scenes between the row at `index` and the previous row that is not folded, such as "5 scenes over 30 s:
+    /// Broker 2 crashes · Broker 1 crashes · …". It names the most important scene, and others while the line fits `width` px.
     ///
     /// `index` may be the number of rows, for the scenes after the last visible one. Returns `None` if no scene is hidden.
     pub fn describe_fold(
@@ -31,13 +34,18 @@ impl Story {
                 titles.push((Some(rank), heading.title.as_str()));
             }
         }
+        let wait = self.describe_folded_time(first, index);
         let line = |named: &[usize]| {
             let in_order = (0..titles.len()).filter(|position| named.contains(position));
             let mut list: Vec<&str> = in_order.map(|position| titles[position].1).collect();
             // A scene of a comparison can have a row for each run.
             list.dedup();
             list.extend((named.len() < n).then_some("…"));
-            say!(text, StoryFold, n, list = list.join(" · "))
+            let list = list.join(" · ");
+            match wait.clone() {
+                Some(wait) => say!(text, StoryFoldOver, n, wait, list),
+                None => say!(text, StoryFold, n, list),
+            }
         };
         let mut order: Vec<usize> = (0..titles.len()).collect();
         // Among equally important scenes, short titles come first, so that the line names more of them.
@@ -53,5 +61,23 @@ impl Story {
             }
         }
         Some(line(&named))
+    }
+
+    /// The time that passes in the rows from `first` up to `end`, and in the scenes omitted around them. Compared runs get
+    /// a time each if they differ. Returns `None` if no long pause would fit in that time.
+    fn describe_folded_time(&self, first: usize, end: usize) -> Option<String> {
+        let times = ["A", "B"].map(|run| {
+            let rows = self.rows.iter().enumerate().take(end + 1).skip(first);
+            let own = rows.filter(|(_, row)| ["", run].contains(&row.heading.run));
+            own.fold(Millis(0), |sum, (index, row)| {
+                let elapsed = if index < end { row.elapsed } else { Millis(0) };
+                sum.plus(row.omitted_time).plus(elapsed)
+            })
+        });
+        let [a, b] = times.map(duration);
+        (times.iter().any(|time| *time >= LONG_PAUSE)).then(|| match a == b {
+            true => a,
+            false => format!("{a} (A) / {b} (B)"),
+        })
     }
 }

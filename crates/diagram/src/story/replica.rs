@@ -80,28 +80,29 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
             false => String::new(),
         },
         lag: (context.parts.has(FigurePart::Lateness))
-            .then(|| longest_hw_lag_bar(context, broker.id))
+            .then(|| hw_lag_bar(context, broker.id))
             .flatten(),
     }
 }
 
 /// Considers only the periods of HW lag that began in this scene, so that a long lag is not drawn again in later rows.
-fn longest_hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
+fn hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
     let lags = context.timeline().hw_lags(broker);
     let began_here = |lag: &&Span| {
         (context.start..=context.end.at).contains(&lag.start) && Some(lag.start) != context.next
     };
-    let contributes_to_loss = context.stale_hw_truncations.iter().any(|(id, at)| {
-        let last = lags.iter().rfind(|lag| lag.start <= *at);
-        *id == broker && last.filter(began_here).is_some()
+    let mut truncations = context.stale_hw_truncations.iter();
+    let harmful = truncations.find_map(|truncation| {
+        let last = lags.iter().rfind(|lag| truncation.follows_from(lag));
+        last.filter(began_here)
     });
     // A lag that is cut short has no duration to print, but its bar still shows how long the follower was behind.
     let length = |lag: &&Span| lag.end.map_or(Millis(u64::MAX), |end| end.since(lag.start));
-    let longest = lags.iter().filter(began_here).max_by_key(length)?;
+    let shown = harmful.or_else(|| lags.iter().filter(began_here).max_by_key(length))?;
     Some(HwLagBar {
-        text: hw_lag_label(context.text, longest.duration()),
+        text: hw_lag_label(context.text, shown.duration()),
         // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills all of it.
-        percent: (12 + length(&longest).0.max(1).ilog2() * 6).min(100),
-        contributes_to_loss,
+        percent: (12 + length(&shown).0.max(1).ilog2() * 6).min(100),
+        contributes_to_loss: harmful.is_some(),
     })
 }

@@ -122,6 +122,12 @@ fn build_rows(
         false => Vec::new(),
     };
 
+    // The time at which the pause before a scene begins. No pause precedes the first scene or follows the last.
+    let pause_start = |index: usize| match scenes[..count].get(index) {
+        Some(scene) if index > 0 => scene.start.at.since(scene.pause),
+        _ => scenes[index.min(count - 1)].start.at,
+    };
+
     let mut rows: Vec<StoryRow> = Vec::new();
     let mut commits = Commits::at_start(run);
     let (mut previous, mut expected) = (None, first);
@@ -200,7 +206,9 @@ fn build_rows(
             consumer,
             start: scene.start,
             end,
+            elapsed: pause_start(index + 1).since(pause_start(index)),
             omitted: index - expected,
+            omitted_time: pause_start(index).since(pause_start(expected)),
             first_omitted_title: (scenes[expected..index].first())
                 .map(|omitted| scene_title(text, run, input.source.index, omitted, end))
                 .unwrap_or_default(),

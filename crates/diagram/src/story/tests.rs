@@ -306,6 +306,10 @@ fn hw_lag_matters_only_before_a_truncation_to_the_hw() {
     };
     assert_eq!(mattering(TRUNCATION), ["3"]);
     assert!(mattering("four-toggles").is_empty());
+    // Broker 3 catches up at 504 ms, ten seconds before it truncates. Broker 1 lags only once it has restarted.
+    let caught_up = "set version=0.10 acks=1 / at 0 produce 4 / at 600ms pause-fetch 2 / at 1.2s produce / \
+        at 1.3s pause-fetch 3 / at 1.9s produce / at 1.95s kill 1 / at 2s resume-fetch 2,3 / at 13s produce / at 15s start 1";
+    assert!(mattering(caught_up).is_empty());
 }
 
 #[test]
@@ -414,6 +418,37 @@ fn a_fold_names_faults_before_sends_in_one_line() {
         let width = crate::picture::TextStyle::BODY.font.width(&line);
         assert!(width <= 640 || named == 1, "{line}");
     }
+}
+
+const ISOLATED_LEADER: &str = "set client=java unclean=true / at 0 produce / at 1.4s pause-fetch 3 / at 2.3s produce 3 / \
+    at 46.3s isolate 1 / at 56s isolate 2 / at 65s heal 1 / at 66.9s heal 2";
+
+#[test]
+fn a_fold_keeps_the_time_that_passes_in_it() {
+    let text = Text::english();
+    let story = story_in(&text, &[&run(ISOLATED_LEADER)], None);
+    let removal = (story.rows.iter())
+        .position(|row| row.heading.title.contains("removed from the ISR"))
+        .unwrap();
+    let line = story.describe_fold(&text, removal, |row| row == removal - 1, 640);
+    assert!(line.unwrap().starts_with("1 scene over 30\u{a0}s: "));
+
+    for seed in 0..20 {
+        let story = story_in(&text, &[&sim::run(&random::scenario(seed))], None);
+        let count = story.rows.len();
+        let line = story.describe_fold(&text, count, |_| true, 640).unwrap();
+        let time = story.rows[count - 1].start.at.since(story.rows[0].start.at);
+        let over = format!(" over {}: ", crate::steps::labels::duration(time));
+        assert_eq!(line.contains(&over), time >= Millis(2_000), "{line}");
+    }
+}
+
+#[test]
+fn the_fault_that_causes_a_loss_folds_last() {
+    let story = story_in(&Text::english(), &[&run("four-toggles")], None);
+    let order = story.rows_by_ascending_importance();
+    let [fault, loss] = [2, 1].map(|back| &story.rows[order[order.len() - back]].heading);
+    assert_eq!((&*fault.title, loss.role), ("Broker 1 crashes", Role::Loss));
 }
 
 #[test]
