@@ -196,7 +196,7 @@ impl Diagram {
         };
         let _ = write!(
             out,
-            r#"<path class="seq-wire" d="M{from} {y}H{tip}"/><path class="seq-tip" d="M{tip} {y}{shape}"/></g>"#
+            r#"<circle class="seq-sender" cx="{from}" cy="{y}" r="3.5"/><path class="seq-wire" d="M{from} {y}H{tip}"/><path class="seq-tip" d="M{tip} {y}{shape}"/></g>"#
         );
     }
 
