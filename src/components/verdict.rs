@@ -14,16 +14,25 @@ use crate::store::use_lab;
 /// Shows the outcome of run A, and of run B during a comparison. It is hidden while [`Session::until`] is set, so that it
 /// does not give away the answer to a prediction question.
 #[component]
-pub fn Verdict() -> impl IntoView {
+pub fn Verdict(
+    /// Says that the answer looks ahead while the playhead is before the end, for a user who can still change the run there.
+    #[prop(optional)]
+    looks_ahead: bool,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let revealed = lab.select(|session| session.until().is_none());
     let progress = lab.select(Session::progress);
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let content = move || {
+        let label = if looks_ahead {
+            say!(text, EndResultAhead)
+        } else {
+            say!(text, EndResult)
+        };
         view! {
             <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
             <div class="verdict-words">
-                <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>{say!(text, EndResult)}</small>
+                <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>{label}</small>
                 <CauseLine is_b=false is_comparing />
                 <Show when=move || is_comparing.get()><CauseLine is_b=true is_comparing /></Show>
                 <ExpandableVerdict />

@@ -87,7 +87,7 @@ fn LabLayout() -> impl IntoView {
             <Toolbar />
             <Notices />
             <Clamp>
-                <Verdict />
+                <Verdict looks_ahead=true />
                 <PreventedByLine />
                 <RunWarnings only=WarningSeverity::Note />
             </Clamp>
