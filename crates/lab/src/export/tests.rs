@@ -342,10 +342,11 @@ fn a_storys_legend_has_the_marks_in_use() {
     assert!(!draws(&draw("script=0_produce&v=1"), "stalled or cut off"));
     let offsets = draw("scenario=stalled-follower&hide=lateness");
     assert!(draws(&offsets, "LEO: log end offset"));
-    assert!(!draws(
-        &draw("scenario=stalled-follower&hide=lateness&show=acks"),
-        "LEO: log end offset"
-    ));
+    assert!(draws(&offsets, "stalled or cut off"));
+    let without_logs = draw("scenario=stalled-follower&hide=lateness&show=acks");
+    assert!(!draws(&without_logs, "LEO: log end offset"));
+    assert!(!draws(&without_logs, "stalled or cut off"));
+    assert!(draws(&draw("scenario=four-toggles"), "cause"));
     // The scene of a loss keeps its own mark.
     assert!(!draws(&draw("scenario=four-toggles&hide=causes"), "cause"));
 }
