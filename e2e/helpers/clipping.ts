@@ -26,6 +26,13 @@ export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
         if (style.overflowX !== "visible" && (line.left < edges.left - 1 || line.right > edges.right + 1)) return `cut by ${name}`;
         if (style.maskImage.includes("to top") && bottom > edges.bottom - 12) return `faded by ${name}`;
       }
+      const covers = (control: Element) => {
+        const edges = control.getBoundingClientRect();
+        const overlaps = edges.left < line.right - 1 && edges.right > line.left + 1 && edges.top < bottom && edges.bottom > top;
+        return overlaps && !control.contains(parent) && control.checkVisibility({ visibilityProperty: true });
+      };
+      const cover = [...(parent.closest(".cl-board")?.querySelectorAll(".btn, .cl-message") ?? [])].find(covers);
+      if (cover) return `covered by ${cover.textContent}`;
       if (!caption?.checkVisibility() || !parent.closest(".widget-diagrams")) return;
       return bottom > caption.getBoundingClientRect().top ? "covered by the caption" : undefined;
     };

@@ -1,4 +1,4 @@
-// Finds text in the timelines that is clipped, covered or outside its lane.
+// Finds text in the timelines and the cluster that is clipped, covered or outside its lane.
 import type { Page } from "@playwright/test";
 
 export const labelFaults = (page: Page): Promise<string[]> =>
@@ -37,5 +37,34 @@ export const labelFaults = (page: Page): Promise<string[]> =>
       }
     }
     if (lines.length < 4) faults.push("almost nothing is drawn");
+    return faults;
+  });
+
+/** Lists the text of the cluster views on a page that a control, a message or other text covers. */
+export const coveredClusterText = (page: Page): Promise<string[]> =>
+  page.locator(".cluster-view").evaluateAll((views) => {
+    const faults: string[] = [];
+    const isShown = (element: Element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".unseen");
+    const overlap = (a: DOMRect, b: DOMRect, slack: number) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
+    for (const view of views) {
+      const covers = [...view.querySelectorAll(".btn, .cl-message")].filter(isShown);
+      const lines: { text: string; box: DOMRect; node: Node }[] = [];
+      const walker = document.createTreeWalker(view, NodeFilter.SHOW_TEXT);
+      for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+        const [text, parent] = [node.textContent?.trim(), node.parentElement];
+        if (!text || !parent || !isShown(parent)) continue;
+        const range = document.createRange();
+        range.selectNode(node);
+        for (const box of range.getClientRects()) {
+          // A line's box is taller than its letters.
+          const slack = box.height / 3;
+          const cover = covers.find((other) => !other.contains(node) && overlap(other.getBoundingClientRect(), box, slack));
+          const line = lines.find((other) => other.node !== node && overlap(other.box, box, slack));
+          if (cover || line) faults.push(`${text} / ${cover?.textContent ?? line?.text}`);
+          lines.push({ text, box, node });
+        }
+      }
+    }
     return faults;
   });

@@ -4,6 +4,7 @@ import type { FrameLocator, Page } from "@playwright/test";
 import { expect, fits, height, test, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
 import { box, button, LAB, story, timelines, verdict } from "../helpers/lab";
+import { coveredClusterText } from "../helpers/labels";
 import { open } from "../helpers/page";
 
 const LOSS = "script=set_acks=1~set_client=java~900_pause-fetch_2~1.8s_pause-fetch_3~2.7s_produce~45.9s_kill_1";
@@ -49,6 +50,16 @@ test("the check notices a sentence in a small scroll box", async ({ page }) => {
   await open(page, LAB);
   await verdict(page).evaluate((element) => Object.assign(element.style, { display: "block", height: "30px", overflow: "auto" }));
   expect((await clippedText(page)).join()).toMatch(/cut by verdict.*: Full verdict/);
+});
+
+test("the check notices a control over a name", async ({ page }) => {
+  await open(page, "?script=0_produce&v=1");
+  await button(page, "Send a record").evaluate((send) => {
+    const name = send.closest(".cl-card")?.querySelector("b")?.getBoundingClientRect();
+    Object.assign(send.style, { position: "fixed", left: `${name?.left}px`, top: `${name?.top}px` });
+  });
+  expect(await clippedText(page)).toContain("covered by Send a record: Producer");
+  expect(await coveredClusterText(page)).toContain("Producer / Send a record");
 });
 
 test("sentences that do not fit are counted, and a click shows them @mobile", async ({ page }) => {

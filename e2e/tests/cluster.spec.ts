@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible, expectContrast } from "../helpers/axe";
 import { box, editor, showTab } from "../helpers/lab";
+import { coveredClusterText } from "../helpers/labels";
 import { expect, fits, open, test } from "../helpers/page";
 
 const LOSS = "?scenario=acknowledged-by-one&v=1";
@@ -98,6 +99,34 @@ test("messages stay inside the cluster view @phone", async ({ page }) => {
   const cluster = await box(group(page, "Cluster"));
   const message = await box(page.getByText(/fetch offset/).first());
   expect(message.x).toBeGreaterThanOrEqual(cluster.x);
+});
+
+test("no message covers a name or another message @phone", async ({ page }) => {
+  await open(page, "?script=0_produce~600_pause-fetch_3~1s_hold_producer_1~1.2s_produce~2s_release_producer_1&view=steps&at=0&v=1");
+  const seen = new Set<string>();
+  for (let hop = 0; hop < 14; hop++) {
+    await button(player(page), "Step forward").click();
+    expect(await coveredClusterText(page)).toEqual([]);
+    for (const message of await group(page, "Cluster").locator(".cl-message, .cl-held").allTextContents()) seen.add(message);
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(["From broker 3 to broker 1: fetch offset 1", "From the producer to broker 1: held: m2"]));
+});
+
+test("a challenge's buttons leave the producer's badges free @phone", async ({ page }) => {
+  await page.goto("lessons/en/make-a-duplicate/");
+  for (const move of ["Send, and lose the response", "Send, and lose the request", "Send a record"]) await button(page, move).click();
+  await expect(card(page, "Producer")).toContainText("✓ m3");
+  expect(await coveredClusterText(page)).toEqual([]);
+});
+
+test("a lesson's cluster grows with the screen", async ({ page }) => {
+  const heightAt = async (width: number, height: number) => {
+    await page.setViewportSize({ width, height });
+    return (await box(log(page, 1).first())).height;
+  };
+  await page.goto("lessons/en/followers-pull/");
+  await expect(page.locator(":root")).toHaveAttribute("data-app", "ready");
+  expect((await heightAt(1440, 900)) / (await heightAt(1366, 650))).toBeCloseTo(1.4, 1);
 });
 
 test("Play starts at the beginning and messages travel to their receiver", async ({ page }) => {

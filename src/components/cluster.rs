@@ -6,11 +6,14 @@
 mod actions;
 mod board;
 mod card;
+mod extras;
 mod log;
 mod network;
 mod timer;
 mod tree;
 mod zone;
+
+use std::sync::Arc;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
@@ -23,9 +26,10 @@ use highwater_lab::session::Session;
 use highwater_lab::toggle::{Toggle, value_label};
 use leptos::prelude::*;
 
-use self::board::Board;
+pub use self::board::Board;
 use self::card::Card;
-use self::network::Network;
+pub use self::extras::ClusterExtras;
+use self::network::{HeldMessages, Network};
 use self::tree::ClusterTree;
 use self::zone::ZoneBox;
 use super::legend::Legend;
@@ -56,12 +60,16 @@ pub fn ClusterView(
     #[prop(optional, into)]
     parts: Signal<Parts>,
     /// Adds a draggable HW marker to the leader's log, and receives the offset it is moved to.
-    #[prop(optional, into)]
+    #[prop(optional_no_strip)]
     hw_guess: Option<Callback<Offset>>,
+    /// The marks that the page adds.
+    #[prop(optional)]
+    extras: Option<Arc<dyn ClusterExtras>>,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let compared = Memo::new(move |_| lab.run_b.read().is_some());
     let shows_messages = lab.select(Session::shows_messages_in_transit);
+    let extras = StoredValue::new(extras);
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
             let columns = if compared.get() || parts.get().tree {
@@ -83,7 +91,15 @@ pub fn ClusterView(
             }
             snapshot
         });
-        Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
+        Board {
+            is_b,
+            snapshot,
+            rows: Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get())),
+            parts,
+            controls,
+            hw_guess: hw_guess.filter(|_| !is_b),
+            extras,
+        }
     };
     let (a, b) = (board(false), board(true));
     // During playback, legend entries are added but never removed, so that the legend does not flicker.
@@ -91,8 +107,11 @@ pub fn ClusterView(
         let is_playing = lab.playing.get();
         let kept = previous.filter(|_| is_playing).cloned().unwrap_or_default();
         let boards = std::iter::once(a).chain(compared.get().then_some(b));
-        let legend =
-            |board: Board| labels::legend_entries(text, &board.snapshot.read(), parts.get());
+        let legend = |board: Board| {
+            let own = labels::legend_entries(text, &board.snapshot.read(), parts.get());
+            own.into_iter()
+                .chain(board.extra(|extras| extras.legend_entry(board)).flatten())
+        };
         LegendEntry::merge(kept.into_iter().chain(boards.flat_map(legend)))
     });
     view! {
@@ -103,8 +122,8 @@ pub fn ClusterView(
             aria-label=say!(text, ClusterName)
         >
             <div class="cl-boards">
-                <Show when=move || !parts.get().tree fallback=move || view! { <ClusterTree board=a /> }><Nodes board=a is_b=false /></Show>
-                <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
+                <Show when=move || !parts.get().tree fallback=move || view! { <ClusterTree board=a /> }><Nodes board=a /></Show>
+                <Show when=move || compared.get()><Nodes board=b /></Show>
             </div>
             <Show when=move || parts.get().has(FigurePart::Legend)><Legend entries /></Show>
         </div>
@@ -123,8 +142,8 @@ fn setting_label(text: &Text, name: &str, value: &str) -> String {
 
 /// The cluster of one run.
 #[component]
-fn Nodes(board: Board, is_b: bool) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+fn Nodes(board: Board) -> impl IntoView {
+    let (lab, text, is_b) = (use_lab(), use_text(), board.is_b);
     let names = use_context::<ClusterOverrides>().and_then(|overrides| overrides.run_names);
     let name = names.map(|[a, b]| if is_b { b } else { a });
     let letter = if is_b { 'B' } else { 'A' };
@@ -150,6 +169,8 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
             {heading}
             <div class="cl-grid" class:cl-wired=shows_network>
                 <For each=move || board.rows_in_zone(None) key=|row| *row children=row />
+                <HeldMessages board />
+                {board.extra(|extras| extras.row(board))}
                 <Show when=shows_network><Network board /></Show>
             </div>
         </div>

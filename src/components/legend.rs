@@ -50,6 +50,7 @@ fn entry_view(entry: LegendEntry) -> impl IntoView {
         LegendSample::LagBar => Some("legend-lag".to_owned()),
         LegendSample::HarmfulLagBar => Some("legend-lag legend-harmful".to_owned()),
         LegendSample::Cause => Some("mark mark-strong legend-cause".to_owned()),
+        LegendSample::Ring => Some("legend-ring".to_owned()),
         LegendSample::Notation => None,
     };
     let meaning = match term {

@@ -6,6 +6,7 @@ mod challenge;
 mod draft;
 mod index;
 mod lesson;
+mod marks;
 mod more;
 mod progress;
 mod prose;

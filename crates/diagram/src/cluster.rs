@@ -12,6 +12,7 @@ mod network;
 mod snapshot;
 mod timer;
 mod tree;
+mod wires;
 mod zones;
 
 pub use clients::{Consumer, Records, SendState, Sent};
@@ -21,4 +22,5 @@ pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 pub use timer::{Timer, TimerKind};
 pub use tree::{TreeBox, tree_levels};
+pub use wires::{Wire, wires};
 pub use zones::{Zone, Zones};

@@ -10,8 +10,8 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_i18n::{Key, Text};
 
 pub(crate) use commits::Commits;
-pub(crate) use log::LogMarks;
 pub use log::logs_have_epochs;
+pub(crate) use log::{LogMarks, merge_ranges};
 
 /// The state of a record in one replica's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -174,6 +174,8 @@ pub enum LegendSample {
     HarmfulLagBar,
     /// The highlighted number of a Story view row that is a cause of the run's result.
     Cause,
+    /// The ring around the record that a lesson step is about.
+    Ring,
     /// The entry has no symbol, because it explains an abbreviation or a notation.
     Notation,
 }
@@ -234,6 +236,13 @@ impl LegendEntry {
                     Key::TimelineNoLeader
                 };
                 add(LegendSample::Fill(Fill::Down), key);
+            }
+        }
+        // The two greys are the same, so they share an entry.
+        let is_grey = |sample: &LegendSample| *sample == LegendSample::Fill(Fill::Down);
+        if drawn.iter().filter(|entry| is_grey(&entry.1)).count() > 1 {
+            for entry in drawn.iter_mut().filter(|entry| is_grey(&entry.1)) {
+                entry.2 = Key::ClusterKeyDownOrNoLeader;
             }
         }
         LegendEntry::merge(LegendEntry::for_drawn_samples(text, &drawn))

@@ -65,14 +65,14 @@ figure_parts! {
     /// The controller's box. Hiding it also hides related labels, such as "fenced", "ELR" and the quorum voters.
     Controller: Nodes, "controller", Key::ClusterController;
     Followers: Cluster, "followers", Key::PartFollowers;
-    /// Connections, messages in flight and waiting fetches.
+    /// Connections, and messages that are in flight or held.
     Messages: Cluster, "messages", Key::PartMessages;
     Leo: Cluster, "leo", Key::PartLeo;
     /// Each log's HW line. Hiding it also hides the LSO, the HW in messages, and which records are committed.
     Hw: Cluster, "hw", Key::PartHw;
     Isr: Cluster, "isr", Key::PartIsr;
     Epochs: Cluster, "epochs", Key::PartEpochs;
-    /// The empty cells of a log.
+    /// The empty cell at the end of a log.
     Slots: Cluster, "slots", Key::PartSlots;
     /// The records' names, such as m1. If they are hidden, a cell with a single record shows its offset instead.
     Names: Cluster, "names", Key::PartNames;
@@ -129,11 +129,36 @@ impl From<Panel> for FigurePart {
     }
 }
 
+/// A value of the cluster view that an open question replaces with "?". The rest of its part is still drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Mask {
+    /// The leader's HW and LSO, and which of its records are committed.
+    LeaderHw,
+    /// The same for every other replica.
+    FollowerHw,
+    Lso,
+    LeaderLeo,
+    FollowerLeo,
+    Isr,
+    Elr,
+    Epochs,
+    /// Which records are duplicates.
+    Duplicates,
+    /// The controller's state and decisions.
+    Controller,
+    /// The results of the producer's sends.
+    Producer,
+    /// The consumer's reads.
+    Consumer,
+}
+
 /// The set of parts that a figure draws. The default has every part, and arranges the cluster view in rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parts {
     /// A bit for each hidden [`FigurePart`], indexed by its discriminant.
     hidden: u32,
+    /// A bit for each [`Mask`] that applies, indexed by its discriminant.
+    masked: u16,
     /// Whether the cluster's nodes form a [tree](crate::cluster::tree_levels) instead of rows.
     pub tree: bool,
 }
@@ -141,6 +166,7 @@ pub struct Parts {
 impl Parts {
     pub const ALL: Parts = Parts {
         hidden: 0,
+        masked: 0,
         tree: false,
     };
 
@@ -182,6 +208,17 @@ impl Parts {
     pub fn without(mut self, parts: impl IntoIterator<Item = FigurePart>) -> Parts {
         parts.into_iter().for_each(|part| self.set(part, false));
         self
+    }
+
+    pub fn with_masks(mut self, masks: &[Mask]) -> Parts {
+        for mask in masks {
+            self.masked |= 1 << *mask as u16;
+        }
+        self
+    }
+
+    pub fn masks(self, mask: Mask) -> bool {
+        self.masked & (1 << mask as u16) != 0
     }
 
     /// Shows the `listed` parts and hides the other parts of `views`. Parts of other views are unchanged.

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, ElectionKind, Produce};
 use highwater_diagram::cluster::{ClusterSnapshot, Replica, Zone};
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Key, Text, say};
 
 use crate::session::Command;
 
@@ -84,19 +84,25 @@ impl Controls {
         let is_up = brokers.any(Replica::is_up)
             || zone.controllers.contains(&true)
             || (zone.controllers.is_empty()
-                && zone
-                    .brokers
-                    .iter()
-                    .all(|id| snapshot.spare_brokers.contains(id)));
+                && (zone.brokers.iter()).all(|id| snapshot.replica(Node::Broker(*id)).is_none()));
+        let [fail, restart, isolate] = match snapshot.zones.has_racks() {
+            true => [
+                Key::ControlFailZone,
+                Key::ControlRestartZone,
+                Key::ControlIsolateZone,
+            ],
+            false => [Key::ControlCrash, Key::ControlRestart, Key::ControlIsolate],
+        }
+        .map(|key| text.fill(key, &[]));
         let button = match is_up {
-            true => control(say!(text, ControlFailZone), "kill"),
-            false => control(say!(text, ControlRestartZone), "start"),
+            true => control(fail, "kill"),
+            false => control(restart, "start"),
         };
         ControlSet {
             buttons: vec![button],
             menu: vec![
                 control(say!(text, ControlBlackhole), "blackhole"),
-                control(say!(text, ControlIsolateZone), "isolate"),
+                control(isolate, "isolate"),
                 control(say!(text, ControlHeal), "heal"),
             ],
         }

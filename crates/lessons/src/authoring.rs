@@ -13,6 +13,8 @@ mod diagnostic;
 mod lanes;
 mod lesson;
 mod markdown;
+mod marks;
+mod masks;
 mod narration;
 mod numbers;
 mod offset_choices;

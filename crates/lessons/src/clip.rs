@@ -5,12 +5,13 @@ use std::sync::LazyLock;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::Instant;
-use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::part::{FigurePart, Mask, Parts};
 use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
 use crate::lanes::StepLanes;
+use crate::marks::LessonMarks;
 
 /// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many wall-clock ms.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
@@ -68,8 +69,12 @@ pub struct LessonClip {
     pub views: Vec<View>,
     /// The parts to draw, such as the followers or the HW. They apply to the cluster view and to whichever view is the main one.
     pub parts: Parts,
+    /// The marks that the step adds to the cluster view.
+    pub marks: LessonMarks,
     /// The parts that would reveal the answer. The cluster view hides them until the reader has answered.
     pub spoilers: Vec<FigurePart>,
+    /// The values that the cluster view replaces with "?" until the reader has answered.
+    pub masks: Vec<Mask>,
     /// Whether the step shows playback captions and lists the run's settings. A step that compares two runs does neither.
     pub narrate: bool,
     /// Whether playback advances one captioned event (a "hop"), such as a request or an append, at a time. Such a step is not
@@ -143,12 +148,25 @@ impl LessonClip {
         session
     }
 
+    /// The parts of the cluster view, before or after the reader has answered.
+    pub fn cluster_parts(&self, is_asking: bool) -> Parts {
+        match is_asking {
+            true => (self.parts.without(self.spoilers.iter().copied())).with_masks(&self.masks),
+            false => self.parts,
+        }
+    }
+
+    /// Whether the cluster view hides anything until the reader has answered.
+    pub fn has_spoilers(&self) -> bool {
+        !self.spoilers.is_empty() || !self.masks.is_empty()
+    }
+
     /// Whether `view` could reveal the answer, and so stays locked until the reader has answered. The cluster view is never
-    /// locked, because it hides the `spoilers` itself.
+    /// locked, because it hides the spoilers itself.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,
-            View::Timelines | View::Messages => !self.spoilers.is_empty(),
+            View::Timelines | View::Messages => self.has_spoilers(),
             View::Inspector => true,
         }
     }

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::challenge::Rules;
 use crate::clip::LessonClip;
+use crate::marks::LessonMarks;
 
 /// A page under `lessons/`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -158,6 +159,7 @@ pub struct Challenge {
     pub goals: Vec<String>,
     /// The parts of the cluster view to show.
     pub parts: Parts,
+    pub marks: LessonMarks,
     /// The reference solution, as a query string.
     pub solution: String,
     pub next: Link,

@@ -10,5 +10,6 @@ pub mod challenge;
 pub mod clip;
 pub mod content;
 pub mod lanes;
+pub mod marks;
 pub mod progress;
 pub mod query;

@@ -1,5 +1,7 @@
 //! The signals shared by the parts of one run's cluster view.
 
+use std::sync::Arc;
+
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::{ClusterSnapshot, Replica, Row};
@@ -7,38 +9,32 @@ use highwater_diagram::part::Parts;
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
+use super::ClusterExtras;
+
 #[derive(Clone, Copy)]
 pub struct Board {
+    /// Whether the board shows run B of a comparison.
+    pub is_b: bool,
     pub snapshot: Memo<ClusterSnapshot>,
     pub rows: Memo<Vec<Row>>,
     pub parts: Signal<Parts>,
     pub controls: Signal<Controls>,
     pub hw_guess: Option<Callback<Offset>>,
+    pub extras: StoredValue<Option<Arc<dyn ClusterExtras>>>,
 }
 
 impl Board {
-    pub fn new(
-        snapshot: Memo<ClusterSnapshot>,
-        parts: Signal<Parts>,
-        controls: Signal<Controls>,
-        hw_guess: Option<Callback<Offset>>,
-    ) -> Board {
-        let rows = Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get()));
-        Board {
-            snapshot,
-            rows,
-            parts,
-            controls,
-            hw_guess,
-        }
-    }
-
     /// Derives a memo from the snapshot.
     pub fn select<T: PartialEq + Send + Sync + 'static>(
         self,
         read: impl Fn(&ClusterSnapshot, Parts) -> T + Send + Sync + 'static,
     ) -> Memo<T> {
         Memo::new(move |_| read(&self.snapshot.read(), self.parts.get()))
+    }
+
+    /// Reads the page's own marks, if it has any.
+    pub fn extra<T>(self, read: impl FnOnce(&dyn ClusterExtras) -> T) -> Option<T> {
+        self.extras.get_value().map(|extras| read(&*extras))
     }
 
     /// Reads the replica on `node`, if there is one. Reactive.
@@ -54,10 +50,5 @@ impl Board {
             Row::Zone(_) => zone.is_none(),
         });
         rows
-    }
-
-    /// The CSS grid row of a node or a zone, counted from 1. `None` if it is not shown. Reactive.
-    pub fn grid_row(self, wanted: Row) -> Option<usize> {
-        Some(self.rows.read().iter().position(|row| *row == wanted)? + 1)
     }
 }

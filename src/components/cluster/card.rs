@@ -1,8 +1,8 @@
 //! One node of the cluster.
 
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::Replica;
 use highwater_diagram::cluster::labels::{self, Label};
+use highwater_diagram::cluster::{Replica, Sent};
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
@@ -18,11 +18,16 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let text = use_text();
     let roles =
         board.select(move |snapshot, parts| labels::role_labels(text, snapshot, node, parts));
-    let status =
-        board.select(move |snapshot, parts| labels::status_labels(text, snapshot, node, parts));
+    let detail = move |sent: &Sent| board.extra(|extras| extras.send_detail(sent)).flatten();
+    let status = board.select(move |snapshot, parts| match node {
+        Node::Producer => labels::send_labels(text, snapshot, parts, &detail),
+        _ => labels::status_labels(text, snapshot, node, parts),
+    });
     let offer =
         board.select(move |snapshot, _| board.controls.get().node_controls(text, snapshot, node));
     let is_broker = matches!(node, Node::Broker(_));
+    let has_log =
+        board.select(move |snapshot, _| snapshot.replica(node).is_some_and(Replica::has_log));
     let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
     let has_added_button = overrides.buttons.iter().any(|(owner, _)| *owner == node);
     let name = (overrides.producer_name)
@@ -31,32 +36,32 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let has_status_line = move || match node {
         Node::Controller => true,
         Node::Consumer => false,
-        _ => board.controls.get() != Controls::NONE || (is_broker && has_added_button),
+        _ => board.controls.get() != Controls::NONE || has_added_button,
     };
     let is_leader =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
     // Take the followers' role badges out of the tab order, because they would repeat the same glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
+    let class = board.select(move |snapshot, _| {
+        let log = if has_log.get() { " cl-broker" } else { "" };
+        let tall = if has_status_line() { " cl-tall" } else { "" };
+        format!("{}{log}{tall}", labels::card_class(snapshot, node))
+    });
     view! {
-        <div
-            class="cl-card"
-            class:cl-broker=is_broker
-            class:cl-tall=has_status_line
-            class:cl-down=move || board.replica(node, Replica::is_up) == Some(false)
-            class:cl-leading=move || board.replica(node, |replica| replica.leading.is_some()) == Some(true)
-            role="group"
-            aria-label=name.clone()
-        >
+        <div class=class role="group" aria-label=name.clone()>
             <div class="cl-head">
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles focusable />
             </div>
-            {is_broker.then(|| view! { <div class="cl-body"><ReplicaLog board node is_leader /><Show when=move || !has_status_line()><TimeoutCountdown board node /></Show></div> })}
+            <Show when=move || has_log.get()>
+                <div class="cl-body"><ReplicaLog board node is_leader /><Show when=move || !has_status_line()><TimeoutCountdown board node /></Show></div>
+            </Show>
             <div class="cl-status">
                 <Badges labels=status focusable=is_broker />
-                <Show when=has_status_line><TimeoutCountdown board node /></Show>
+                <Show when=move || has_status_line() || !has_log.get()><TimeoutCountdown board node /></Show>
             </div>
             <ActionBar offer name=labels::name(text, node) node />
+            {board.extra(|extras| extras.card_footer(board, node))}
         </div>
     }
 }

@@ -1,8 +1,10 @@
 //! A replica's log with its HW, LSO and LEO markers.
 
+use std::ops::Range;
+
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::labels::{self, CellLabel, OffsetMark};
+use highwater_diagram::cluster::labels::{self, Band, CellLabel, OffsetMark};
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
@@ -17,12 +19,12 @@ fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     let line = |term| {
         let style = format!(
             "--at:{}",
-            marks.iter().find(|mark| mark.term == term)?.column
+            marks.iter().find(|mark| mark.term == term)?.column?
         );
         Some(view! { <i class=format!("cl-line cl-{term}") style=style /> })
     };
     let label = |mark: &OffsetMark| {
-        view! { <span class=format!("cl-{}", mark.term) data-term=mark.term tabindex=focusable.then_some("0")>{format!("{} {}", mark.name, mark.offset)}</span> }
+        view! { <span class=format!("cl-{}", mark.term) data-term=mark.term tabindex=focusable.then_some("0")>{mark.label()}</span> }
     };
     let labels = (!marks.is_empty())
         .then(|| view! { <div class="cl-marks" aria-hidden=(!focusable).then_some("true")>{marks.iter().map(label).collect_view()}</div> });
@@ -34,16 +36,24 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
     let (lab, text) = (use_lab(), use_text());
     let cells = board.select(move |snapshot, parts| {
         snapshot.replica(node).map_or_else(Vec::new, |replica| {
-            labels::cell_labels(text, snapshot, replica, parts)
+            labels::cell_labels(text, replica, parts)
         })
     });
     let marks = board
         .select(move |snapshot, parts| Some(labels::offset_marks(snapshot.replica(node)?, parts)));
+    let bands = board.select(move |snapshot, parts| {
+        snapshot.replica(node).map_or_else(Vec::new, |replica| {
+            let mut rows = labels::band_rows(text, snapshot, replica, parts);
+            rows.extend(board.extra(|extras| extras.bands(board, replica)).flatten());
+            rows
+        })
+    });
     let style = move || {
         let snapshot = board.snapshot.read();
         let longest = snapshot.brokers.iter().map(|replica| replica.leo).max();
         let digits = longest.unwrap_or_default().to_string().len();
-        format!("--columns:{};--digits:{digits}", cells.read().len())
+        let (columns, bands) = (cells.read().len(), bands.read().len());
+        format!("--columns:{columns};--digits:{digits};--bands:{bands}")
     };
     let description = move || {
         board.replica(node, |replica| {
@@ -69,7 +79,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
         }
     };
     view! {
-        <div class="cl-log" style=style>
+        <div class="cl-log" class:cl-banded=move || !bands.read().is_empty() style=style>
             <div class="cl-row">
                 <div
                     class="cl-cells"
@@ -82,6 +92,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
                     {row}
                 </div>
                 {move || marks.get().map(|marks| offset_marks_view(marks, is_leader.get()))}
+                {move || bands.get().into_iter().map(bands_view).collect_view()}
             </div>
             {board.hw_guess.map(|on_guess| view! { <Show when=move || is_leader.get()><HwGuess board node on_guess /></Show> })}
         </div>
@@ -100,12 +111,22 @@ fn cell_view(cell: CellLabel, highlighted: Option<u64>) -> impl IntoView {
     view! {
         <span class=format!("cl-cell {}", cell.class) title=cell.tooltip data-record=cell.record data-selected=selected>
             <b data-long=long_name>{cell.name}</b>
-            <small>
-                {cell.offset}
-                {cell.epoch.map(|epoch| view! { <span class="cl-epoch" data-term="epoch">{epoch}</span> })}
-            </small>
+            <small>{cell.offset}</small>
         </span>
     }
+}
+
+/// Renders one row of bands. The style sheet picks the long or the short text, whichever fits.
+fn bands_view(row: Vec<(Range<usize>, Band)>) -> impl IntoView {
+    let band = |(columns, band): (Range<usize>, Band)| {
+        let style = format!("grid-column:{}/span {}", columns.start + 1, columns.len());
+        view! {
+            <span class=format!("cl-band {}", band.class) style=style data-term=band.term>
+                <span>{band.text}</span><span aria-hidden="true">{band.short}</span>
+            </span>
+        }
+    };
+    view! { <div class="cl-bands">{row.into_iter().map(band).collect_view()}</div> }
 }
 
 /// A slider over the cells, for predicting the HW.

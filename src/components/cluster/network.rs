@@ -1,7 +1,6 @@
 //! Connections and the messages that travel along them.
 
-use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{Flight, Link, Row, labels};
+use highwater_diagram::cluster::{Flight, FlightState, Row, Wire, labels, wires};
 use highwater_i18n::{arg, say};
 use leptos::prelude::*;
 
@@ -12,33 +11,75 @@ use crate::store::use_lab;
 #[component]
 pub fn Network(board: Board) -> impl IntoView {
     let text = use_text();
-    let links = board.select(|snapshot, _| snapshot.links.clone());
-    let flights = board.select(|snapshot, _| snapshot.flights.clone());
-    let wire = move |link: Link| {
-        let style = connection_style(board, link.from, link.to)?;
-        let class = format!("cl-wire cl-link {}", labels::link_class(link.state));
-        Some(
-            view! { <div class=class style=style aria-hidden="true"><span>{labels::link_label(text, &link)}</span></div> },
-        )
+    let wires = board.select(move |snapshot, _| wires(&snapshot.links, &board.rows.read()));
+    let flights = select_flights(board, false);
+    let wire = move |wire: Wire| {
+        let class = format!("cl-wire cl-link {}", labels::link_class(wire.link.state));
+        let style = connection_style(wire.rows, Some(&wire));
+        view! { <div class=class style=style aria-hidden="true"><span>{labels::link_label(text, &wire.link)}</span></div> }
     };
     let message = move |flight: Flight| {
-        let connection_style = connection_style(board, flight.message.from, flight.message.to)?;
+        let (from, to) = (flight.message.from, flight.message.to);
+        let row = |node| {
+            board
+                .rows
+                .read()
+                .iter()
+                .position(|row| *row == Row::Node(node))
+        };
+        let wire = wires
+            .read()
+            .iter()
+            .copied()
+            .find(|wire| wire.joins(from, to));
+        let connection_style = connection_style([row(from)?, row(to)?], wire.as_ref());
         Some(view! { <MessageInFlight board flight connection_style /> })
     };
     (
         move || flights.get().into_iter().filter_map(message).collect_view(),
-        move || links.get().into_iter().filter_map(wire).collect_view(),
+        move || wires.get().into_iter().map(wire).collect_view(),
     )
 }
 
-/// The inline style that stretches a connection from one node's grid row to the other's. `None` if either is hidden.
-fn connection_style(board: Board, from: Node, to: Node) -> Option<String> {
-    let (from, to) = (
-        board.grid_row(Row::Node(from))?,
-        board.grid_row(Row::Node(to))?,
-    );
-    let (top, span, upwards) = (from.min(to), from.abs_diff(to), u8::from(to < from));
-    Some(format!("grid-row:{top}/span {span};--up:{upwards}"))
+/// The messages that a fault holds back, in a row under the nodes.
+#[component]
+pub fn HeldMessages(board: Board) -> impl IntoView {
+    let (text, flights) = (use_text(), select_flights(board, true));
+    let line = move |flight: Flight| {
+        let label = labels::in_flight_message_label(text, &flight, board.parts.get());
+        let route = say!(
+            text,
+            ClusterRoute,
+            from = flight.message.from,
+            to = flight.message.to
+        );
+        view! { <p class="cl-held">{route}" "<span class=format!("cl-badge {}", label.tone.class())>{label.text}</span></p> }
+    };
+    move || flights.get().into_iter().map(line).collect_view()
+}
+
+fn select_flights(board: Board, held: bool) -> Memo<Vec<Flight>> {
+    board.select(move |snapshot, parts| {
+        let mut flights = snapshot.shown_flights(parts);
+        flights.retain(|flight| (flight.state == FlightState::Held) == held);
+        flights
+    })
+}
+
+/// The inline style that stretches a connection from one row to another, along `wire` if the two nodes have one.
+fn connection_style([from, to]: [usize; 2], wire: Option<&Wire>) -> String {
+    let (top, span, upwards) = (from.min(to) + 1, from.abs_diff(to), u8::from(to < from));
+    let place = wire.map(|wire| {
+        let Wire {
+            track, depth, port, ..
+        } = wire;
+        let head_up = u8::from(wire.points_up());
+        format!(";--track:{track};--depth:{depth};--head:{port};--head-up:{head_up}")
+    });
+    format!(
+        "grid-row:{top}/span {span};--up:{upwards}{}",
+        place.unwrap_or_default()
+    )
 }
 
 #[component]

@@ -1,8 +1,6 @@
 //! Draws an availability zone as a box around its brokers.
 
 use highwater_diagram::cluster::{Row, labels};
-use highwater_diagram::part::FigurePart;
-use highwater_i18n::say;
 use leptos::prelude::*;
 
 use super::actions::ActionBar;
@@ -14,17 +12,12 @@ use crate::i18n::use_text;
 #[component]
 pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
     let text = use_text();
-    let zone = board.select(move |snapshot, _| snapshot.zones.all.get(index).cloned());
-    let name = Signal::derive(move || {
-        let name = zone.get().map(|zone| zone.name).unwrap_or_default();
-        say!(text, ClusterZone, name = name)
-    });
-    let voters = Memo::new(move |_| {
-        let zone = zone
-            .get()
-            .filter(|_| board.parts.get().has(FigurePart::Controller));
-        zone.map(|zone| labels::zone_voter_labels(text, &zone))
-            .unwrap_or_default()
+    let name = board.select(move |snapshot, _| labels::zone_name(text, snapshot, index));
+    let voters = board.select(move |snapshot, parts| {
+        let zone = snapshot.zones.all.get(index);
+        zone.map_or_else(Vec::new, |zone| {
+            labels::zone_voter_labels(text, zone, parts)
+        })
     });
     let offer = board.select(move |snapshot, _| {
         let offer = |zone| board.controls.get().zone_controls(text, snapshot, zone);

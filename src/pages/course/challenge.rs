@@ -10,6 +10,7 @@ use highwater_lessons::content::Challenge;
 use leptos::context::Provider;
 use leptos::prelude::*;
 
+use super::marks::cluster_extras;
 use super::more::{MoreSection, PlaybackCaption};
 use super::prose::{Fold, NextLink, Prose, Title, inline};
 use crate::components::cluster::{ClusterOverrides, ClusterView};
@@ -30,6 +31,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         chapter,
         mut sections,
         parts,
+        marks,
         next,
         ..
     } = challenge;
@@ -47,6 +49,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         buttons: buttons.collect(),
         ..ClusterOverrides::default()
     };
+    let extras = cluster_extras(marks, false);
     let solved = Signal::derive(move || game.is_solved());
     let prompt = Signal::derive(move || match game.decided.get() {
         Some((goal, moment)) if game.lab.playhead.get().at == moment.at => {
@@ -91,7 +94,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                 <div class="lesson-column lesson-stage">
                     <ChallengeSettings game />
                     <div class="lesson-picture">
-                        <Provider value=overrides><ClusterView parts /></Provider>
+                        <Provider value=overrides><ClusterView parts extras /></Provider>
                         <PlaybackCaption note=prompt />
                     </div>
                     {buttons_without_node}

@@ -5,7 +5,7 @@ use std::ops::Range;
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
-use highwater_core::kafka::ids::{BrokerId, Offset};
+use highwater_core::kafka::ids::{BrokerId, Offset, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::record::{Batch, Payload};
@@ -13,7 +13,9 @@ use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Run;
 use highwater_summary::SendFailure;
 
-/// The number of recent sends that the cluster view lists and checks against the leader's log.
+use super::history;
+
+/// The number of recent sends that the cluster view lists, besides earlier ones that still have no result.
 const LATEST_SENDS: usize = 6;
 
 /// A range of consecutively numbered records, such as m3–m5.
@@ -65,17 +67,16 @@ pub enum SendState {
 pub struct Sent {
     pub records: Records,
     pub state: SendState,
+    /// The outcome of the latest attempt that has one.
+    pub outcome: Option<Outcome>,
+    /// Whether `delivery.timeout.ms` ended the send.
+    pub expired: bool,
 }
 
 /// Returns the producer's most recent sends, and whether any earlier sends were left out.
 pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
-    let previous_call = events
-        .iter()
-        .filter(|event| matches!(event.kind, EventKind::ProduceCalled { .. }))
-        .nth_back(LATEST_SENDS);
-    let start = previous_call.map_or(0, |event| event.id.0 as usize + 1);
     let mut sends = Map::new();
-    for event in &events[start..] {
+    for event in events {
         match event.kind {
             EventKind::ProduceCalled {
                 send,
@@ -92,11 +93,14 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
                     Sent {
                         records,
                         state: SendState::Waiting,
+                        outcome: None,
+                        expired: false,
                     },
                 );
             }
             EventKind::ProduceAnswered { send, outcome, .. } => {
                 if let Some(sent) = sends.get_mut(&send) {
+                    sent.outcome = Some(outcome);
                     sent.state = match outcome {
                         Outcome::Ok(offset) => SendState::Acknowledged(offset),
                         Outcome::NoAnswerExpected => SendState::Unconfirmed,
@@ -104,15 +108,25 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
                     };
                 }
             }
+            EventKind::DeliveryTimedOut { send } => {
+                if let Some(sent) = sends.get_mut(&send) {
+                    sent.expired = true;
+                }
+            }
             _ => {}
         }
     }
-    for (send, failure) in SendFailure::of_sends(&events[start..]) {
+    for (send, failure) in SendFailure::of_sends(events) {
         if let Some(sent) = sends.get_mut(&send) {
             sent.state = SendState::Failed(failure);
         }
     }
-    let mut latest: Vec<Sent> = sends.values().copied().collect();
+    let first_recent = sends.len().saturating_sub(LATEST_SENDS);
+    let is_listed = |(index, sent): &(usize, &Sent)| {
+        *index >= first_recent || matches!(sent.state, SendState::Waiting | SendState::Retrying)
+    };
+    let listed = sends.values().enumerate().filter(is_listed);
+    let mut latest = Vec::from_iter(listed.map(|(_, sent)| *sent));
     let leader = cluster
         .controller
         .partition
@@ -131,13 +145,47 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
             sent.state = SendState::Missing;
         }
     }
-    (latest, previous_call.is_some())
+    let has_earlier_sends = latest.len() < sends.len();
+    (latest, has_earlier_sends)
+}
+
+/// The broker that the producer is using: that of its last request, while the request is open or that broker still acts as
+/// the leader. Otherwise its next write ends up at the controller's leader.
+pub(super) fn producer_target(cluster: &Cluster, events: &[Event]) -> Option<BrokerId> {
+    let last_request = events.iter().rev().find_map(|event| match event.kind {
+        EventKind::ProduceSent { send, attempt, to } => {
+            let later = &events[event.id.0 as usize..];
+            Some((to, attempt_outcome(later, send, attempt).is_none()))
+        }
+        _ => None,
+    });
+    let leads = |id| cluster.broker(id).and_then(Broker::leader).is_some();
+    match last_request {
+        Some((broker, is_open)) if is_open || leads(broker) => Some(broker),
+        _ => cluster.controller.partition.leader,
+    }
+}
+
+/// How an attempt to produce ended, if it did so in `events`.
+pub(super) fn attempt_outcome(events: &[Event], of: SendId, number: u32) -> Option<Outcome> {
+    events.iter().find_map(|event| match event.kind {
+        EventKind::ProduceAnswered {
+            send,
+            attempt,
+            outcome,
+            ..
+        } if (send, attempt) == (of, number) => Some(outcome),
+        EventKind::DeliveryTimedOut { send } if send == of => Some(Outcome::NoAnswer),
+        _ => None,
+    })
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consumer {
     /// The broker the consumer fetches from.
     pub source: Option<BrokerId>,
+    /// Its `client.rack`, or an empty string.
+    pub rack: String,
     /// The records delivered to the application, in order.
     pub read: Vec<Records>,
     /// The records that the `source` broker holds but does not yet let the consumer read.
@@ -179,7 +227,7 @@ impl Consumer {
                 _ => {}
             }
         }
-        let source = consumer_source(run, cluster);
+        let source = consumer_source(run, cluster, events);
         let serving = source
             .and_then(|id| cluster.broker(id))
             .filter(|broker| broker.is_up());
@@ -201,6 +249,7 @@ impl Consumer {
         });
         Consumer {
             source,
+            rack: cluster.settings.client_rack.clone(),
             read: Records::of(read),
             hidden: Records::of(hidden),
             offsets: offsets.unwrap_or_default(),
@@ -208,14 +257,12 @@ impl Consumer {
     }
 }
 
-/// The broker that the consumer's pending request went to, or else the one that it will ask next.
-fn consumer_source(run: &Run, cluster: &Cluster) -> Option<BrokerId> {
-    let consumer = &cluster.consumer;
-    let request = (consumer.in_flight).and_then(|id| run.messages.get(id.0 as usize));
-    match request.map(|request| request.message.to) {
-        Some(Node::Broker(broker)) => Some(broker),
-        _ => (consumer.preferred.map(|(broker, _)| broker))
-            .or(consumer.asks)
-            .or(cluster.controller.partition.leader),
+/// The broker of the consumer's last request. Before the first, and while that broker is down, the leader.
+fn consumer_source(run: &Run, cluster: &Cluster, events: &[Event]) -> Option<BrokerId> {
+    let mut sent = history::messages(run, events).iter().rev();
+    let last_request = sent.find(|record| record.message.from == Node::Consumer);
+    match last_request.map(|record| record.message.to) {
+        Some(node @ Node::Broker(broker)) if cluster.is_up(node) => Some(broker),
+        _ => cluster.controller.partition.leader,
     }
 }

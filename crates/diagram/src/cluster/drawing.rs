@@ -10,9 +10,10 @@ use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
 
-use super::labels::{self, Label};
+use super::labels::{self, Label, Tone};
+use super::network::FlightState;
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
-use super::zones::Zone;
+use super::wires::wires;
 use crate::part::{FigurePart, Parts};
 use crate::picture::{Figure, Font, draw_legend};
 use crate::svg::escape;
@@ -23,13 +24,18 @@ const CELL_HEIGHT: i32 = 36;
 /// The line height of the "HW 2" and "LEO 3" labels beside a log.
 const OFFSET_LABEL_HEIGHT: i32 = 14;
 /// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
-const GUTTER_WIDTH: i32 = 72;
+const GUTTER_WIDTH: i32 = 80;
 /// The maximum width of a log cell, including its margins.
 const MAX_CELL_PITCH: i32 = 58;
 /// The gap in px below each node's box, and between a zone's border and its brokers' boxes.
 const BOX_GAP: i32 = 6;
 /// The distance from the top of a node's box to the point where its connection lines attach.
 const CONNECTION_Y_OFFSET: i32 = 18;
+/// The distance between neighbouring wires in the gutter, and between neighbouring arrowheads.
+const WIRE_PITCH: i32 = 9;
+const BAND_HEIGHT: i32 = 15;
+/// The fill of a silent broker's box.
+const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch-silent" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="cl-hatch" d="M0 0h3v9h-3z"/></pattern></defs>"#;
 
 /// Draws the cluster at `instant`, and returns the figure and its description for screen readers. If `shows_messages` is
 /// false, messages in transit are hidden, but messages that a fault holds back are still drawn.
@@ -65,6 +71,9 @@ pub fn draw_cluster(
         width,
         out: String::new(),
     };
+    if snapshot.brokers.iter().any(Replica::is_silent) {
+        canvas.out.push_str(HATCH_PATTERN);
+    }
     let y = match parts.tree {
         true => canvas.draw_tree(1),
         false => canvas.draw_rows(1),
@@ -113,14 +122,10 @@ impl Canvas<'_> {
             let inset = if is_zone { BOX_GAP } else { 0 };
             (self.left, self.width) = (self.left + inset, self.width - inset);
             for row in group {
+                ports.push(y + CONNECTION_Y_OFFSET);
                 y = match *row {
-                    Row::Zone(index) => {
-                        self.draw_zone_heading(&snapshot.zones.all[index], y + inset)
-                    }
-                    Row::Node(node) => {
-                        ports.push((node, y + CONNECTION_Y_OFFSET));
-                        self.draw_node_card(node, y) + BOX_GAP
-                    }
+                    Row::Zone(index) => self.draw_zone_heading(index, y + inset),
+                    Row::Node(node) => self.draw_node_card(node, y) + BOX_GAP,
                 };
             }
             (self.left, self.width) = (self.left - inset, self.width + inset);
@@ -130,19 +135,20 @@ impl Canvas<'_> {
             }
         }
         if self.parts.has(FigurePart::Messages) {
-            self.draw_network(&ports);
+            self.draw_wires(&rows, &ports);
+            y = self.draw_messages(&rows, &ports, y);
         }
         y
     }
 
     /// Draws the heading of a zone and returns its bottom edge.
-    fn draw_zone_heading(&mut self, zone: &Zone, top: i32) -> i32 {
-        let name = say!(self.text, ClusterZone, name = zone.name);
+    fn draw_zone_heading(&mut self, index: usize, top: i32) -> i32 {
+        let name = labels::zone_name(self.text, self.snapshot, index);
         self.write_text("cl-name", self.left + 4, top + 14, &name);
         let after_name = self.left + PADDING + text_width(14, &name);
-        let voters = (self.parts.has(FigurePart::Controller))
-            .then(|| labels::zone_voter_labels(self.text, zone));
-        self.draw_pills(&voters.unwrap_or_default(), after_name, top)
+        let zone = &self.snapshot.zones.all[index];
+        let voters = labels::zone_voter_labels(self.text, zone, self.parts);
+        self.draw_pills(&voters, after_name, top)
     }
 
     /// Draws a node's box, with its labels and log, and returns its bottom edge.
@@ -160,16 +166,10 @@ impl Canvas<'_> {
         let roles = labels::role_labels(text, snapshot, node, parts);
         let status = labels::status_and_timer_labels(text, snapshot, node, parts);
         let mut bottom = self.draw_pills(&[roles, status].concat(), after_name, top + 8) + 4;
-        let replica = snapshot.replica(node);
-        if let Some(replica) = replica {
+        if let Some(replica) = snapshot.replica(node).filter(|replica| replica.has_log()) {
             bottom = self.draw_log(replica, bottom) + 4;
         }
-        let class = match replica {
-            Some(replica) if !replica.is_up() => "cl-card cl-down",
-            Some(replica) if replica.leading.is_some() => "cl-card cl-leading",
-            _ => "cl-card",
-        };
-        self.insert_background(start, class, top, bottom);
+        self.insert_background(start, labels::card_class(snapshot, node), top, bottom);
         bottom
     }
 
@@ -198,15 +198,14 @@ impl Canvas<'_> {
         };
         let columns = replica.cells.len().max(1) as i32;
         let pitch = ((self.width - PADDING - marks_width - left) / columns).min(MAX_CELL_PITCH);
-        let cells = labels::cell_labels(self.text, self.snapshot, replica, self.parts);
+        let cells = labels::cell_labels(self.text, replica, self.parts);
         for (column, cell) in (0..).zip(cells) {
             let (x, middle) = (left + column * pitch, left + column * pitch + pitch / 2);
-            let detail = format!("{} {}", cell.offset, cell.epoch.unwrap_or_default());
-            let name_y = if detail.trim().is_empty() { 23 } else { 17 };
+            let name_y = if cell.offset.is_empty() { 23 } else { 17 };
             self.rect(cell.class, [x + 3, top, (pitch - 6).max(1), CELL_HEIGHT], 5);
             let class = |own: &str| format!("{} {own}", cell.class);
             self.write_text(&class("cl-record"), middle, top + name_y, &cell.name);
-            self.write_text(&class("cl-offset"), middle, top + 31, detail.trim_end());
+            self.write_text(&class("cl-offset"), middle, top + 31, &cell.offset);
         }
         let names = left + columns * pitch + 5;
         let first = top + (CELL_HEIGHT - marks.len() as i32 * OFFSET_LABEL_HEIGHT) / 2;
@@ -217,47 +216,81 @@ impl Canvas<'_> {
                 first + row as i32 * OFFSET_LABEL_HEIGHT,
             );
             let thickness = if mark.term == "leo" { 1 } else { 3 };
-            let x = left + mark.column as i32 * pitch - thickness / 2;
-            self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);
+            if let Some(column) = mark.column {
+                let x = left + column as i32 * pitch - thickness / 2;
+                self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);
+            }
             self.rect(&class, [names - thickness / 2, y + 1, thickness, 12], 0);
-            let name = format!("{} {}", mark.name, mark.offset);
-            self.write_text(&class, names + 5, y + 11, &name);
+            self.write_text(&class, names + 5, y + 11, &mark.label());
         }
-        top + CELL_HEIGHT + 5
+        self.draw_bands(replica, pitch, top + CELL_HEIGHT + 3) + 2
     }
 
-    /// Draws the connections and in-flight messages. `ports` holds the y at which lines attach to each node.
-    fn draw_network(&mut self, ports: &[(Node, i32)]) {
-        let (text, snapshot, left) = (self.text, self.snapshot, self.left);
-        let port = |node| Some(ports.iter().find(|(other, _)| *other == node)?.1);
-        for link in &snapshot.links {
-            if let Some((from, to)) = port(link.from).zip(port(link.to)) {
-                self.draw_connection(labels::link_class(link.state), from, to);
-                let arrow = format!(r#"<path class="cl-arrow" d="M{left} {to}l-8 -5v10z"/>"#);
-                self.out.push_str(&arrow);
-                let y = if from < to { from - 5 } else { from + 14 };
-                self.write_text("cl-flow", left / 2 + 5, y, &labels::link_label(text, link));
+    /// Draws the bands under a log whose cells are `pitch` apart. Returns the bottom edge.
+    fn draw_bands(&mut self, replica: &Replica, pitch: i32, mut y: i32) -> i32 {
+        for row in labels::band_rows(self.text, self.snapshot, replica, self.parts) {
+            for (columns, band) in row {
+                let x = self.left + PADDING + columns.start as i32 * pitch + 1;
+                let width = (columns.len() as i32 * pitch - 2).max(1);
+                let fits = Font {
+                    size: 11,
+                    bold: false,
+                }
+                .width(&band.text) as i32
+                    <= width;
+                let words = if fits { &band.text } else { &band.short };
+                self.rect(band.class, [x, y, width, BAND_HEIGHT], 3);
+                self.write_text(
+                    &format!("{} cl-offset", band.class),
+                    x + width / 2,
+                    y + 11,
+                    words,
+                );
             }
+            y += BAND_HEIGHT + 2;
         }
-        for flight in &snapshot.flights {
-            if let Some((from, to)) = port(flight.message.from).zip(port(flight.message.to)) {
-                self.draw_connection("cl-open", from, to);
-                let mut label = labels::in_flight_message_label(text, flight, self.parts);
-                label.text = format!("{} {}", if from < to { '↓' } else { '↑' }, label.text);
-                let y = from + (f64::from(to - from) * flight.progress(snapshot.at, None)) as i32;
-                self.rect("cl-card", [0, y - 9, pill_width(&label), 18], 9);
-                self.draw_pill(&label, 0, y - 9);
-            }
+        y
+    }
+
+    /// Draws the connections. `ports` holds the y at which the first wire attaches to each of `rows`.
+    fn draw_wires(&mut self, rows: &[Row], ports: &[i32]) {
+        let left = self.left;
+        for wire in wires(&self.snapshot.links, rows) {
+            let from = ports[wire.rows[0]];
+            let to = ports[wire.rows[1]] + wire.port as i32 * WIRE_PITCH;
+            let (top, bottom) = (from.min(to), from.max(to));
+            let corner = 12 + wire.track as i32 * WIRE_PITCH;
+            let _ = write!(
+                self.out,
+                r#"<path class="cl-wire {}" d="M{left} {top}H{corner}q-8 0 -8 8V{}q0 8 8 8H{left}"/><path class="cl-arrow" d="M{left} {to}l-8 -4v8z"/>"#,
+                labels::link_class(wire.link.state),
+                bottom - 8
+            );
+            let label = labels::link_label(self.text, &wire.link);
+            let y = if from < to { from - 5 } else { from + 14 };
+            self.write_text("cl-flow", left - 3 - text_width(11, &label) / 2, y, &label);
         }
     }
 
-    fn draw_connection(&mut self, class: &str, from: i32, to: i32) {
-        let (top, bottom, left) = (from.min(to), from.max(to), self.left);
-        let _ = write!(
-            self.out,
-            r#"<path class="cl-wire {class}" d="M{left} {top}H16q-12 0 -12 12V{}q0 12 12 12H{left}"/>"#,
-            bottom - 12
-        );
+    /// Draws each message in a row of its own from `y` on, and one that travels also as a dot on its wire. Returns the bottom edge.
+    fn draw_messages(&mut self, rows: &[Row], ports: &[i32], mut y: i32) -> i32 {
+        let (text, snapshot) = (self.text, self.snapshot);
+        let wires = wires(&snapshot.links, rows);
+        for flight in snapshot.shown_flights(self.parts) {
+            let (from, to) = (flight.message.from, flight.message.to);
+            if let Some(wire) = wires.iter().find(|wire| wire.joins(from, to))
+                && flight.state != FlightState::Held
+            {
+                let [start, end] = wire.rows_from(from).map(|row| ports[row]);
+                let along = f64::from(end - start) * flight.progress(snapshot.at, None);
+                let x = wire.track as i32 * WIRE_PITCH;
+                self.rect("mark mark-strong", [x, start + along as i32 - 4, 8, 8], 4);
+            }
+            let route = Tone::Quiet.label(say!(text, ClusterRoute, from, to));
+            let message = labels::in_flight_message_label(text, &flight, self.parts);
+            y = self.draw_pills(&[route, message], self.left, y);
+        }
+        y
     }
 
     /// Draws labels in a row that wraps, and returns its bottom edge.

@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::record::Batch;
-use highwater_core::sim::{Instant, Run};
+use highwater_core::sim::{Instant, MessageRecord, Run};
 
 /// The events reflected in the state `run.at(instant)`. One state transition can emit several events. If `instant`
 /// falls among them, the rest are included too, because `run.at` never stops partway through a transition.
@@ -22,6 +22,12 @@ pub fn events(run: &Run, instant: Instant) -> &[Event] {
     };
     let before = run.events_before(instant);
     &run.events[..before + run.events[before..].iter().take_while(continues).count()]
+}
+
+/// The messages that were sent in `events`, the first events of `run`.
+pub fn messages<'a>(run: &'a Run, events: &[Event]) -> &'a [MessageRecord] {
+    let is_sent = |record: &MessageRecord| (record.sent_event.0 as usize) < events.len();
+    &run.messages[..run.messages.partition_point(is_sent)]
 }
 
 /// For each of `brokers`, every batch that it has held so far, oldest first, including those it has since dropped.

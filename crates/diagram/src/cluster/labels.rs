@@ -1,5 +1,6 @@
 //! The text and style classes of the cluster view, shared by the page and exported pictures.
 
+mod bands;
 mod log;
 pub mod message;
 mod status;
@@ -15,9 +16,13 @@ use super::snapshot::ClusterSnapshot;
 use super::timer::{Timer, TimerKind};
 use crate::part::Parts;
 
+pub use bands::{Band, band_rows, bands};
 pub use log::{CellLabel, OffsetMark, cell_labels, describe_log, legend_entries, offset_marks};
 pub use message::in_flight_message_label;
-pub use status::{role_labels, status_labels, topic_labels, zone_voter_labels};
+pub use status::{role_labels, send_labels, status_labels, topic_labels, zone_voter_labels};
+
+/// The text in place of a value that an open question asks for.
+pub const MASKED: &str = "?";
 
 /// The colour of a label, by meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -51,7 +56,7 @@ impl Tone {
         }
     }
 
-    fn label(self, text: impl Into<String>) -> Label {
+    pub fn label(self, text: impl Into<String>) -> Label {
         Label {
             text: text.into(),
             tone: self,
@@ -88,9 +93,30 @@ pub fn name(text: &Text, node: Node) -> String {
     }
 }
 
+/// The heading of the zone at `index`.
+pub fn zone_name(text: &Text, snapshot: &ClusterSnapshot, index: usize) -> String {
+    match snapshot.zones.all.get(index) {
+        Some(zone) if snapshot.zones.has_racks() => say!(text, ClusterZone, name = zone.name),
+        Some(zone) => say!(text, ClusterSeparateNode, name = zone.name),
+        None => String::new(),
+    }
+}
+
+/// The classes of a node's box. Only a leader that is both elected and heard from has the leader's border.
+pub fn card_class(snapshot: &ClusterSnapshot, node: Node) -> &'static str {
+    let is_elected = snapshot.partition.leader.map(Node::Broker) == Some(node);
+    match snapshot.replica(node) {
+        Some(replica) if !replica.is_up() => "cl-card cl-down",
+        Some(replica) if replica.is_silent() => "cl-card cl-silent",
+        Some(replica) if replica.leading.is_some() && is_elected => "cl-card cl-leading",
+        _ => "cl-card",
+    }
+}
+
 pub fn link_class(state: LinkState) -> &'static str {
     match state {
         LinkState::Open => "cl-open",
+        LinkState::Slow => "cl-slow",
         LinkState::Paused => "cl-paused",
         LinkState::Broken => "cl-broken",
     }
@@ -105,6 +131,7 @@ pub fn link_label(text: &Text, link: &Link) -> String {
     };
     match link.state {
         LinkState::Open => request,
+        LinkState::Slow => say!(text, ClusterSlowFlow),
         LinkState::Paused => say!(text, ClusterPausedFlow),
         LinkState::Broken => format!("✕ {request}"),
     }
@@ -161,6 +188,7 @@ pub fn describe_cluster(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -
             .map(|labels| labels(text, snapshot, node, parts));
         let log = snapshot
             .replica(node)
+            .filter(|replica| replica.has_log())
             .map(|replica| describe_log(text, replica, parts));
         sentence(name(text, node), labels.concat(), log)
     });

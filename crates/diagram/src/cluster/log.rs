@@ -6,10 +6,11 @@
 use std::ops::Range;
 
 use highwater_core::kafka::ids::{LeaderEpoch, Offset};
+use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-use crate::marks::{LogMarks, RecordMark, is_in_pending_transaction};
+use crate::marks::{LogMarks, RecordMark, is_in_pending_transaction, merge_ranges};
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
@@ -26,12 +27,15 @@ pub struct Cell {
     pub payload: Option<Payload>,
     /// The leader epoch, if all of the cell's offsets share one and the release's logs store it.
     pub epoch: Option<LeaderEpoch>,
+    /// Whether the log already has all of the cell's records at lower offsets.
+    pub is_duplicate: bool,
 }
 
 impl Cell {
     pub(super) fn new(
         marks: &LogMarks<'_>,
         history: &[Batch],
+        duplicates: &[Range<Offset>],
         offsets: Range<Offset>,
         has_epochs: bool,
     ) -> Cell {
@@ -73,6 +77,8 @@ impl Cell {
             epoch: last
                 .map(|last| last.epoch)
                 .filter(|epoch| has_epochs && *epoch == first.epoch),
+            is_duplicate: (duplicates.iter())
+                .any(|range| range.start <= offsets.start && offsets.end <= range.end),
             offsets,
         }
     }
@@ -89,6 +95,28 @@ impl Cell {
             _ => None,
         }
     }
+}
+
+/// The offsets of every copy of a record in `log` but the first.
+pub(super) fn duplicates(log: &Log) -> Vec<Range<Offset>> {
+    let numbers = |batch: &Batch| match batch.payload {
+        Payload::Records { first } => Some(first..first + batch.count),
+        _ => None,
+    };
+    let (batches, mut next_new, mut found) = (log.batches(), 0, Vec::new());
+    for (index, batch) in batches.iter().enumerate() {
+        let Some(own) = numbers(batch) else { continue };
+        if own.start < next_new {
+            let offset = |number: u64| batch.base.plus(number - own.start);
+            let shared = (batches[..index].iter().filter_map(numbers))
+                .map(|other| other.start.max(own.start)..other.end.min(own.end))
+                .filter(|shared| !shared.is_empty());
+            found.extend(shared.map(|shared| offset(shared.start)..offset(shared.end)));
+        }
+        next_new = next_new.max(own.end);
+    }
+    merge_ranges(&mut found);
+    found
 }
 
 /// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column at the end.
@@ -134,7 +162,10 @@ pub(super) fn column_ranges(
         MAX_COLUMNS_FOR_EPOCHS,
         &mut epoch_starts.iter().rev().copied(),
     );
-    split(wanted, &mut divergences.chain(newest));
+    let copies = (logs.iter())
+        .flat_map(|(marks, _)| duplicates(&marks.broker.log))
+        .flat_map(|range| [range.start, range.end]);
+    split(wanted, &mut divergences.chain(copies).chain(newest));
     bounds
         .iter()
         .zip(bounds.iter().skip(1))

@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
-use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::event::{self, Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{MessageId, Millis};
+use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::{MessageRecord, Run, Simulation};
+
+use super::{clients, history};
 
 /// The position of a message that is drawn without animation, as a fraction of the distance that it travels in 1 ms. It
 /// is not 0.5, so that a request and a response on one connection do not cover each other.
@@ -16,7 +19,9 @@ const UNANIMATED_MESSAGE_POSITION: f64 = 0.7;
 pub enum LinkState {
     /// Messages are delivered normally.
     Open,
-    /// The script has paused the follower's fetches. With `fetch=manual`, waiting is normal, so the link stays `Open`.
+    /// The script has raised the link's latency, or delays the follower's fetches.
+    Slow,
+    /// The script holds the link's messages, or has paused the follower's fetches. With `fetch=manual`, waiting is normal, so the link stays `Open`.
     Paused,
     /// The link is cut, or the other end is down or unresponsive.
     Broken,
@@ -33,21 +38,46 @@ pub struct Link {
 }
 
 impl Link {
-    pub(super) fn new(simulation: &Simulation, from: Node, to: Node) -> Link {
+    pub(super) fn new(simulation: &Simulation, slow: &SlowLinks, from: Node, to: Node) -> Link {
+        let (cluster, directions) = (&simulation.cluster, [(from, to), (to, from)]);
+        let is_held = |(from, to): (Node, Node)| simulation.network.is_held(from, to);
+        let delays_fetches = matches!(from, Node::Broker(id)
+            if cluster.broker(id).is_some_and(|broker| broker.fetch_delay > Millis(0)));
         let state = if simulation.network.is_cut(from, to)
             || is_stalled(simulation, from, to)
-            || !simulation.cluster.is_up(to)
+            || !cluster.is_up(to)
         {
             LinkState::Broken
-        } else if is_paused(simulation, from)
-            && simulation.cluster.settings.fetch_mode != FetchMode::Manual
+        } else if directions.into_iter().any(is_held)
+            || (is_paused(simulation, from) && cluster.settings.fetch_mode != FetchMode::Manual)
         {
             LinkState::Paused
+        } else if delays_fetches || directions.iter().any(|link| slow.contains(link)) {
+            LinkState::Slow
         } else {
             LinkState::Open
         };
         Link { from, to, state }
     }
+}
+
+/// The sender and receiver of each link whose latency is above the usual one.
+pub(super) type SlowLinks = Set<(Node, Node)>;
+
+pub(super) fn slow_links(events: &[Event], usual: Millis) -> SlowLinks {
+    let mut links = Set::new();
+    for event in events {
+        if let EventKind::LinkChanged { from, to, state } = event.kind
+            && let event::LinkState::Slow(latency) = state
+        {
+            if latency > usual {
+                links.insert((from, to));
+            } else {
+                links.remove(&(from, to));
+            }
+        }
+    }
+    links
 }
 
 fn is_stalled(simulation: &Simulation, from: Node, to: Node) -> bool {
@@ -157,7 +187,7 @@ pub(super) fn flights(
         }
         let arrival = end.map(|end| run.events[end].at);
         let latency = simulation.cluster.settings.link_latency;
-        if at_gate(record.id) {
+        if at_gate(record.id) || is_abandoned(record, events) {
             None
         } else if is_stalled(simulation, record.message.from, record.message.to) {
             // Hide idle polling on a stalled connection. Only the oldest message is drawn, so a poll would hide the
@@ -184,11 +214,8 @@ pub(super) fn flights(
         }
     };
 
-    let sent = run
-        .messages
-        .partition_point(|record| (record.sent_event.0 as usize) < events.len());
     let mut flights: Vec<Flight> = Vec::new();
-    for record in &run.messages[..sent] {
+    for record in history::messages(run, events) {
         let message = &record.message;
         let Some(state) = state(record).filter(|_| Flight::is_shown(&message.body)) else {
             continue;
@@ -210,6 +237,16 @@ pub(super) fn flights(
         }
     }
     flights
+}
+
+/// Whether the message is a write that never arrives, and that the producer has given up on.
+fn is_abandoned(record: &MessageRecord, events: &[Event]) -> bool {
+    let (Body::ProduceRequest(request), None) = (&record.message.body, record.arrived_at) else {
+        return false;
+    };
+    let later = &events[record.sent_event.0 as usize..];
+    clients::attempt_outcome(later, request.send, request.attempt)
+        .is_some_and(|outcome| outcome != Outcome::NoAnswerExpected)
 }
 
 /// A held-back message is drawn until its sender goes down or, as a follower does on a leader change, abandons the request.

@@ -14,11 +14,11 @@ use highwater_core::sim::{Instant, Run, Simulation};
 use super::clients::{self, Consumer, Sent};
 use super::history;
 use super::log::{self, Cell};
-use super::network::{self, Flight, FlightState, Link};
+use super::network::{self, Flight, FlightState, Link, SlowLinks};
 use super::timer::{self, Timer, TimerKind};
-use super::zones::Zones;
+use super::zones::{self, Zones};
 use crate::marks::{Commits, LogMarks, logs_have_epochs};
-use crate::part::{FigurePart, Parts};
+use crate::part::{FigurePart, Mask, Parts};
 
 /// The default number of cells in the drawing of a long log. A cell can cover several offsets.
 pub const COLUMNS: u64 = 7;
@@ -41,8 +41,12 @@ pub struct Replica {
     pub paused: bool,
     /// Whether the broker fetches with a delay.
     pub slow: bool,
+    /// Whether the broker sends on a slow link, or receives on one from a client or the controller.
+    pub has_slow_link: bool,
     /// The nodes the broker cannot reach.
     pub cut_from: Vec<Node>,
+    /// Whether the broker can reach neither the controller nor another broker.
+    pub isolated: bool,
     pub log_start: Offset,
     /// The broker's last stable offset.
     pub lso: Offset,
@@ -52,12 +56,18 @@ pub struct Replica {
     pub leo: Offset,
     /// The broker's LEO according to the leader: the offset of its last fetch.
     pub reported_leo: Option<Offset>,
-    /// The broker's log, split into cells. The cells cover the same offset ranges in every replica.
+    /// The broker's log, split into cells. The cells cover the same offset ranges in every replica. Empty if the broker
+    /// never holds a replica.
     pub cells: Vec<Cell>,
 }
 
 impl Replica {
-    fn new(simulation: &Simulation, broker: &Broker, cells: Vec<Cell>) -> Replica {
+    fn new(
+        simulation: &Simulation,
+        slow: &SlowLinks,
+        broker: &Broker,
+        cells: Vec<Cell>,
+    ) -> Replica {
         let node = Node::Broker(broker.id);
         let registration = simulation.cluster.controller.brokers.get(&broker.id);
         let cluster = &simulation.cluster;
@@ -66,6 +76,7 @@ impl Replica {
             .partition
             .leader
             .and_then(|id| cluster.broker(id)?.leader());
+        let peers = cluster.brokers.iter().map(|other| Node::Broker(other.id));
         Replica {
             id: broker.id,
             process: broker.process,
@@ -85,6 +96,12 @@ impl Replica {
                 .filter(|(from, _)| *from == node)
                 .map(|(_, to)| to)
                 .collect(),
+            isolated: (peers.chain([Node::Controller]))
+                .all(|peer| peer == node || simulation.network.is_cut(node, peer)),
+            has_slow_link: slow.iter().any(|(from, to)| match from {
+                Node::Broker(_) => *from == node,
+                _ => *to == node,
+            }),
             log_start: broker.log.log_start(),
             // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it loads the log.
             lso: broker.log.lso().min(broker.leo()),
@@ -97,6 +114,25 @@ impl Replica {
 
     pub fn is_up(&self) -> bool {
         self.process != Process::Down
+    }
+
+    pub fn has_log(&self) -> bool {
+        !self.cells.is_empty()
+    }
+
+    /// Whether the broker is running, but the rest of the cluster hears nothing from it.
+    pub fn is_silent(&self) -> bool {
+        self.is_up() && (self.frozen || self.blackholed || self.isolated)
+    }
+
+    /// Whether an open question hides the broker's HW.
+    pub fn is_hw_masked(&self, parts: Parts) -> bool {
+        parts.masks(self.leading.map_or(Mask::FollowerHw, |_| Mask::LeaderHw))
+    }
+
+    /// Whether an open question hides the broker's LEO.
+    pub fn is_leo_masked(&self, parts: Parts) -> bool {
+        parts.masks(self.leading.map_or(Mask::FollowerLeo, |_| Mask::LeaderLeo))
     }
 
     /// The number of cells in the drawing of this log that start before `offset`.
@@ -121,7 +157,7 @@ pub struct ClusterSnapshot {
     /// The in-sync followers that the leader's oldest pending write is waiting for.
     pub awaited_followers: BrokerSet,
     pub reads_committed: bool,
-    /// The replicas. Their order never changes during a run.
+    /// The replicas, then the other brokers that [`ClusterSnapshot::with_zones`] adds. Their order never changes during a run.
     pub brokers: Vec<Replica>,
     /// The brokers that hold no replica.
     pub spare_brokers: Vec<BrokerId>,
@@ -131,6 +167,8 @@ pub struct ClusterSnapshot {
     pub timers: Vec<Timer>,
     /// The kind of election at the last leader change. `None` while the run's first leader is in place.
     pub election: Option<Election>,
+    /// Whether the release stores leader epochs in its logs.
+    pub has_epochs: bool,
     /// Whether any log has been truncated so far.
     pub has_truncation: bool,
     /// The producer's most recent sends.
@@ -183,6 +221,16 @@ pub enum Row {
 impl ClusterSnapshot {
     /// Takes a snapshot in which long logs have about `columns` cells.
     pub fn new(run: &Run, instant: Instant, columns: u64) -> ClusterSnapshot {
+        ClusterSnapshot::with_brokers(run, instant, columns, &[])
+    }
+
+    /// Takes a snapshot that also has `others`, which are brokers without a replica.
+    fn with_brokers(
+        run: &Run,
+        instant: Instant,
+        columns: u64,
+        others: &[BrokerId],
+    ) -> ClusterSnapshot {
         let simulation = &run.at(instant).simulation;
         let cluster = &simulation.cluster;
         let partition = &cluster.controller.partition;
@@ -199,15 +247,20 @@ impl ClusterSnapshot {
             .collect();
         let columns = log::column_ranges(&replicas, columns);
         let has_epochs = logs_have_epochs(&cluster.settings);
-        let brokers = Vec::from_iter(replicas.iter().map(|(marks, history)| {
-            let cell = |column| Cell::new(marks, history, column, has_epochs);
+        let slow = network::slow_links(events, cluster.settings.link_latency);
+        let mut brokers = Vec::from_iter(replicas.iter().map(|(marks, history)| {
+            let duplicates = log::duplicates(&marks.broker.log);
+            let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
             Replica::new(
                 simulation,
+                &slow,
                 marks.broker,
                 columns.iter().cloned().map(cell).collect(),
             )
         }));
-        let running = |replica| timer::timers_to_show(simulation, replica, instant.at);
+        let others = others.iter().filter_map(|id| cluster.broker(*id));
+        brokers.extend(others.map(|broker| Replica::new(simulation, &slow, broker, Vec::new())));
+        let running = |replica| timer::timers_to_show(simulation, replica, events, instant.at);
         // Show no timers after the end of the run, where heartbeats stop and every session would seem to expire. The
         // playhead gets there when this run is compared with a longer one.
         let simulated = brokers.iter().filter(|_| instant.at <= run.end);
@@ -221,10 +274,10 @@ impl ClusterSnapshot {
             .filter_map(|broker| Some((Node::Broker(broker.id), broker.follower()?.leader)));
         let links = followers
             .chain([
-                (Node::Producer, partition.leader),
+                (Node::Producer, clients::producer_target(cluster, events)),
                 (Node::Consumer, consumer.source),
             ])
-            .filter_map(|(from, to)| Some(Link::new(simulation, from, Node::Broker(to?))));
+            .filter_map(|(from, to)| Some(Link::new(simulation, &slow, from, Node::Broker(to?))));
         let (sends, has_earlier_sends) = clients::sends(cluster, events);
         let in_transaction = events.iter().rev().find_map(|event| match event.kind {
             EventKind::TransactionChanged { state, .. } => Some(state == TransactionState::Began),
@@ -255,6 +308,7 @@ impl ClusterSnapshot {
             manual_fetch: cluster.settings.fetch_mode == FetchMode::Manual,
             timers,
             election: last_election(events),
+            has_epochs,
             has_truncation: events.iter().any(
                 |event| matches!(event.kind, EventKind::Truncated { from, to, .. } if to < from),
             ),
@@ -275,7 +329,8 @@ impl ClusterSnapshot {
         instant: Instant,
         columns: u64,
     ) -> ClusterSnapshot {
-        let snapshot = ClusterSnapshot::new(run, instant, columns);
+        let others = zones::brokers_without_replica(script, &run.scenario.all_replicas());
+        let snapshot = ClusterSnapshot::with_brokers(run, instant, columns, &others);
         ClusterSnapshot {
             zones: Zones::new(script, run, instant, snapshot.controller_up),
             ..snapshot
@@ -286,6 +341,20 @@ impl ClusterSnapshot {
     pub fn keep_only_held_messages(&mut self) {
         self.flights
             .retain(|flight| flight.state == FlightState::Held);
+    }
+
+    /// The messages whose sender and receiver are both drawn. The controller's are left out while they could answer a question.
+    pub fn shown_flights(&self, parts: Parts) -> Vec<Flight> {
+        let mut nodes = self.rows(parts);
+        if parts.masks(Mask::Elr) {
+            nodes.retain(|node| *node != Node::Controller);
+        }
+        let is_shown = |flight: &&Flight| {
+            parts.has(FigurePart::Messages)
+                && nodes.contains(&flight.message.from)
+                && nodes.contains(&flight.message.to)
+        };
+        self.flights.iter().filter(is_shown).cloned().collect()
     }
 
     /// Whether the controller has elected a running broker that has not yet taken up the leader role.
@@ -303,8 +372,8 @@ impl ClusterSnapshot {
     /// The countdown to draw on `node`, which has room for only the most urgent one. Session timers go on the controller,
     /// or on their broker if `parts` hides the controller.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
-        let shows_lag = parts.has(FigurePart::Isr) && !parts.tree;
-        let all = self.timers.iter().copied();
+        let shows_lag = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr) && !parts.tree;
+        let all = (self.timers.iter().copied()).filter(|timer| !timer.is_outdated);
         let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
         let is_on_controller =
             |timer: &Timer| parts.has(FigurePart::Controller) && timer.kind == TimerKind::Session;
@@ -326,7 +395,13 @@ impl ClusterSnapshot {
 
     /// The nodes to draw, from top to bottom.
     pub fn rows(&self, parts: Parts) -> Vec<Node> {
-        let brokers = self.brokers.iter().map(|replica| replica.id).filter(|id| {
+        // A broker with neither a replica nor a zone is there only as a voter, which belongs to the controller's part.
+        let has_purpose = |broker: &&Replica| {
+            let has_zone = self.zones.index_of(Node::Broker(broker.id)).is_some();
+            broker.has_log() || parts.has(FigurePart::Controller) || (has_zone && !parts.tree)
+        };
+        let brokers = self.brokers.iter().filter(has_purpose);
+        let brokers = brokers.map(|replica| replica.id).filter(|id| {
             parts.has(FigurePart::Followers)
                 || self.partition.leader.is_none_or(|leader| leader == *id)
         });
@@ -343,7 +418,10 @@ impl ClusterSnapshot {
 
     /// Like [`ClusterSnapshot::rows`], with the brokers grouped under zone headings. Brokers without a zone precede them.
     pub fn rows_grouped_by_zone(&self, parts: Parts) -> Vec<Row> {
-        let headings = (0..self.zones.all.len()).map(Row::Zone);
+        let shows_zones = self.zones.has_racks() || parts.has(FigurePart::Controller);
+        let headings = (0..self.zones.all.len())
+            .filter(|_| shows_zones)
+            .map(Row::Zone);
         let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));
         rows.sort_by_key(|row| match *row {
             Row::Node(Node::Producer) => (0, None),
@@ -352,6 +430,11 @@ impl ClusterSnapshot {
             Row::Node(_) => (2, None),
         });
         rows
+    }
+
+    pub fn has_duplicates(&self) -> bool {
+        let mut cells = self.brokers.iter().flat_map(|replica| &replica.cells);
+        cells.any(|cell| cell.is_duplicate)
     }
 
     /// Whether leader epochs help to explain the logs: the logs hold several epochs, and there is also a divergence, a

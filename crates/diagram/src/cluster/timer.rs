@@ -1,6 +1,7 @@
 //! The session and replica lag timeouts that are counting down for a broker.
 
 use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::FetchMode;
@@ -25,6 +26,8 @@ pub struct Timer {
     pub broker: BrokerId,
     pub deadline: Millis,
     limit: Millis,
+    /// Whether the follower has rejoined the ISR since the deadline. Rejoining needs only the HW and does not reset the timer.
+    pub(super) is_outdated: bool,
 }
 
 impl Timer {
@@ -39,6 +42,7 @@ impl Timer {
 pub(super) fn timers_to_show(
     simulation: &Simulation,
     replica: &Replica,
+    events: &[Event],
     now: Millis,
 ) -> Vec<Timer> {
     let (cluster, network) = (&simulation.cluster, &simulation.network);
@@ -56,6 +60,8 @@ pub(super) fn timers_to_show(
             broker: replica.id,
             deadline: since.plus(limit),
             limit,
+            is_outdated: kind == TimerKind::Lag
+                && has_rejoined_since(events, replica.id, since.plus(limit)),
         })
     };
     let session = || {
@@ -90,4 +96,12 @@ pub(super) fn timers_to_show(
         )
     };
     session().into_iter().chain(lag()).collect()
+}
+
+fn has_rejoined_since(events: &[Event], broker: BrokerId, time: Millis) -> bool {
+    let mut recent = events.iter().rev().take_while(|event| event.at >= time);
+    recent.any(|event| {
+        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. }
+            if after.isr.contains(broker) && !before.isr.contains(broker))
+    })
 }

@@ -83,10 +83,30 @@ impl Zones {
             .position(|zone| zone.brokers.contains(&broker))
     }
 
+    /// Whether any broker has a zone. If none has, the zones only stand for the machines of separate voters.
+    pub fn has_racks(&self) -> bool {
+        self.all.iter().any(|zone| !zone.brokers.is_empty())
+    }
+
     /// Whether a broker is also a voter in the controller quorum.
     pub fn is_voter(&self, broker: BrokerId) -> bool {
         self.voters
             .iter()
             .any(|(voter, _)| *voter == Voter::Broker(broker))
     }
+}
+
+/// The brokers that are drawn although they never hold a replica: voters, and those of a zone that would be empty.
+pub(super) fn brokers_without_replica(script: &Script, replicas: &[BrokerId]) -> Vec<BrokerId> {
+    let placement = script.placement();
+    let has_replica = |zone| (replicas.iter()).any(|id| placement.zone_of(*id) == Some(zone));
+    let is_drawn = |id: &BrokerId| {
+        let fills_zone = placement
+            .zone_of(*id)
+            .is_some_and(|zone| !has_replica(zone));
+        !replicas.contains(id) && (fills_zone || placement.voters().contains(&Voter::Broker(*id)))
+    };
+    (script.settings().brokers.iter().copied())
+        .filter(is_drawn)
+        .collect()
 }

@@ -24,7 +24,7 @@ pub fn draw_legend(entries: &[LegendEntry], width: u32) -> Figure {
             LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SWATCH_WIDTH, 2], 1),
             LegendSample::HarmfulLagBar => figure.rect("x-amber", [0, 8, SWATCH_WIDTH, 2], 1),
             LegendSample::Cause => figure.rect("mark mark-strong", area, 4),
-            LegendSample::Notation => indent = 0,
+            LegendSample::Ring | LegendSample::Notation => indent = 0,
         }
         let style = TextStyle::BODY;
         let room = style.font.width(meaning).min(width.saturating_sub(indent));

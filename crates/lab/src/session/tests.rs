@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
+mod cluster_marks;
 mod comparison;
 mod editing;
 mod guidance;

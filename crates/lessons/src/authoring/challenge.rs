@@ -16,8 +16,9 @@ use super::diagnostic::{Diagnostics, Source};
 use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose};
 use super::spec::{Expression, Translated};
-use super::{lesson, step};
+use super::{lesson, marks, step};
 use crate::challenge::{Attempt, Rules, present};
+use crate::marks::LessonMarks;
 use crate::query::{self, Mismatch};
 
 /// Long enough for the controller to notice a dead broker.
@@ -34,6 +35,7 @@ struct Spec {
     max_moves: Option<usize>,
     after_move: Option<Vec<String>>,
     parts: Option<Expression>,
+    marks: Option<Expression>,
     #[serde(default)]
     names: Vec<String>,
     #[serde(default)]
@@ -77,6 +79,7 @@ pub struct Challenge {
     pub near_misses: Vec<Attempt>,
     pub(super) goals: Vec<Translated>,
     pub(super) parts: Parts,
+    pub(super) marks: LessonMarks,
     pub(super) prose: BTreeMap<Locale, Prose>,
 }
 
@@ -161,6 +164,7 @@ impl Challenge {
             }
         });
         let parts = step::visible_parts(spec.parts.as_ref(), source);
+        let marks = marks::named(spec.marks.as_ref(), source);
         source.check()?;
         Ok(Challenge {
             slug: slug.to_owned(),
@@ -169,6 +173,7 @@ impl Challenge {
             near_misses: spec.near_miss.iter().map(attempt).collect(),
             goals: spec.goal.into_iter().map(|goal| goal.label).collect(),
             parts,
+            marks,
             prose,
         })
     }

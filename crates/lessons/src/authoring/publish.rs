@@ -110,6 +110,7 @@ impl Course {
                         .map(|label| label.get(text.locale()).get_ref().clone())
                         .collect(),
                     parts: challenge.parts,
+                    marks: challenge.marks.clone(),
                     solution: challenge.solutions[0].to_query(),
                     next,
                 }));
@@ -306,7 +307,7 @@ fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
         .controller
         .partition
         .leader;
-    let draggable = step.clip.spoilers.is_empty()
+    let draggable = !step.clip.has_spoilers()
         && leader.is_some_and(|id| key.kind == QuestionKind::Offset(format!("hw of {id}")));
     let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
         ChoiceValue::Offset(offset) if draggable => Some(offset),

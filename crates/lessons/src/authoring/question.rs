@@ -8,7 +8,6 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::time;
 use highwater_core::sim::{Instant, RecordVerdict};
-use highwater_diagram::part::FigurePart;
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
 use toml::Spanned;
@@ -84,8 +83,6 @@ pub struct AnswerKey {
     pub reveal: Instant,
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
-    /// The parts of the cluster view that already print the answer when the question is asked.
-    pub spoilers: &'static [FigurePart],
 }
 
 impl AnswerKey {
@@ -162,7 +159,6 @@ pub fn resolve(
         reveal,
         because,
         choices,
-        spoilers: spoilers(ask, result, until, at),
     };
     if key.mode() == Mode::One && key.solution().len() != 1 {
         source.error_at(
@@ -175,35 +171,6 @@ pub fn resolve(
         return None;
     }
     Some(key)
-}
-
-/// Returns the parts of the cluster view that already show the answer at `asked`, such as the HW marker for `hw of 1`. If the
-/// value changes by `outcome`, the view shows only the old value, so no part is returned.
-fn spoilers(
-    ask: &Ask,
-    result: &RunResult,
-    asked: Instant,
-    outcome: Instant,
-) -> &'static [FigurePart] {
-    let mut queries = [&ask.offset, &ask.brokers, &ask.value]
-        .into_iter()
-        .flatten();
-    let Some(query) = queries.next().map(Spanned::get_ref) else {
-        return &[];
-    };
-    if eval::value(result, asked, query) != eval::value(result, outcome, query) {
-        return &[];
-    }
-    match query.split(' ').next() {
-        Some("hw" | "lso" | "consumer_end" | "response.highWatermark") => {
-            &[FigurePart::Hw, FigurePart::Consumer]
-        }
-        Some("leo") => &[FigurePart::Leo],
-        Some("isr") => &[FigurePart::Isr, FigurePart::Controller],
-        Some("elr") => &[FigurePart::Controller],
-        Some("leader_epoch") => &[FigurePart::Epochs],
-        _ => &[],
-    }
 }
 
 /// The kind, the choices, and the instant at which the run shows the answer.

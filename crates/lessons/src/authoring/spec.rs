@@ -65,6 +65,8 @@ pub struct Step {
     pub panel: Option<Expression>,
     pub views: Option<Spanned<Vec<View>>>,
     pub parts: Option<Expression>,
+    pub marks: Option<Expression>,
+    pub request: Option<Request>,
     pub narrate: Option<bool>,
     pub because: Vec<Expression>,
     pub ask: Option<Spanned<Ask>>,
@@ -77,6 +79,16 @@ pub struct Lanes {
     pub from: Option<Expression>,
     pub to: Option<Expression>,
     pub faults: Option<Expression>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Request {
+    pub api: Expression,
+    pub from: Expression,
+    pub at: Option<Expression>,
+    pub fields: Option<Expression>,
+    pub response: Option<Expression>,
 }
 
 /// A question. It has exactly one of the fields from `offset` to `value`.

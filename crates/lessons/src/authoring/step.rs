@@ -6,11 +6,12 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
-use super::lanes;
 use super::press::ActionButton;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
+use super::{lanes, marks, masks};
 use crate::clip::{LessonClip, View};
+use crate::marks::LessonMarks;
 use crate::query::{Mismatch, anchor, eval};
 
 pub struct Step {
@@ -88,12 +89,19 @@ impl Step {
         if !panels.is_empty() {
             shown_parts = shown_parts.only(&[PartView::Timelines], &panels);
         }
-        let hide = spec
-            .ask
-            .as_ref()
-            .and_then(|ask| ask.get_ref().hide.as_ref());
+        let ask = spec.ask.as_ref().map(|ask| ask.get_ref());
+        let hide = ask.and_then(|ask| ask.hide.as_ref());
         let mut spoilers = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
-        spoilers.extend(question.iter().flat_map(|question| question.spoilers));
+        let mut masked = Vec::from_iter(
+            spoilers
+                .iter()
+                .flat_map(|part| masks::of_part(*part))
+                .copied(),
+        );
+        spoilers.retain(|part| masks::of_part(*part).is_empty());
+        if let Some((ask, key)) = ask.zip(question.as_ref()) {
+            masked.extend(masks::of_question(ask, &runs[&key.run], moment, key.at));
+        }
         let views = resolve_views(spec, show.len() == 2, source);
         let (pause, outcome, end) = match &question {
             Some(key) => (
@@ -116,6 +124,12 @@ impl Step {
         let end = lanes
             .as_ref()
             .map_or(end, |lanes| end.max(lanes.end.into()));
+        let marks = LessonMarks {
+            request: (spec.request.as_ref())
+                .and_then(|request| marks::exchange_row(request, ask, &shown, pause, source))
+                .map(Box::new),
+            ..marks::named(spec.marks.as_ref(), source)
+        };
         let clip = LessonClip {
             scripts: show
                 .iter()
@@ -129,7 +143,9 @@ impl Step {
             record: record.map(|record| record.record),
             views,
             parts: shown_parts,
+            marks,
             spoilers,
+            masks: masked,
             narrate: spec.narrate.unwrap_or(true),
             hops: spec.hops,
             metrics: spec
@@ -144,7 +160,7 @@ impl Step {
             clip,
             because,
             question,
-            optional: spec.ask.as_ref().is_some_and(|ask| ask.get_ref().optional),
+            optional: ask.is_some_and(|ask| ask.optional),
             press,
         })
     }

@@ -3,10 +3,13 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use highwater_diagram::cluster::draw_cluster;
 use highwater_i18n::Text;
 use highwater_lessons::authoring::Course;
 use highwater_lessons::clip::View;
+use highwater_lessons::marks::LessonMarks;
 
+use super::questions::pending_picture;
 use super::{lessons, root};
 
 pub const LESSON: &str = "the-fetch-is-the-ack";
@@ -38,6 +41,11 @@ lesson.toml | acks=1" | acks=5" | lesson.toml:6: acks=5
 lesson.toml | follower-hw-one | never | lesson.toml:2: found `never-round-behind`
 lesson.toml | select = | choose = | lesson.toml:22: unknown field
 lesson.toml | select = | parts = | lesson.toml:22: unknown part `m1`
+lesson.toml | select = "m1" | marks = "flush" | lesson.toml:22: found `flush`, expected waiting, errors or disk
+lesson.toml | select = "m1" | request = { api = "get", from = "2" } | lesson.toml:22: found `get`, expected one of fetch
+lesson.toml | select = "m1" | request = { api = "fetch", from = "two" } | found `two`, expected a broker's id
+lesson.toml | select = "m1" | request = { api = "alter-partition", from = "2" } | expected a sender whose alter-partition request
+lesson.toml | select = "m1" | request = { api = "fetch", from = "2", fields = "hw" } | found `hw`, expected a field of this message: replicaId
 lesson.toml | select = "m1" | views = [] | lesson.toml:22: the first view
 lesson.toml | select = "m1" | lanes = { show = "ack" } | lesson.toml:22: unknown part `ack`
 lesson.toml | select = "m1" | lanes = { show = "" } | lesson.toml:22: `show` needs one of
@@ -167,6 +175,81 @@ fn a_folder_of_2f23872f_loads_with_its_lanes() {
     let steps = &lessons(&pages).next().unwrap().steps;
     let has_lanes = Vec::from_iter(steps.iter().map(|step| step.clip.lanes.is_some()));
     assert_eq!(has_lanes, [false, true, true, true, true]);
+    assert!(
+        steps
+            .iter()
+            .all(|step| step.clip.marks == LessonMarks::default())
+    );
+    let picture = pending_picture(&steps[2]);
+    assert!(
+        picture.contains("Broker 1: leader; ISR; HW 2, LEO 2"),
+        "{picture}"
+    );
+    assert_eq!(
+        picture
+            .matches("follower; ISR; HW ?, LEO 2; in the log: m1 and m2")
+            .count(),
+        2,
+        "{picture}"
+    );
+}
+
+#[test]
+fn a_released_folder_gets_no_mark_that_answers_its_question() {
+    let repository = repository("spoilers");
+    let folder = repository.join("lessons").join(LESSON);
+    let original = fs::read_to_string(folder.join("lesson.toml")).unwrap();
+    let twice =
+        "set client=java enable.idempotence=off\nproduce\nproduce lose=response\nafter 60s check";
+    let diverged = "set acks=1\nproduce\nafter 1s pause-fetch 2\nthen pause-fetch 3\nafter 1s produce\nthen kill 1\n\
+        then await-fenced 1\nthen produce\nthen start 1\nafter 5s check";
+    for (script, until, ask, mark) in [
+        (
+            twice,
+            "m2.answered",
+            "value = 'count of duplicated'\namong = ['0', '1']",
+            "duplicate",
+        ),
+        (
+            diverged,
+            "truncated 1",
+            "value = 'leader_epoch'\namong = ['0', '1']",
+            "epoch 1",
+        ),
+    ] {
+        fs::write(folder.join("other.hw"), script).unwrap();
+        let changed = original.replace("[runs]", "[runs]\nC = 'other.hw'")
+            + &format!("\n[[step]]\nshow = 'C'\nuntil = '{until}'\nparts = ''\n[step.ask]\n{ask}");
+        fs::write(folder.join("lesson.toml"), changed).unwrap();
+        for language in ["en", "ko", "zh"] {
+            let released = root()
+                .join("crates/lessons/tests/lessons/released")
+                .join(LESSON);
+            let prose = fs::read_to_string(released.join(format!("{language}.md"))).unwrap();
+            let step = "\n## Last\nText.\n\n### Which?\nBecause.\n\n> Takeaway.\n";
+            fs::write(folder.join(format!("{language}.md")), prose + step).unwrap();
+        }
+        let pages = Course::load(&repository, None)
+            .unwrap()
+            .pages(&Text::english());
+        let clip = &lessons(&pages).next().unwrap().steps[5].clip;
+        let session = clip.session(false);
+        let result = session.result();
+        let is_drawn = |is_asking| {
+            let parts = clip.cluster_parts(is_asking);
+            let (picture, description) = draw_cluster(
+                &Text::english(),
+                &result.script,
+                &result.run,
+                session.playhead(),
+                parts,
+                true,
+                700,
+            );
+            picture.markup.contains(mark) || description.contains(mark)
+        };
+        assert_eq!([is_drawn(true), is_drawn(false)], [false, true], "{mark}");
+    }
 }
 
 #[test]

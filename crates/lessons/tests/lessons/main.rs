@@ -8,6 +8,7 @@ mod comparisons;
 mod compatibility;
 mod ending;
 mod lanes;
+mod marks;
 mod pacing;
 mod questions;
 mod search;

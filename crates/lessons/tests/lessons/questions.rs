@@ -1,7 +1,6 @@
 //! No question is answered before it is asked.
 
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
-use highwater_diagram::part::FigurePart;
 use highwater_i18n::Text;
 use highwater_lessons::clip::View;
 use highwater_lessons::content::{Prediction, Step};
@@ -14,16 +13,13 @@ fn questions() -> impl Iterator<Item = (&'static Step, &'static Prediction)> {
 }
 
 /// The labels and accessible names of the cluster view while the question is open.
-fn pending_picture(step: &Step) -> String {
+pub fn pending_picture(step: &Step) -> String {
     let (clip, text) = (&step.clip, Text::english());
     let session = clip.session(false);
     let snapshot = ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS);
-    let parts = clip.parts.without(clip.spoilers.iter().copied());
-    let flights = snapshot
-        .flights
-        .iter()
-        .filter(|_| parts.has(FigurePart::Messages));
-    let flights = flights.map(|flight| labels::in_flight_message_label(&text, flight, parts).text);
+    let parts = clip.cluster_parts(true);
+    let flights = snapshot.shown_flights(parts).into_iter();
+    let flights = flights.map(|flight| labels::in_flight_message_label(&text, &flight, parts).text);
     text.sentences(
         [labels::describe_cluster(&text, &snapshot, parts)]
             .into_iter()
@@ -65,17 +61,17 @@ fn the_picture_does_not_print_the_answer() {
 }
 
 #[test]
-fn parts_that_imply_the_answer_are_hidden_in_every_view() {
-    for (slug, number, spoiler) in [
+fn values_that_imply_the_answer_become_question_marks() {
+    for (slug, number, name) in [
         ("first-ten-minutes", 5, "HW"),
-        ("min-isr-is-a-threshold", 3, "Consumer"),
+        ("min-isr-is-a-threshold", 3, "Consumer:"),
         ("eligible-leader-replicas", 3, "ELR"),
         ("in-sync-by-time", 1, "ISR"),
         ("the-controller-decides", 2, "epoch"),
     ] {
         let step = &lesson(slug).steps[number - 1];
         let picture = pending_picture(step);
-        assert!(!picture.contains(spoiler), "{slug}: {picture}");
+        assert!(picture.contains(&format!("{name} ?")), "{slug}: {picture}");
         assert!(step.clip.gives_answer_away(View::Timelines), "{slug}");
     }
 }

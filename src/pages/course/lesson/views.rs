@@ -1,7 +1,6 @@
 //! The lab's views, as a lesson step shows them.
 
 use highwater_core::kafka::ids::Offset;
-use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use highwater_lessons::clip::{LessonClip, View};
 use leptos::prelude::*;
@@ -11,6 +10,7 @@ use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
+use crate::pages::course::marks::cluster_extras;
 use crate::pages::course::prose::Fold;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
@@ -52,16 +52,10 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
 fn StepClusterView(figure: StepFigure) -> impl IntoView {
     move || {
         let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
-        let mut parts = clip
-            .parts
-            .without(clip.spoilers.iter().copied().filter(|_| waiting));
-        if clip.scripts.len() > 1 {
-            parts.set(FigurePart::Messages, false);
-        }
-        match figure.hw_guess.filter(|_| IS_IN_BROWSER && waiting) {
-            Some(hw_guess) => view! { <ClusterView parts hw_guess /> }.into_any(),
-            None => view! { <ClusterView parts /> }.into_any(),
-        }
+        let parts = clip.cluster_parts(waiting);
+        let extras = cluster_extras(clip.marks.clone(), waiting);
+        let hw_guess = figure.hw_guess.filter(|_| IS_IN_BROWSER && waiting);
+        view! { <ClusterView parts hw_guess extras /> }.into_any()
     }
 }
 

@@ -5,21 +5,19 @@ use highwater_core::kafka::record::Payload;
 use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
+use super::MASKED;
 use crate::cluster::{Cell, ClusterSnapshot, Replica};
 use crate::marks::{LegendEntry, LegendSample, RecordMark};
-use crate::part::{FigurePart, Parts};
+use crate::part::{FigurePart, Mask, Parts};
 
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
     /// The cell's main text: "m3" for a record (its offset if names are hidden), "C" or "A" for a commit or abort marker,
-    /// and "⋯" or "⋯e2" (with the epoch) for several offsets.
+    /// and "⋯" for several offsets.
     pub name: String,
     /// The offsets, shortened to fit: "7", "3–9", or "…34" for 1234. Empty if `name` shows the offset instead.
     pub offset: String,
-    /// The leader epoch of a single-offset cell, such as "e2". `None` if epochs are hidden or [not
-    /// relevant](ClusterSnapshot::are_epochs_relevant).
-    pub epoch: Option<String>,
     /// For example, "offset 3, leader epoch 2".
     pub tooltip: String,
     pub class: &'static str,
@@ -28,20 +26,11 @@ pub struct CellLabel {
 }
 
 /// The text and style of each cell in a replica's log.
-pub fn cell_labels(
-    text: &Text,
-    snapshot: &ClusterSnapshot,
-    replica: &Replica,
-    parts: Parts,
-) -> Vec<CellLabel> {
-    let epochs = parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant();
+pub fn cell_labels(text: &Text, replica: &Replica, parts: Parts) -> Vec<CellLabel> {
     let label = |cell: &Cell| CellLabel {
-        name: match cell.epoch {
-            // Put the epoch in the name, because a range such as "3–9" fills the line where the epoch normally goes.
-            Some(epoch) if epochs && cell.count() > 1 => format!("⋯e{epoch}"),
-            _ => cell_name(cell),
-        },
+        name: cell_name(cell),
         offset: match cell.offsets.start.0 {
+            offset @ ..1000 if cell.mark.is_none() => offset.to_string(),
             offset if cell.count() > 1 && cell.offsets.end.0 <= 100 => {
                 format!("{offset}–{}", cell.offsets.end.0 - 1)
             }
@@ -50,14 +39,10 @@ pub fn cell_labels(
             offset @ 1000.. => format!("…{:02}", offset % 100),
             offset => offset.to_string(),
         },
-        epoch: cell
-            .epoch
-            .filter(|_| epochs && cell.count() == 1)
-            .map(|epoch| format!("e{epoch}")),
         tooltip: cell_tooltip(text, cell, parts),
-        class: match displayed_record_state(cell, parts) {
+        class: match displayed_record_state(replica, cell, parts) {
             Some(mark) => mark.class(),
-            None if parts.has(FigurePart::Slots) => "cl-empty",
+            None if parts.has(FigurePart::Slots) && cell.offsets.start == replica.leo => "cl-empty",
             None => "cl-empty cl-blank",
         },
         record: cell.record(),
@@ -78,12 +63,13 @@ pub fn cell_labels(
 
 /// The record state to draw, or `None` for an empty cell. A figure that hides the HW must not show which records are
 /// committed, so it draws committed and uncommitted records as `Stored`.
-fn displayed_record_state(cell: &Cell, parts: Parts) -> Option<RecordMark> {
+fn displayed_record_state(replica: &Replica, cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
+    let hides_hw = !parts.has(FigurePart::Hw) || replica.is_hw_masked(parts);
     match cell.mark? {
-        Committed | CommittedElsewhere | Uncommitted | Undecided if !parts.has(FigurePart::Hw) => {
-            Some(Stored)
-        }
+        Committed | CommittedElsewhere | Uncommitted | Undecided if hides_hw => Some(Stored),
+        Undecided if parts.masks(Mask::Lso) && cell.offsets.start < replica.hw => Some(Committed),
+        Undecided if parts.masks(Mask::Lso) => Some(CommittedElsewhere),
         mark => Some(mark),
     }
 }
@@ -91,7 +77,10 @@ fn displayed_record_state(cell: &Cell, parts: Parts) -> Option<RecordMark> {
 fn cell_tooltip(text: &Text, cell: &Cell, parts: Parts) -> String {
     let (from, end) = (cell.offsets.start, cell.offsets.end);
     let offsets = say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
-    match cell.epoch.filter(|_| parts.has(FigurePart::Epochs)) {
+    match cell
+        .epoch
+        .filter(|_| parts.has(FigurePart::Epochs) && !parts.masks(Mask::Epochs))
+    {
         Some(epoch) => say!(text, ClusterCellEpoch, offsets = offsets, epoch = epoch),
         None => offsets,
     }
@@ -115,53 +104,60 @@ pub struct OffsetMark {
     pub offset: Offset,
     /// "lso", "hw" or "leo": the id of the glossary entry, and the suffix of the line's CSS class.
     pub term: &'static str,
-    /// The number of log cells to the left of the line.
-    pub column: usize,
+    /// The number of log cells to the left of the line. `None` if an open question hides the value.
+    pub column: Option<usize>,
+}
+
+impl OffsetMark {
+    /// For example, "HW 2" or "HW ?".
+    pub fn label(&self) -> String {
+        match self.column {
+            Some(_) => format!("{} {}", self.name, self.offset),
+            None => format!("{} {MASKED}", self.name),
+        }
+    }
 }
 
 /// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included only while it is below
-/// the HW.
+/// the HW, or is asked for.
 pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
-    let all = [
-        ("LSO", "lso", replica.lso),
-        ("HW", "hw", replica.hw),
-        ("LEO", "leo", replica.leo),
-    ];
-    let shown = all.into_iter().filter(|(_, term, offset)| match *term {
-        "lso" => parts.has(FigurePart::Hw) && *offset < replica.hw,
-        "hw" => parts.has(FigurePart::Hw),
-        _ => parts.has(FigurePart::Leo),
-    });
-    let mark = |(name, term, offset)| OffsetMark {
+    let (has_hw, is_hw_masked) = (parts.has(FigurePart::Hw), replica.is_hw_masked(parts));
+    let is_lso_masked = parts.masks(Mask::Lso);
+    let has_lso = has_hw && (is_lso_masked || (replica.lso < replica.hw && !is_hw_masked));
+    let mark = |name, term, offset, is_masked: bool| OffsetMark {
         name,
         offset,
         term,
-        column: replica.column(offset),
+        column: (!is_masked).then(|| replica.column(offset)),
     };
-    shown.map(mark).collect()
+    let marks = [
+        has_lso.then(|| mark("LSO", "lso", replica.lso, is_lso_masked)),
+        has_hw.then(|| mark("HW", "hw", replica.hw, is_hw_masked)),
+        (parts.has(FigurePart::Leo))
+            .then(|| mark("LEO", "leo", replica.leo, replica.is_leo_masked(parts))),
+    ];
+    marks.into_iter().flatten().collect()
 }
 
-/// Returns the legend entries for the record states and symbols (such as `⋯` or `e2`) that the visible cells use.
+/// Returns the legend entries for the record states and symbols (such as `⋯`) that the visible cells use.
 pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
     let rows = snapshot.rows(parts).into_iter();
-    let cells = rows
-        .filter_map(|node| snapshot.replica(node))
-        .flat_map(|replica| &replica.cells);
+    let replicas = Vec::from_iter(rows.filter_map(|node| snapshot.replica(node)));
     let notation = |cell: &Cell| match (cell.payload?, cell.count()) {
         (_, 2..) => Some(say!(text, ClusterKeyFolded)),
         (Payload::Marker { .. }, _) => Some(say!(text, ClusterKeyMarkers)),
         (Payload::Before, _) if parts.has(FigurePart::Names) => Some(say!(text, ClusterKeyEarlier)),
         _ => None,
     };
-    let newest_epoch = cells.clone().filter_map(|cell| cell.epoch).max();
-    let epoch = newest_epoch
-        .filter(|_| parts.has(FigurePart::Epochs) && snapshot.are_epochs_relevant())
-        .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
-    let notations = cells.clone().filter_map(notation).chain(epoch);
-    let marks = LegendEntry::for_record_marks(
-        text,
-        cells.filter_map(|cell| displayed_record_state(cell, parts)),
-    );
+    let notations = replicas
+        .iter()
+        .flat_map(|replica| &replica.cells)
+        .filter_map(notation);
+    let states = replicas.iter().flat_map(|replica| {
+        let cells = replica.cells.iter();
+        cells.filter_map(move |cell| displayed_record_state(replica, cell, parts))
+    });
+    let marks = LegendEntry::for_record_marks(text, states);
     let notations = notations.map(|meaning| LegendEntry::new(LegendSample::Notation, meaning));
     LegendEntry::merge(marks.into_iter().chain(notations))
 }
@@ -175,15 +171,14 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
         _ => Arg::SomeRecords(cells.iter().map(|cell| cell.count()).sum()).write(text),
     };
     let markers: Vec<_> = offset_marks(replica, parts)
-        .into_iter()
-        .map(|mark| format!("{} {}", mark.name, mark.offset))
+        .iter()
+        .map(OffsetMark::label)
         .collect();
     let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
     let cells = Vec::from_iter(&replica.cells);
-    for group in
-        cells.chunk_by(|a, b| displayed_record_state(a, parts) == displayed_record_state(b, parts))
-    {
-        if let Some(mark) = displayed_record_state(group[0], parts) {
+    let state = |cell: &Cell| displayed_record_state(replica, cell, parts);
+    for group in cells.chunk_by(|a, b| state(a) == state(b)) {
+        if let Some(mark) = state(group[0]) {
             let names = Vec::from_iter(
                 group
                     .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
@@ -191,6 +186,15 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
             );
             clauses.push(format!("{}: {}", mark.meaning(text), list(text, names)));
         }
+    }
+    let copies = cells.iter().filter(|cell| cell.is_duplicate);
+    let copies = Vec::from_iter(copies.map(|cell| name(&[*cell])));
+    if !copies.is_empty() && !parts.masks(Mask::Duplicates) {
+        clauses.push(format!(
+            "{}: {}",
+            say!(text, ClusterDuplicate),
+            list(text, copies)
+        ));
     }
     if clauses.is_empty() {
         return say!(text, ClusterNoRecords);

@@ -8,10 +8,12 @@ use highwater_i18n::{Text, say};
 
 use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
-use crate::part::{FigurePart, Parts};
+use crate::part::{FigurePart, Mask, Parts};
 
 /// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in "held: m3 (+2 more)".
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
+    // A fetch response tells its receiver the HW, so it would show a value that is asked for.
+    let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));
     let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);

@@ -9,15 +9,15 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Voter;
-use highwater_i18n::arg::broker_list;
+use highwater_i18n::arg::{broker_list, list};
 use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::SendFailure;
 
-use super::{Label, Tone, broker_set, isr, name, records};
+use super::{Label, MASKED, Tone, broker_set, isr, records};
 use crate::cluster::{ClusterSnapshot, Records, Replica, SendState, Sent, Zone};
-use crate::part::{FigurePart, Parts};
+use crate::part::{FigurePart, Mask, Parts};
 
-/// The labels next to a node's name: a broker's roles, the controller's ISR and ELR, or the consumer's `read_committed`.
+/// The labels next to a node's name: a broker's roles, the controller's ISR and ELR, or the consumer's settings.
 pub fn role_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -27,11 +27,20 @@ pub fn role_labels(
     match node {
         Node::Broker(id) => broker_role_labels(text, snapshot, id, parts),
         Node::Controller => isr_and_elr_labels(text, snapshot, parts),
-        Node::Consumer if snapshot.reads_committed => {
-            vec![Tone::Quiet.label("read_committed").term("lso")]
+        Node::Consumer => {
+            let name = &snapshot.consumer.rack;
+            let rack = (!name.is_empty()).then(|| Tone::Quiet.label(say!(text, ClusterRack, name)));
+            let isolation =
+                (snapshot.reads_committed).then(|| Tone::Quiet.label("read_committed").term("lso"));
+            rack.into_iter().chain(isolation).collect()
         }
-        _ => Vec::new(),
+        Node::Producer => Vec::new(),
     }
+}
+
+/// A label such as "ISR ?".
+fn masked(tone: Tone, name: &str, term: &'static str) -> Label {
+    tone.label(format!("{name} {MASKED}")).term(term)
 }
 
 fn broker_role_labels(
@@ -52,16 +61,29 @@ fn broker_role_labels(
         let words = say!(text, ClusterFollower);
         labels.push(Tone::Quiet.label(words).term("follower"));
     }
-    if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
-        labels.push(Tone::Quiet.label("ELR").term("elr"));
-    } else if parts.has(FigurePart::Isr) && partition.isr.contains(id) {
+    let (is_assigned, is_in_isr) = (partition.replicas.contains(&id), partition.isr.contains(id));
+    if parts.masks(Mask::Isr) {
+        let is_shown = parts.has(FigurePart::Isr) && is_assigned;
+        labels.extend(is_shown.then(|| masked(Tone::Info, "ISR", "isr")));
+    } else if parts.has(FigurePart::Isr) && is_in_isr {
         labels.push(Tone::Info.label("ISR").term("isr"));
+    } else if parts.has(FigurePart::Controller) && is_elr_masked(snapshot, parts) {
+        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Quiet, "ELR", "elr")));
+    } else if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
+        labels.push(Tone::Quiet.label("ELR").term("elr"));
     }
     if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
-        let is_active = snapshot.zones.active == Some(Voter::Broker(id));
+        let is_active =
+            snapshot.zones.active == Some(Voter::Broker(id)) && !parts.masks(Mask::Controller);
         labels.push(voter_label(text, true, is_active));
     }
     labels
+}
+
+/// Whether "ELR ?" is drawn. A question about something else adds no such label to a cluster that has no ELR.
+fn is_elr_masked(snapshot: &ClusterSnapshot, parts: Parts) -> bool {
+    let is_asked = !parts.masks(Mask::Isr) && !parts.masks(Mask::Controller);
+    parts.masks(Mask::Elr) && (is_asked || !snapshot.partition.elr.is_empty())
 }
 
 /// Labels for the topic's replication factor and `min.insync.replicas`.
@@ -75,9 +97,13 @@ pub fn topic_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 }
 
 /// One label for each dedicated controller in a zone: active, standby or failed.
-pub fn zone_voter_labels(text: &Text, zone: &Zone) -> Vec<Label> {
+pub fn zone_voter_labels(text: &Text, zone: &Zone, parts: Parts) -> Vec<Label> {
+    if !parts.has(FigurePart::Controller) {
+        return Vec::new();
+    }
     let label = |(place, is_available): (usize, &bool)| {
-        voter_label(text, *is_available, zone.active == Some(place))
+        let is_active = zone.active == Some(place) && !parts.masks(Mask::Controller);
+        voter_label(text, *is_available, is_active)
     };
     zone.controllers.iter().enumerate().map(label).collect()
 }
@@ -99,7 +125,9 @@ pub fn status_labels(
     parts: Parts,
 ) -> Vec<Label> {
     match node {
-        Node::Producer => producer_status_labels(text, snapshot, parts),
+        Node::Producer => send_labels(text, snapshot, parts, &|_| None),
+        Node::Consumer if is_consumer_masked(snapshot, parts) => vec![Tone::Quiet.label(MASKED)],
+        Node::Controller if parts.masks(Mask::Controller) => vec![Tone::Quiet.label(MASKED)],
         Node::Consumer => consumer_status_labels(text, snapshot, parts),
         Node::Controller => controller_status_labels(text, snapshot, parts),
         Node::Broker(_) => snapshot.replica(node).map_or_else(Vec::new, |replica| {
@@ -108,11 +136,35 @@ pub fn status_labels(
     }
 }
 
-fn producer_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+/// The consumer's reads end at the HW or LSO of its broker, so they are hidden with those.
+fn is_consumer_masked(snapshot: &ClusterSnapshot, parts: Parts) -> bool {
+    let source = (snapshot.consumer.source).and_then(|id| snapshot.replica(Node::Broker(id)));
+    parts.masks(Mask::Consumer)
+        || parts.masks(Mask::Lso)
+        || source.is_some_and(|source| source.is_hw_masked(parts))
+}
+
+/// The producer's status. `detail` can add words to the label of a send, such as the name of its error.
+pub fn send_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    parts: Parts,
+    detail: &dyn Fn(&Sent) -> Option<String>,
+) -> Vec<Label> {
+    if parts.masks(Mask::Producer) {
+        return vec![Tone::Quiet.label(MASKED)];
+    }
     let mut labels = Vec::new();
     if parts.tree {
         let acks = Arg::from(&snapshot.acks).write(text);
         labels.push(Tone::Info.label(format!("acks={acks}")).term("acks"));
+        // The tree has arrows only to the leader.
+        let link = (snapshot.links.iter()).find(|link| link.from == Node::Producer);
+        if let Some(Node::Broker(broker)) = link.map(|link| link.to)
+            && snapshot.partition.leader != Some(broker)
+        {
+            labels.push(Tone::Warning.label(say!(text, ClusterWritesTo, broker)));
+        }
     }
     if snapshot.has_earlier_sends {
         labels.push(Tone::Quiet.label("…"));
@@ -120,11 +172,16 @@ fn producer_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts)
     let can_merge = |a: &Sent, b: &Sent| {
         discriminant(&a.state) == discriminant(&b.state)
             && a.records.first.map(|first| first + a.records.count) == b.records.first
+            && detail(a) == detail(b)
     };
     labels.extend(snapshot.sends.chunk_by(can_merge).map(|group| {
         let count = group.iter().map(|sent| sent.records.count).sum();
         let first = group[0].records.first;
-        send_label(text, Records { first, count }, group[0].state)
+        let mut label = send_label(text, Records { first, count }, group[0].state);
+        if let Some(detail) = detail(&group[0]) {
+            label.text = say!(text, TimelineDetail, a = label.text, b = detail);
+        }
+        label
     }));
     if snapshot.in_transaction {
         let words = say!(text, ClusterInTransaction);
@@ -183,14 +240,18 @@ fn isr_and_elr_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
     if parts.has(FigurePart::Isr) {
-        labels.push(
-            Tone::Info
+        labels.push(match parts.masks(Mask::Isr) {
+            true => masked(Tone::Info, "ISR", "isr"),
+            false => Tone::Info
                 .label(isr(text, partition.isr.iter()))
                 .term("isr"),
-        );
-        labels.push(Tone::Quiet.label(say!(text, ClusterMinIsr, n = snapshot.min_isr)));
+        });
+        let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
+        labels.push(Tone::Quiet.label(min_isr).term("min-isr"));
     }
-    if !partition.elr.is_empty() {
+    if is_elr_masked(snapshot, parts) {
+        labels.push(masked(Tone::Quiet, "ELR", "elr"));
+    } else if !partition.elr.is_empty() {
         let elr = format!("ELR {}", broker_set(partition.elr.iter()));
         labels.push(Tone::Quiet.label(elr).term("elr"));
     }
@@ -212,10 +273,14 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
     }
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
     let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
-    labels.push(elected_leader_label(text, snapshot, has_room).term("leader"));
-    if parts.has(FigurePart::Epochs) && has_room {
+    let with_reason = has_room && !parts.masks(Mask::Elr);
+    labels.push(elected_leader_label(text, snapshot, with_reason).term("leader"));
+    if parts.has(FigurePart::Epochs) && snapshot.has_epochs && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
-        labels.push(Tone::Quiet.label(epoch).term("epoch"));
+        labels.push(match parts.masks(Mask::Epochs) {
+            true => masked(Tone::Quiet, "epoch", "epoch"),
+            false => Tone::Quiet.label(epoch).term("epoch"),
+        });
     }
     labels
 }
@@ -249,9 +314,10 @@ fn broker_status_labels(
     let is_in_isr = partition.isr.contains(id);
     let fetches = replica.is_up() && replica.leading.is_none();
     let is_paused = replica.paused && !snapshot.manual_fetch;
-    let is_fenced = parts.has(FigurePart::Controller) && replica.fenced;
-    let is_out_of_isr =
-        parts.has(FigurePart::Isr) && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
+    let shows_isr = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr);
+    let hides_fencing = parts.masks(Mask::Isr) || parts.masks(Mask::Controller);
+    let is_fenced = parts.has(FigurePart::Controller) && replica.fenced && !hides_fencing;
+    let is_out_of_isr = shows_isr && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
     let states = [
         (!replica.is_up(), Key::ClusterDown, None),
         (
@@ -268,6 +334,12 @@ fn broker_status_labels(
         (is_out_of_isr, Key::ClusterOutOfIsr, Some("isr")),
         (replica.frozen, Key::ClusterFrozen, None),
         (replica.blackholed, Key::ClusterBlackholed, None),
+        (replica.isolated, Key::ClusterIsolated, None),
+        (
+            replica.is_up() && replica.has_slow_link,
+            Key::ClusterSlowLink,
+            None,
+        ),
         (is_fenced, Key::ClusterFenced, Some("fenced")),
         (partition.adding.contains(&id), Key::ClusterJoining, None),
         (partition.removing.contains(&id), Key::ClusterLeaving, None),
@@ -285,21 +357,27 @@ fn broker_status_labels(
         term,
     }));
     match replica.leading {
-        Some(epoch) if partition.leader != Some(id) => {
-            let words = say!(text, ClusterStaleLeader, epoch);
-            labels.push(Tone::Warning.label(words).term("epoch"));
+        // A frozen or blackholed broker answers no client, so its own view has no effect.
+        Some(_) if partition.leader != Some(id) => {
+            let answers = !replica.frozen && !replica.blackholed;
+            labels.extend(answers.then(|| Tone::Warning.label(say!(text, ClusterStaleLeader))));
         }
         Some(_) if parts.tree => labels.extend(acks_all_labels(text, snapshot)),
         _ => {}
     }
-    if !replica.cut_from.is_empty() {
-        let nodes = comma_separated_nodes(text, &replica.cut_from);
+    let unreachable = cuts_to_name(snapshot, replica, parts);
+    if !unreachable.is_empty() {
+        let names = unreachable
+            .into_iter()
+            .map(|node| Arg::Node(node).write(text));
+        let nodes = list(text, names.collect());
         labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
     }
     // Show "leader sees LEO 2" on a paused follower whose log is longer than it last reported. The leader computes the HW
     // from the reported LEO, so the label explains why the HW does not advance.
-    let shows_reported =
-        parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && is_paused && is_in_isr;
+    let is_asked = [Mask::LeaderHw, Mask::FollowerLeo, Mask::Isr].map(|mask| parts.masks(mask));
+    let shows_offsets = parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo);
+    let shows_reported = shows_offsets && !is_asked.contains(&true) && is_paused && is_in_isr;
     if let Some(offset) = replica
         .reported_leo
         .filter(|leo| shows_reported && *leo < replica.leo)
@@ -320,10 +398,25 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Ite
     needs.into_iter().chain(waits)
 }
 
-fn comma_separated_nodes(text: &Text, nodes: &[Node]) -> String {
-    let short = |node: &Node| match node {
-        Node::Broker(id) => id.to_string(),
-        other => name(text, *other).to_lowercase(),
+/// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by the one that is worse off.
+fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> Vec<Node> {
+    if replica.isolated {
+        return Vec::new();
+    }
+    let rank = |broker: &Replica| {
+        let has_lost_controller = broker.cut_from.contains(&Node::Controller);
+        (
+            broker.isolated,
+            has_lost_controller,
+            broker.cut_from.len(),
+            broker.leading.is_none(),
+            broker.id,
+        )
     };
-    nodes.iter().map(short).collect::<Vec<_>>().join(", ")
+    let drawn = snapshot.rows(parts);
+    let is_named_here = |node: &Node| {
+        let other = snapshot.replica(*node).filter(|_| drawn.contains(node));
+        other.is_none_or(|other| rank(other) < rank(replica))
+    };
+    Vec::from_iter(replica.cut_from.iter().copied().filter(is_named_here))
 }

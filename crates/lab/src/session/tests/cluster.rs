@@ -29,12 +29,7 @@ fn status(snapshot: &ClusterSnapshot, node: Node) -> Vec<String> {
 }
 
 fn names(snapshot: &ClusterSnapshot, row: usize) -> String {
-    let cells = labels::cell_labels(
-        &Text::english(),
-        snapshot,
-        &snapshot.brokers[row],
-        Parts::ALL,
-    );
+    let cells = labels::cell_labels(&Text::english(), &snapshot.brokers[row], Parts::ALL);
     cells
         .into_iter()
         .map(|cell| cell.name + " ")
@@ -396,11 +391,10 @@ fn folds_end_where_an_epoch_does() {
     let run =
         simulate("start leader=1 isr=1 epoch=2\n  broker 1 log=0:20,1:10,2:10 hw=40\nat 0ms check");
     let start = checked(&run, Instant::default());
-    assert!(
-        names(&start, 0).starts_with("⋯e0 ⋯e1 ⋯e2"),
-        "{}",
-        names(&start, 0)
-    );
+    let rows = labels::band_rows(&Text::english(), &start, &start.brokers[0], Parts::ALL);
+    let bands =
+        Vec::from_iter((rows[0].iter()).map(|(columns, band)| (columns.start, &*band.text)));
+    assert_eq!(bands, [(0, "epoch 0"), (1, "epoch 1"), (2, "epoch 2")]);
     let failover = simulate("produce\nstop 1\nproduce");
     let end = checked(&failover, failover.end());
     assert_ne!(end.brokers[1].cells[0].epoch, end.brokers[1].cells[1].epoch);
@@ -415,7 +409,7 @@ fn long_logs_fold_around_every_marker() {
     let start = checked(&run, Instant::default());
     assert_eq!(start.brokers[0].cells.len() as u64, COLUMNS);
     assert_eq!(start.brokers[0].leo, Offset(1_239_742_830));
-    let cells = labels::cell_labels(&Text::english(), &start, &start.brokers[1], Parts::ALL);
+    let cells = labels::cell_labels(&Text::english(), &start.brokers[1], Parts::ALL);
     assert_eq!(names(&start, 1), "⋯ ⋯");
     assert_eq!([&cells[0].offset, &cells[1].offset], ["0–4", "5–6"]);
     assert!(cells[1].tooltip.ends_with(", leader epoch 0"));

@@ -1,0 +1,118 @@
+//! The row that shows one request and its response.
+
+use highwater_core::kafka::ids::EventId;
+use highwater_core::kafka::message::{Body, Node};
+use highwater_core::sim::{Instant, Run};
+use highwater_diagram::cluster::labels::{self, MASKED};
+use highwater_i18n::{Text, say};
+use highwater_lab::message_fields::{self, describe_payload};
+use serde::{Deserialize, Serialize};
+
+/// The request that a step is about, and the fields to show.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ExchangeRow {
+    /// The exchange in each run of the step, unless the run has no such request.
+    pub runs: Vec<Option<Exchange>>,
+    /// The names of the request's fields, and those of the response's.
+    pub fields: [Vec<String>; 2],
+    /// The field that the step's question asks for, such as `request.fetchOffset`.
+    pub asked: Option<String>,
+}
+
+/// A request and its response, as indices into [`Run::messages`].
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Exchange {
+    pub request: usize,
+    /// `None` if no response arrives.
+    pub response: Option<usize>,
+}
+
+/// The text of a request or a response.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExchangeLine {
+    /// For example, "Broker 1 → Broker 2".
+    pub route: String,
+    /// For example, "Fetch request".
+    pub kind: String,
+    /// The name and value of each field, or else the words for a message that does not exist yet.
+    pub content: Result<Vec<(String, String)>, String>,
+}
+
+impl ExchangeRow {
+    /// The request and the response in the step's run number `side`. The request appears when it is sent, and the response
+    /// when it arrives.
+    pub fn lines(
+        &self,
+        text: &Text,
+        run: &Run,
+        side: usize,
+        now: Instant,
+        is_asking: bool,
+    ) -> Option<[ExchangeLine; 2]> {
+        let exchange = (*self.runs.get(side)?)?;
+        let request = run.messages.get(exchange.request)?;
+        let response = exchange.response.and_then(|index| run.messages.get(index));
+        let has_happened = |event: EventId| (event.0 as usize) < run.events_before(now);
+        let asked = self.asked.as_deref().filter(|_| is_asking);
+        let asked = asked.and_then(|query| query.split_once('.'));
+        let content = |kind: &str, names: &[String], body: Option<&Body>, missing: String| {
+            let asked = asked.filter(|asked| asked.0 == kind).map(|asked| asked.1);
+            let values = body.map(field_values).unwrap_or_default();
+            let field = |name: &String| {
+                let value = match values.iter().find(|(own, _)| own == name) {
+                    _ if asked == Some(name.as_str()) => MASKED.to_owned(),
+                    Some((_, value)) if value.is_empty() => say!(text, ClusterEmptyField),
+                    known => known?.1.clone(),
+                };
+                Some((name.clone(), value))
+            };
+            let fields = Vec::from_iter(names.iter().filter_map(field));
+            if body.is_none() && fields.is_empty() {
+                Err(missing)
+            } else {
+                Ok(fields)
+            }
+        };
+        let route = |from: Node, to: Node| {
+            format!("{} → {}", labels::name(text, from), labels::name(text, to))
+        };
+        let message = &request.message;
+        let sent = has_happened(request.sent_event).then_some(&message.body);
+        let arrived = response.filter(|response| response.end_event.is_some_and(has_happened));
+        let arrived = arrived.map(|response| &response.message.body);
+        let name = message_fields::name(&message.body).trim_end_matches("Request");
+        Some([
+            ExchangeLine {
+                route: route(message.from, message.to),
+                kind: say!(text, ClusterRequest, name),
+                content: content("request", &self.fields[0], sent, say!(text, ClusterNotSent)),
+            },
+            ExchangeLine {
+                route: route(message.to, message.from),
+                kind: say!(text, ClusterResponse),
+                content: content(
+                    "response",
+                    &self.fields[1],
+                    arrived,
+                    say!(text, ClusterNotArrived),
+                ),
+            },
+        ])
+    }
+}
+
+/// The fields of a message as the Messages view has them, but with records and brokers only by name.
+pub fn field_values(body: &Body) -> Vec<(&'static str, String)> {
+    let value = |field: message_fields::Field| match (field.name, body) {
+        ("records", Body::ProduceRequest(request)) => describe_payload(&request.batch),
+        ("records", Body::FetchResponse(response)) => {
+            Vec::from_iter(response.batches.iter().map(describe_payload)).join(", ")
+        }
+        ("newIsrWithEpochs", Body::AlterPartitionRequest(request)) => {
+            highwater_i18n::arg::broker_set(request.isr.iter().map(|(id, _)| *id))
+        }
+        _ => field.value,
+    };
+    let fields = message_fields::fields(body).into_iter();
+    fields.map(|field| (field.name, value(field))).collect()
+}

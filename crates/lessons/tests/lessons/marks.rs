@@ -1,0 +1,180 @@
+//! The marks that only lessons draw, against the run.
+
+use highwater_core::check::random;
+use highwater_core::kafka::event::{Event, EventKind, Stop};
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::{Instant, Run, run};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
+use highwater_diagram::part::Parts;
+use highwater_i18n::Text;
+use highwater_lessons::marks::{ExchangeLine, disk_bands, error_name, waiting_fetches};
+
+use super::lesson;
+
+fn random_runs(count: u64) -> impl Iterator<Item = Run> {
+    let runs = (0..count).map(|seed| run(&random::scenario(seed)));
+    runs.filter(|run| !run.cut_off)
+}
+
+#[test]
+fn a_waiting_fetch_is_one_that_its_broker_holds() {
+    let mut seen = 0;
+    for run in random_runs(40) {
+        let brokers = run
+            .scenario
+            .settings
+            .brokers
+            .iter()
+            .map(|id| Node::Broker(*id));
+        let senders = Vec::from_iter(brokers.chain([Node::Consumer]));
+        let events = run.events.iter().filter(|event| event.at <= run.end);
+        for event in events.step_by(run.events.len() / 10 + 1) {
+            let (now, mut shown, mut held) = (Instant::end_of(event.at), Vec::new(), Vec::new());
+            for fetch in waiting_fetches(&run, now, &senders) {
+                assert!(
+                    fetch.bytes < fetch.min_bytes,
+                    "{fetch:?} in {}",
+                    run.scenario.title
+                );
+                shown.extend(
+                    fetch
+                        .senders
+                        .iter()
+                        .map(|sender| (fetch.broker, *sender, fetch.until)),
+                );
+            }
+            for broker in &run.at(now).cluster().brokers {
+                held.extend(
+                    broker
+                        .parked_fetches
+                        .iter()
+                        .map(|fetch| (broker.id, fetch.from, fetch.until)),
+                );
+            }
+            shown.sort();
+            held.sort();
+            assert_eq!(shown, held, "{} at {now:?}", run.scenario.title);
+            seen += shown.len();
+        }
+    }
+    assert!(seen > 100, "{seen}");
+}
+
+#[test]
+fn a_waiting_fetch_counts_its_bytes() {
+    let script = "set replica.fetch.min.bytes=5000\nat 100ms produce";
+    let run = run(&highwater_core::scenario::parse(script).unwrap());
+    let now = Instant::end_of(Millis(200));
+    let nodes = ClusterSnapshot::new(&run, now, COLUMNS).rows(Parts::ALL);
+    let fetches = waiting_fetches(&run, now, &nodes);
+    let mut words = Vec::from_iter(fetches.iter().map(|fetch| fetch.label(&Text::english())));
+    words.sort();
+    assert_eq!(
+        words,
+        [
+            "Fetch of the consumer waits here for a record",
+            "Fetches of brokers 2 and 3 wait here: 100 of 5000 bytes"
+        ]
+    );
+}
+
+#[test]
+fn disk_and_memory_are_what_the_next_power_loss_keeps_and_drops() {
+    let (text, mut seen) = (Text::english(), [0, 0]);
+    for run in random_runs(300) {
+        for event in &run.events {
+            let EventKind::BrokerStopped {
+                broker,
+                how: Stop::PowerLoss(_),
+                leo,
+                ..
+            } = event.kind
+            else {
+                continue;
+            };
+            let before = Instant::end_of(event.at.since(Millis(1)));
+            let snapshot = ClusterSnapshot::new(&run, before, COLUMNS);
+            let cuts_a_log = |event: &Event| {
+                matches!(
+                    event.kind,
+                    EventKind::Truncated { .. } | EventKind::BrokerStopped { .. }
+                )
+            };
+            let between = run
+                .events
+                .get(run.events_before(before)..event.id.0 as usize);
+            let Some(replica) = snapshot.replica(Node::Broker(broker)) else {
+                continue;
+            };
+            if between.is_none_or(|events| events.iter().any(cuts_a_log)) {
+                continue;
+            }
+            for (columns, band) in disk_bands(&text, &run, before, replica) {
+                let is_on_disk = band.text == "on disk";
+                seen[usize::from(is_on_disk)] += 1;
+                for cell in &replica.cells[columns] {
+                    let survives = [cell.offsets.start < leo, cell.offsets.end <= leo];
+                    assert_eq!(survives, [is_on_disk; 2], "{}", run.scenario.title);
+                }
+            }
+        }
+        for replica in &ClusterSnapshot::new(&run, run.end(), COLUMNS).brokers {
+            assert_eq!(disk_bands(&text, &run, run.end(), replica), []);
+        }
+    }
+    assert!(seen.iter().all(|count| *count > 2), "{seen:?}");
+}
+
+#[test]
+fn a_failed_send_has_the_name_of_its_error() {
+    let script = "set replica.lag.time.max.ms=3s\nat 0ms produce\nat 600ms pause-fetch 2\nat 600ms pause-fetch 3\n\
+        at 2s produce timeout=9s\nat 12s produce";
+    let (text, run) = (
+        Text::english(),
+        run(&highwater_core::scenario::parse(script).unwrap()),
+    );
+    let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
+    let labels = labels::send_labels(&text, &snapshot, Parts::ALL, &|sent| {
+        error_name(&text, sent)
+    });
+    assert_eq!(
+        Vec::from_iter(labels.into_iter().map(|label| label.text)),
+        [
+            "✓ m1",
+            "? m2 unknown: REQUEST_TIMED_OUT",
+            "m3 rejected: NOT_ENOUGH_REPLICAS"
+        ]
+    );
+}
+
+#[test]
+fn a_request_stays_with_its_response_and_the_asked_field_is_masked() {
+    let content = |step: usize, answered: bool| {
+        let clip = &lesson("the-first-fetch").steps[step - 1].clip;
+        let (session, row) = (clip.session(answered), clip.marks.request.as_ref().unwrap());
+        let lines = row.lines(
+            &Text::english(),
+            &session.result().run,
+            0,
+            session.playhead(),
+            !answered,
+        );
+        lines
+            .unwrap()
+            .map(|ExchangeLine { content, .. }| match content {
+                Ok(fields) => {
+                    Vec::from_iter(fields.iter().map(|(name, value)| format!("{name}={value}")))
+                        .join(" ")
+                }
+                Err(missing) => missing,
+            })
+    };
+    assert_eq!(content(2, false), ["fetchOffset=?", "none yet"]);
+    let [request, response] = content(3, true);
+    assert!(request.starts_with("fetchOffset=2"), "{request}");
+    assert!(
+        response.contains("divergingEpoch.endOffset=1"),
+        "{response}"
+    );
+}

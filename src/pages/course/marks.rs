@@ -1,0 +1,122 @@
+//! Draws the marks that only lessons and challenges add to the cluster view.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::labels::Band;
+use highwater_diagram::cluster::{Replica, Sent};
+use highwater_diagram::marks::{LegendEntry, LegendSample};
+use highwater_i18n::{Text, say};
+use highwater_lessons::marks::{self, ExchangeLine, LessonMarks, WaitingFetch};
+use leptos::prelude::*;
+
+use crate::components::cluster::{Board, ClusterExtras};
+use crate::i18n::use_text;
+use crate::store::{Lab, use_lab};
+
+struct Extras {
+    marks: LessonMarks,
+    is_asking: bool,
+    lab: Lab,
+    text: &'static Text,
+}
+
+/// Returns the drawing of `marks` for the [`Lab`] in the context. `is_asking` says whether the step's question is open.
+pub fn cluster_extras(marks: LessonMarks, is_asking: bool) -> Arc<dyn ClusterExtras> {
+    Arc::new(Extras {
+        marks,
+        is_asking,
+        lab: use_lab(),
+        text: use_text(),
+    })
+}
+
+impl ClusterExtras for Extras {
+    fn send_detail(&self, sent: &Sent) -> Option<String> {
+        marks::error_name(self.text, sent).filter(|_| self.marks.errors)
+    }
+
+    fn bands(&self, board: Board, replica: &Replica) -> Option<Vec<(Range<usize>, Band)>> {
+        self.marks.disk.then(|| {
+            let (result, now) = (self.lab.result(board.is_b), self.lab.playhead.get());
+            marks::disk_bands(self.text, &result.run, now, replica)
+        })
+    }
+
+    fn card_footer(&self, board: Board, node: Node) -> AnyView {
+        let is_shown = self.marks.waiting && matches!(node, Node::Broker(_));
+        is_shown
+            .then(|| view! { <WaitingFetches board node /> })
+            .into_any()
+    }
+
+    fn row(&self, board: Board) -> AnyView {
+        let Extras {
+            lab,
+            text,
+            is_asking,
+            ..
+        } = *self;
+        let Some(row) = self.marks.request.clone() else {
+            return ().into_any();
+        };
+        let lines = Memo::new(move |_| {
+            let (result, side) = (lab.result(board.is_b), usize::from(board.is_b));
+            row.lines(text, &result.run, side, lab.playhead.get(), is_asking)
+        });
+        let row = move || {
+            lines
+                .get()
+                .map(|lines| view! { <div class="lesson-exchange">{lines.map(line_view)}</div> })
+        };
+        row.into_any()
+    }
+
+    fn legend_entry(&self, board: Board) -> Option<LegendEntry> {
+        let (selected, snapshot) = (self.lab.selected.get()?, board.snapshot.read());
+        let mut cells = snapshot.brokers.iter().flat_map(|replica| &replica.cells);
+        (cells.any(|cell| cell.record() == Some(selected)))
+            .then(|| LegendEntry::new(LegendSample::Ring, say!(self.text, ClusterKeyRing)))
+    }
+}
+
+fn line_view(line: ExchangeLine) -> impl IntoView {
+    let field = |(name, value): (String, String)| view! { " "<span class="lesson-field">{name}" "<b>{value}</b></span> };
+    let content = match line.content {
+        Ok(fields) => fields.into_iter().map(field).collect_view().into_any(),
+        Err(missing) => view! { " "<span class="cl-quiet">{missing}</span> }.into_any(),
+    };
+    view! { <p><span><b>{line.route}</b>" "{line.kind}</span>{content}</p> }
+}
+
+/// The fetches that wait on the broker `node`, each with the time that it has left.
+#[component]
+fn WaitingFetches(board: Board, node: Node) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let fetches = board.select(move |snapshot, parts| {
+        let (result, now) = (lab.result(board.is_b), lab.playhead.get());
+        let mut fetches = marks::waiting_fetches(&result.run, now, &snapshot.rows(parts));
+        fetches.retain(|fetch| Node::Broker(fetch.broker) == node);
+        fetches
+    });
+    let now = move || {
+        let at = lab.playhead.get().at;
+        at.plus(Millis(
+            lab.motion().map_or(0.0, |motion| motion.ms_ahead_of(at)) as u64,
+        ))
+    };
+    let line = move |fetch: WaitingFetch| {
+        let (label, until) = (fetch.label(text), fetch.until);
+        view! {
+            <p>
+                <span class="cl-badge mark mark-stored">{label}</span>" "
+                <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", fetch.fraction_left(now()))>
+                    {move || say!(text, ClusterTimeLeft, time = until.since(now()))}
+                </span>
+            </p>
+        }
+    };
+    view! { <div class="lesson-waiting">{move || fetches.get().into_iter().map(line).collect_view()}</div> }
+}
