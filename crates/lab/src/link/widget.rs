@@ -31,6 +31,8 @@ const LAYOUTS: &[&str] = &["rows", "tree"];
 const LOADS: &[&str] = &["near", "touch"];
 /// The maximum length of a widget's heading, caption or question, in characters.
 pub const LONGEST: usize = 600;
+/// The maximum number of runs in a table of outcomes: its rows times its columns.
+pub const MAX_RUNS: usize = 12;
 /// The minimum and maximum of the widget's `height` attribute, in px.
 pub const HEIGHT_LIMITS: (u32, u32) = (80, 4_000);
 /// The width in px below which a widget and its placeholder use the phone layout. `embed.js` and `widget.css` repeat it.

@@ -11,12 +11,10 @@ use highwater_summary::trial::SettingsChange;
 use super::state::{CommandError, Session};
 use super::{Command, naming};
 use crate::figure::TableEntry;
-use crate::link::widget::WidgetOptions;
+use crate::link::widget::{MAX_RUNS, WidgetOptions};
 use crate::link::{self, Content, LinkError};
 use crate::toggle::Toggle;
 
-/// The maximum number of runs in a table of outcomes: its rows times its columns.
-pub const MAX_RUNS: usize = 12;
 /// The maximum number of columns in a table of outcomes. More would not fit a phone.
 const MAX_COLUMNS: usize = 3;
 

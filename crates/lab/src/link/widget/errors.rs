@@ -4,8 +4,8 @@ use highwater_core::scenario::Expected;
 use highwater_i18n::mistake::{expected, with_suggestion};
 use highwater_i18n::{Text, say};
 
+use super::MAX_RUNS;
 use crate::link::LinkError;
-use crate::session::outcomes::MAX_RUNS;
 
 /// Returns a sentence for each error. If a row or a column has an error, a last sentence explains their syntax.
 pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
