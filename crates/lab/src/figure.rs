@@ -6,7 +6,7 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 
 pub use self::entry::TableEntry;
-use crate::link::widget::{PredictionKind, QUESTIONS, TOGGLES};
+use crate::link::widget::{PredictionKind, QUESTIONS, control_name};
 use crate::toggle::Toggle;
 
 /// The display options of a figure, such as its heading, diagrams and controls.
@@ -86,8 +86,9 @@ impl FigureSpec {
             let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
             Vec::from_iter(parts.map(FigurePart::name)).join(",")
         };
-        let controls = (Toggle::ALL.iter().zip(TOGGLES))
-            .filter_map(|(toggle, name)| self.controls.contains(toggle).then_some(*name));
+        let controls = (Toggle::ALL.into_iter())
+            .filter(|toggle| self.controls.contains(toggle))
+            .map(control_name);
         let controls = match self.controls.is_empty() {
             true => "none".to_owned(),
             false => Vec::from_iter(controls).join(","),

@@ -14,8 +14,16 @@ use crate::snippet::hosting;
 use crate::toggle::Toggle;
 pub use errors::error_messages;
 
-/// The setting names that the `controls` attribute accepts, besides their aliases and `none`. Ordered as [`Toggle::ALL`].
-pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
+/// The setting names that the `controls` attribute accepts, besides their aliases and `none`.
+const TOGGLES: &[&str] = &{
+    let mut names = [""; Toggle::ALL.len()];
+    let mut index = 0;
+    while index < names.len() {
+        names[index] = control_name(Toggle::ALL[index]);
+        index += 1;
+    }
+    names
+};
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
 /// The valid values of the widget's `theme` attribute.
@@ -120,6 +128,16 @@ impl WidgetOptions {
             Height::Content => [0; 2],
             Height::Unspecified | Height::Auto => [default; 2],
         }
+    }
+}
+
+/// A toggle's name in the `controls` attribute.
+pub const fn control_name(toggle: Toggle) -> &'static str {
+    match toggle {
+        Toggle::Acks => "acks",
+        Toggle::MinIsr => "min.insync.replicas",
+        Toggle::Unclean => "unclean",
+        Toggle::Elr => "elr",
     }
 }
 
