@@ -18,7 +18,7 @@ pub struct OutcomeTable {
 pub struct OutcomeHeading {
     /// The author's label, or a description of the run or of the column's content.
     pub label: String,
-    /// The settings that a grid's row or column changes, shown when the author's own `label` replaces their description.
+    /// The settings in which the row or column differs from others, except those that `label` states.
     pub settings: String,
     /// The ISR history, such as "ISR {1, 2} → {1}". A table shows it in only one place: the row headings, the column
     /// headings or the cells. It is empty elsewhere.
@@ -36,4 +36,11 @@ pub struct OutcomeCell {
     pub notes: Vec<String>,
     /// Determines the cell's colour.
     pub severity: Severity,
+}
+
+/// Splits `words` into pairs of ordinary text and the set after it, such as `{1, 2}`, which must not be broken across lines.
+/// The last pair may have no set.
+pub fn split_at_sets(words: &str) -> impl Iterator<Item = (&str, &str)> {
+    let pieces = words.split_inclusive('}');
+    pieces.map(|piece| piece.split_at(piece.find('{').unwrap_or(piece.len())))
 }

@@ -1,6 +1,6 @@
 //! The widget's table of outcomes. Clicking a run expands its timelines.
 
-use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading};
+use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, split_at_sets};
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::{answer, arg, say};
 use highwater_lab::export::shared_settings_for_display;
@@ -70,8 +70,7 @@ fn OutcomeRowView(
                     severity,
                 }| {
         let class = severity_class(severity);
-        let note =
-            |note: String| view! { " "<small>{arg::with_break_opportunities(&note)}</small> };
+        let note = |note: String| view! { " "<small>{with_unbroken_sets(&arg::with_break_opportunities(&note))}</small> };
         view! {
             <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run_index.get() == Some(run) on:click=move |_| widget.toggle_open_run(run)>
                 <LabelOrRunButton widget words=value run=is_grid.then_some(run) />
@@ -98,9 +97,11 @@ fn OutcomeHeadingView(
     heading: OutcomeHeading,
     run: Option<usize>,
 ) -> impl IntoView {
+    let isr = (!heading.isr.is_empty())
+        .then(|| view! { <span class="outcomes-isr">{with_unbroken_sets(&heading.isr)}</span> });
     view! {
         <LabelOrRunButton widget words=heading.label run />
-        " "<span class="outcomes-isr">{heading.isr}</span>
+        " "{isr}
         " "<span class="outcomes-settings">{heading.settings}</span>
     }
 }
@@ -115,4 +116,14 @@ fn LabelOrRunButton(widget: Widget, words: String, run: Option<usize>) -> impl I
         }
         None => view! { <strong>{words}</strong> }.into_any(),
     }
+}
+
+fn with_unbroken_sets(words: &str) -> impl IntoView + use<> {
+    let piece = |(text, set): (&str, &str)| {
+        (
+            text.to_owned(),
+            view! { <span class="outcomes-set">{set.to_owned()}</span> },
+        )
+    };
+    split_at_sets(words).map(piece).collect_view()
 }

@@ -3,7 +3,7 @@
 use super::answer::severity_classes;
 use super::flow::TextFlow;
 use super::{Figure, TextStyle};
-use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
+use crate::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable, split_at_sets};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
@@ -77,7 +77,10 @@ fn draw_heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figur
     let mut flow = TextFlow::new(width);
     let words: Vec<_> = heading.label.split_ascii_whitespace().collect();
     flow.push(style, &words.join(" "));
-    flow.push(TextStyle::chip("mark mark-info"), &heading.isr);
+    flow.push(
+        TextStyle::chip("mark mark-info"),
+        &with_unbroken_sets(&heading.isr),
+    );
     let settings = Figure::paragraph(TextStyle::new("x-ink", 12, false), &heading.settings, width);
     Figure::column(0, [flow.finish(), settings])
 }
@@ -85,7 +88,36 @@ fn draw_heading(style: TextStyle, heading: &OutcomeHeading, width: u32) -> Figur
 fn cell_class_and_content((cell, width): (&OutcomeCell, u32)) -> (Option<&'static str>, Figure) {
     let (ground, ink) = severity_classes(cell.severity);
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
-    let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));
+    let notes = (cell.notes.iter())
+        .map(|note| Figure::paragraph(TextStyle::BODY, &with_unbroken_sets(note), width));
     let lines = [value].into_iter().chain(notes);
     (Some(ground), Figure::column(0, lines))
+}
+
+fn with_unbroken_sets(words: &str) -> String {
+    let pieces = split_at_sets(words);
+    (pieces.map(|(text, set)| text.to_owned() + &set.replace(' ', "\u{a0}"))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_isr_wraps_only_between_its_sets() {
+        let heading = OutcomeHeading {
+            isr: "ISR {1, 2, 3} → {1} → {1, 2} (down)".to_owned(),
+            ..OutcomeHeading::default()
+        };
+        for width in 80..300 {
+            let markup = draw_heading(TextStyle::STRONG, &heading, width).markup;
+            for line in markup.split("</text>") {
+                assert_eq!(
+                    line.matches('{').count(),
+                    line.matches('}').count(),
+                    "{line}"
+                );
+            }
+        }
+    }
 }

@@ -83,6 +83,19 @@ impl Outcomes {
         self.runs.iter().map(|run| &*run.scenario)
     }
 
+    /// The session that the table's link opens in the lab: `base`, the widget's own run, unless the table neither varies nor
+    /// lists it. The first run then stands in for it.
+    pub fn linked_session<'a>(&'a self, base: &'a Session) -> &'a Session {
+        let varies = |entries: &[RowOrColumn]| entries.iter().any(|one| !one.has_own_scenario);
+        let is_varied = varies(&self.rows) && (self.columns.is_empty() || varies(&self.columns));
+        let is_listed = self.scenarios().any(|run| *run == *base.scenario);
+        if is_varied || is_listed {
+            base
+        } else {
+            &self.runs[0]
+        }
+    }
+
     /// Returns a label for each run: its row's label, followed by its column's in a grid.
     pub fn labels(&self, text: &Text) -> Vec<String> {
         let rows = self.rows.iter().map(|row| row.label(text));

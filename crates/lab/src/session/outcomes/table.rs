@@ -1,14 +1,19 @@
 //! Writes the text of a table of outcomes. A result that all runs share appears once below the table, unless that would
 //! leave the table empty.
 
+use std::collections::BTreeSet;
+
+use highwater_core::scenario::names;
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_i18n::arg::format_isr_history;
+use highwater_i18n::prevention::setting_label;
 use highwater_i18n::{Text, say};
 
 use super::{Outcomes, RowOrColumn};
 use crate::session::Session;
+use crate::toggle::Toggle;
 
 const GRID_COLUMN_RELATIVE_WIDTH: u32 = 44;
 
@@ -46,7 +51,7 @@ impl Outcomes {
         let row = |(run, (row, session)): (usize, (&RowOrColumn, &Session))| {
             let heading = OutcomeHeading {
                 label: row.label(text),
-                settings: String::new(),
+                settings: self.differing_settings(text, row, &[session]),
                 isr: describe_isr(text, session),
             };
             let cell = |part: &Part| result_cell(text, run, session.result.answer(), *part);
@@ -83,12 +88,9 @@ impl Outcomes {
         let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
         let by_row =
             !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));
-        let heading = |variant: &RowOrColumn, isr: Option<&String>| OutcomeHeading {
+        let heading = |variant: &RowOrColumn, runs: Vec<_>, isr: Option<&String>| OutcomeHeading {
             label: variant.label(text),
-            settings: match variant.entry.label.is_empty() {
-                true => String::new(),
-                false => variant.describe_settings(text).join(" · "),
-            },
+            settings: self.differing_settings(text, variant, &runs),
             isr: isr.cloned().unwrap_or_default(),
         };
         let cell = |run: usize| {
@@ -98,20 +100,55 @@ impl Outcomes {
         };
         let row = |(row, first): (&RowOrColumn, usize)| {
             let cells = (first..first + width).map(cell).collect();
-            (heading(row, by_row.then_some(&isrs[first])), cells)
+            let runs = self.runs[first..first + width].iter().collect();
+            (heading(row, runs, by_row.then_some(&isrs[first])), cells)
         };
-        let column = |(column, isr)| {
-            (
-                heading(column, by_column.then_some(isr)),
-                GRID_COLUMN_RELATIVE_WIDTH,
-            )
+        let column = |(first, column): (usize, &RowOrColumn)| {
+            let runs = self.runs[first..].iter().step_by(width).collect();
+            let heading = heading(column, runs, by_column.then_some(&isrs[first]));
+            (heading, GRID_COLUMN_RELATIVE_WIDTH)
         };
         OutcomeTable {
             is_grid: true,
-            columns: self.columns.iter().zip(&isrs).map(column).collect(),
+            columns: self.columns.iter().enumerate().map(column).collect(),
             rows: (self.rows.iter().zip((0..).step_by(width)).map(row)).collect(),
             common: String::new(),
         }
+    }
+
+    /// Describes the settings that the `runs` of a row or column share, and that another run of the table lacks. Leaves out
+    /// those that its label already states.
+    fn differing_settings(&self, text: &Text, variant: &RowOrColumn, runs: &[&Session]) -> String {
+        let label = variant.label(text);
+        let describe = |name: &str| {
+            let value = runs[0].result.script.get(name)?;
+            let has_value = |run: &Session| run.result.script.get(name).as_ref() == Some(&value);
+            let differs = runs.iter().all(|run| has_value(run)) && !self.runs.iter().all(has_value);
+            let exists = Toggle::from_name(name)
+                .is_none_or(|toggle| toggle.exists_in(&runs[0].scenario.settings));
+            // Keep the author's spelling of the value, which a generated label has too.
+            let mut assigned = variant
+                .settings
+                .pairs()
+                .zip(variant.describe_settings(text));
+            let own =
+                assigned.find(|((own, _), _)| names::canonical(own) == names::canonical(name));
+            let words = own.map_or_else(|| setting_label(text, name, &value), |(_, words)| words);
+            (differs && exists && !label.contains(&words)).then_some(words)
+        };
+        Vec::from_iter(self.setting_names().into_iter().filter_map(describe)).join(" · ")
+    }
+
+    /// The toggles and every other setting that a run names, in the spelling of the rows and columns if they have it.
+    fn setting_names(&self) -> Vec<&str> {
+        let assigned = (self.rows.iter().chain(&self.columns)).flat_map(|one| one.settings.pairs());
+        let named = (self.runs.iter()).flat_map(|run| run.result.script.named_settings());
+        let mut all: Vec<&str> = Toggle::ALL.map(Toggle::name).into();
+        all.extend(assigned.map(|(name, _)| name));
+        all.extend(named.map(|(name, _)| -> &str { name }));
+        let mut seen = BTreeSet::new();
+        all.retain(|name| seen.insert(names::canonical(name)));
+        all
     }
 }
 

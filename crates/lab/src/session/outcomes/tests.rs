@@ -137,11 +137,62 @@ fn a_table_has_the_isr_and_only_the_columns_that_differ() {
         lines(&table(rows, "")),
         [
             "Fewest copies at an ack | Writes",
-            "min.insync.replicas=2, ISR {1} | no ack | rejected; NOT_ENOUGH_REPLICAS",
-            "Two stop, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them",
+            "min.insync.replicas=2, ELR off, ISR {1} | no ack | rejected; NOT_ENOUGH_REPLICAS",
+            "Two stop, min.insync.replicas=1 · ELR on, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them",
             "Every run – Data: nothing lost; Reads: never stopped."
         ]
     );
+}
+
+#[test]
+fn headings_show_the_settings_that_differ() {
+    for (rows, columns, expected) in [
+        (
+            "Fast: acks=0 | Safe: acks=all",
+            "",
+            &["acks=0", "acks=all"][..],
+        ),
+        ("acks=0 | With acks=1: acks=1", "", &["", ""]),
+        (
+            "A: acks=1 elr=off | B: acks=0 elr=off",
+            "",
+            &["acks=1", "acks=0"],
+        ),
+        (
+            "acks=1 | unclean=on",
+            "",
+            &["Unclean election off", "acks=all"],
+        ),
+        (
+            "A: script=produce acks=1 | B: script=produce",
+            "",
+            &["acks=1", "acks=all"],
+        ),
+        (
+            "A: script=produce rf=5 | B: script=produce",
+            "",
+            &["replication factor 5", "replication factor 3"],
+        ),
+        (
+            "A: acks=1 | B: acks=0",
+            "C: unclean=on | D: unclean=off",
+            &[
+                "acks=1",
+                "acks=0",
+                "Unclean election on",
+                "Unclean election off",
+            ],
+        ),
+    ] {
+        let table = table(rows, columns);
+        let columns = table.columns.iter().filter(|_| table.is_grid);
+        let headings = (table.rows.iter().map(|row| &row.0)).chain(columns.map(|column| &column.0));
+        assert_eq!(
+            Vec::from_iter(headings.map(|one| &one.settings)),
+            expected,
+            "{rows}"
+        );
+    }
 }
 
 #[test]
@@ -153,7 +204,7 @@ fn a_grid_tells_a_rejected_write_from_one_that_has_a_single_copy() {
     assert_eq!(
         lines(&table),
         [
-            "Healthy, ISR {1, 2, 3} | Alone, ISR {1}",
+            "Healthy, ELR on, ISR {1, 2, 3} | Alone, ELR off, ISR {1}",
             "Strict, min.insync.replicas=2 | Writes: acknowledged; Fewest copies at an ack: 3 of 3 | Writes: rejected; NOT_ENOUGH_REPLICAS",
             "min.insync.replicas=1 | Writes: acknowledged; Fewest copies at an ack: 3 of 3 | Writes: acknowledged; but one failure can lose them; Fewest copies at an ack: 1 of 3",
             "Every run – Data: nothing lost; Reads: never stopped."
