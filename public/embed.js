@@ -135,7 +135,8 @@
       set("theme", this.fixed ?? theme(this));
       if (touched || this.plays) set("load", "near");
       query.delete("v");
-      return new URL(`embed.html?${query}&v=1`, this.home);
+      // Some hosts drop the query when they redirect `embed.html` to `embed`. The fragment survives that.
+      return new URL(`embed.html?${query}&v=1#${query}&v=1`, this.home);
     }
 
     /** The URL of a lesson, or of one of its steps or questions. */
@@ -167,6 +168,7 @@
       // The `alt` of an exported picture starts with the scenario's name, which ends at a colon or a question mark.
       const pictured = this.querySelector("img")?.alt.match(/^[^:?？]+[?？]?/)?.[0];
       frame.title = this.title || (this.runLink ?? this.querySelector("a"))?.textContent.trim() || pictured || "Highwater";
+      if (!this.fixed) frame.name = "highwater-auto-theme";
       frame.loading = "eager";
       frame.inert = true;
       frame.src = this.address(touched);

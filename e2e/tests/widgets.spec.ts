@@ -145,6 +145,18 @@ test("a question shows the settings that decide its answer", async ({ page }) =>
   }
 });
 
+test("the fragment stands in for a dropped query, also in a sandbox, but a placeholder's text does not", async ({ page, site }) => {
+  const frame = (fragment: string) => `<iframe sandbox="allow-scripts" src="${site.at("embed.html")}#${fragment}" width="700" height="700"></iframe>`;
+  await page.goto(site.put("/", post(frame("scenario=state-e&amp;amp;caption=A%23b&amp;v=1&amp;heading=Wait&amp;text=One") + frame("heading=Wait&amp;text=One"))));
+  for (const [nth, heading] of [/stale replica/, /Can acks=1 lose/].entries()) {
+    const inside = page.locator("iframe").nth(nth).contentFrame();
+    await ready(inside);
+    await expect(inside.getByRole("heading")).toHaveText(heading);
+    await expect(inside.getByRole("alert")).toHaveCount(0);
+    await expect(inside.getByText("A#b")).toHaveCount(1 - nth);
+  }
+});
+
 test("notes on an old release are folded, and a truncated URL is explained", async ({ page }) => {
   await open(page, "embed.html?script=0_produce&version=0.10&controls=acks&show=cluster");
   await expect(page.getByRole("alert")).toContainText("probably cut off");

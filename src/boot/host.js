@@ -31,21 +31,24 @@
     reported = height;
   }
 
-  /** Points the placeholder's links at the same view in the lab. Only the app follows a `lab` parameter, once it has checked it. */
+  /** Points the placeholder's links at the same figure in the lab. Only the app follows a `lab` parameter, once it has checked it. */
   function completeLinks() {
-    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load|heading|answer|rows|columns|hide|layout|lab)(=|$)/;
-    const view = location.search.split(/[?&]/).filter((part) => part && !widgetOnly.test(part));
+    const ofFigure = /^(show|controls|start|end|question|caption|heading|answer|rows|columns|hide|layout)(=|$)/;
+    const ofFrame = /^(theme|autoplay|height|load|lab)(=|$)/;
+    const parts = location.search.split(/[?&]/).filter((part) => part && !ofFrame.test(part));
+    const search = parts.filter((part) => !ofFigure.test(part)).join("&");
+    const hash = parts.filter((part) => ofFigure.test(part)).join("&");
     const hasOtherLab = new URLSearchParams(location.search).has("lab");
     for (const link of [...document.links]) {
       if (hasOtherLab) link.remove();
-      else link.search = view.join("&");
+      else Object.assign(link, { search, hash });
     }
   }
 
   /** Shows the figure's heading, answer and caption in the placeholder. An iframe snippet passes the first two in the fragment. */
   function describeFigure() {
     const words = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`.replace(/&(amp;)+/g, "&"));
-    const lines = [...words.getAll("text"), ...words.getAll("caption")];
+    const lines = [...words.getAll("text"), ...words.getAll("caption").slice(0, 1)];
     for (const heading of document.querySelectorAll(".widget-placeholder h1")) {
       heading.textContent = words.get("heading") || heading.textContent;
       heading.after(...lines.map((textContent) => Object.assign(document.createElement("p"), { textContent })));

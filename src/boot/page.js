@@ -1,4 +1,4 @@
-// Repairs an HTML-escaped URL, and sets the language and the theme on <html> before the first paint.
+// Repairs a damaged URL, and sets the language and the theme on <html> before the first paint.
 (() => {
   const root = document.documentElement;
   const page = root.dataset.page ?? "";
@@ -18,6 +18,13 @@
   // Some blogs write `&` as `&#038;`, which turns the rest of the query into a fragment.
   if (location.search && /^#0*38;/.test(location.hash)) {
     history.replaceState(history.state, "", (location.search + location.hash).replace(/&?#0*38;/g, "&"));
+  }
+  // Some hosts drop the query in a redirect, so a widget's fragment repeats it, followed by the placeholder's heading and text.
+  if (page === "embed" && !location.search) {
+    const fragment = location.hash.replace(/&?#0*38;|&(amp;)+/g, "&").replace(/^.*#/, "");
+    const parts = fragment.split("&").filter((part) => part.includes("="));
+    const repeated = parts.slice(0, parts.findLastIndex((part) => !/^(heading|text)=/.test(part)) + 1);
+    if (repeated.length) history.replaceState(history.state, "", `?${repeated.join("&")}#${fragment}`);
   }
   const query = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&").toLowerCase());
   const embedded = page === "embed" || (page.startsWith("lessons/") && query.has("embed"));
