@@ -104,7 +104,7 @@ test("a gallery snippet shows its picture until the widget replaces it, and in p
 
 for (const [kind, platform, words, tags] of [
   ["Story", "HTML", /lost after its ack/, "@phone"],
-  ["Table of settings", "HTML", /→ .*lost/, ""],
+  ["Table of settings", "HTML", /acks=1 .* – .*lost/, ""],
   ["Cluster at a moment", "HTML", /Broker 2/, ""],
   ["Story", "HTML (iframe)", /lost after its ack/, ""],
   ["Charts", "HTML", /lost after its ack/, "@full"],

@@ -1,8 +1,9 @@
 // Figures that the gallery lacks, made in the lab and in Share.
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { editor, LAB, showTab, toggle } from "../helpers/lab";
-import { expect, fits, open, test } from "../helpers/page";
+import { expect, post, test, verdict, widget } from "../helpers/blog";
+import { editor, LAB, paste, showTab, title as labTitle, toggle } from "../helpers/lab";
+import { fits, open, ready } from "../helpers/page";
 import { button, snippetOf } from "../helpers/share";
 
 const preview = (dialog: Locator) => dialog.locator("iframe").first().contentFrame();
@@ -104,7 +105,7 @@ test("a figure outlives edits of its run without storage, comes back from its pi
   await dialog.getByLabel("Caption").fill("My caption");
   const expectFigure = async (isr: string) => {
     await expect(title).toHaveValue("My title");
-    await expect(preview(dialog).getByRole("rowheader").first()).toHaveText(`My row ISR {1, 2, 3} → ${isr}`);
+    await expect(preview(dialog).getByRole("rowheader").first()).toHaveText(`My row ISR {1, 2, 3} → ${isr} acks=0`);
     await expect(preview(dialog).getByText("My caption")).toBeVisible();
   };
   for (const [script, isr] of [["stop 3\nthen produce", "{1, 2}"], ["stop 2\nthen produce", "{1, 3}"]] as const) {
@@ -127,4 +128,65 @@ test("a figure outlives edits of its run without storage, comes back from its pi
   await expect(page).toHaveURL(/stop_2/);
   await openBuilder(page);
   await expectFigure("{1, 3}");
+});
+
+test("a published figure is reopened from its post in a new profile, changed and published again", async ({ page, site, browser }) => {
+  await open(page, "?scenario=state-e&unclean=true&lang=en&v=1");
+  const first = await openBuilder(page);
+  await first.getByRole("radio", { name: "Cluster at a moment" }).check();
+  await first.getByLabel("Title").fill("Mine & #1");
+  await first.getByLabel("Show the answer").check();
+  await first.getByText("More", { exact: true }).click();
+  await first.getByLabel("Caption").fill("My caption.");
+  await first.getByRole("group", { name: "Parts to show" }).getByLabel("Controller").uncheck();
+  const snippet = await snippetOf(first);
+
+  const profile = await browser.newContext();
+  const reader = await profile.newPage();
+  await reader.goto(site.put("/", post(snippet, { filler: 0 })));
+  const [lab] = await Promise.all([profile.waitForEvent("page"), widget(reader).getByRole("link", { name: "Open in the lab" }).click()]);
+  await ready(lab);
+  await expect(labTitle(lab)).toHaveText("Mine & #1");
+  await expect(lab.getByText("My caption.")).toBeVisible();
+  await button(lab, "Change this figure").click();
+  const second = lab.getByRole("dialog");
+  await expect(second.getByRole("radio", { name: "Cluster at a moment" })).toBeChecked();
+  const withoutHeights = (code: string) => code.replace(/height="[^"]*"|min-height:[^;]*/g, "");
+  expect(withoutHeights(await snippetOf(second))).toBe(withoutHeights(snippet));
+
+  await second.getByLabel("Title").fill("Revised");
+  await button(second, "Close").click();
+  await toggle(lab, "Unclean election", "off").check();
+  await page.goto(site.put("/", post(await snippetOf(await openBuilder(lab)), { filler: 0 })));
+  await profile.close();
+  await expect(widget(page).getByRole("heading")).toHaveText(["Revised"]);
+  await expect(widget(page).getByText("My caption.")).toBeVisible();
+  await expect(verdict(widget(page))).toContainText("still stopped");
+  await expect(widget(page).getByText("Controller", { exact: true })).toHaveCount(0);
+});
+
+test("a table's link wins over the draft and the stored rows, in its own language", async ({ page }) => {
+  await open(page, "embed.html?scenario=state-e&rows=acks=0|acks=1|acks=all&heading=Published&lang=ko&v=1");
+  const link = await page.getByRole("link", { name: "실험실에서 열기" }).evaluate((anchor: HTMLAnchorElement) => anchor.href);
+  await open(page, "?scenario=state-e&lang=en&v=1");
+  const dialog = await openTable(page);
+  await dialog.getByLabel("Label of row 1").fill("Another table");
+  await button(dialog, "Close").click();
+  await paste(page, link);
+  await openBuilder(page);
+  await expect(dialog.getByRole("textbox", { name: "Title" })).toHaveValue("Published");
+  await expect(preview(dialog).getByRole("rowheader")).toHaveText([/^acks=0/, /^acks=1/, /^acks=all/]);
+  expect(await snippetOf(dialog)).toContain('lang="ko"');
+});
+
+test("a figure of a recording opens once the recording has loaded, and a new fragment replaces it", async ({ page }) => {
+  const run = "?recording=acks-1-lost-on-crash.elr&view=charts&lang=en&v=1";
+  await open(page, `${run}#heading=Recorded&controls=acks`);
+  await expect(labTitle(page)).toHaveText("Recorded");
+  const dialog = await openBuilder(page);
+  await expect(dialog.getByRole("radio", { name: "Charts" })).toBeChecked();
+  expect(await snippetOf(dialog)).toContain('data-controls="acks"');
+  await button(dialog, "Close").click();
+  await page.evaluate(() => location.assign("#heading=Another"));
+  await expect(labTitle(page)).toHaveText("Another");
 });

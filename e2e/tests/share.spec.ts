@@ -79,9 +79,11 @@ test("Markdown gets a picture for phones, and the preview is that file", async (
   const { name, bytes } = await save(page, button(dialog, "Save picture"));
   expect(pngWidth(bytes)).toBe(390);
   await expect(dialog.getByRole("status")).toContainText(`${Math.ceil(bytes.length / 1000)} KB`);
-  expect(await snippetOf(dialog)).toMatch(new RegExp(`^\\[<img src="${name}" alt=".*" width="390">\\]\\(http`));
+  expect(await snippetOf(dialog)).toMatch(new RegExp(`^\\[!\\[.*\\]\\(${name}\\)\\]\\(http`));
   await dialog.getByRole("radio", { name: "Blog column" }).check();
+  await expect(dialog.getByRole("alert")).toContainText("changed since you saved");
   expect(pngWidth((await save(page, button(dialog, "Save picture"))).bytes)).toBe(700);
+  await expect(dialog.getByRole("alert")).toHaveCount(0);
 });
 
 test("each platform saves the picture that its snippet names, and a long URL is rejected", async ({ page }) => {
@@ -96,12 +98,16 @@ test("each platform saves the picture that its snippet names, and a long URL is 
     await expect(snippet).toHaveValue(new RegExp(`${extension}" alt="[^"]*유실`));
     const { name, bytes } = await save(page, button(dialog, "Save picture"));
     expect(await snippet.inputValue()).toContain(`${name}" alt=`);
+    await dialog.getByRole("radio", { name: "Phone" }).check();
+    expect(await snippet.inputValue(), "the widget's preview does not rename the picture").toContain(name);
     expect(bytes.toString("latin1", 0, 100)).toContain(signature);
   }
   await dialog.getByLabel("Picture URL").fill("/uploads/e.png");
   await expect(snippet).toHaveValue(/<img src="\/uploads\/e.png"/);
+  await dialog.getByLabel("Caption").fill("Changed");
+  await expect(dialog.getByRole("alert")).toContainText("earlier version");
   await dialog.getByLabel("Caption").fill("x".repeat(8000));
-  await expect(dialog.getByRole("alert")).toContainText("8000");
+  await expect(dialog.getByRole("alert")).toContainText(/8000.*Only its picture/);
   await expect(snippet).toBeHidden();
 });
 
@@ -135,6 +141,34 @@ test("a ready figure is four clicks from the front page, and its results open th
   await expect(widget(page).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", /script=.*stop/);
   await fits(page);
   await expectAccessible(page);
+});
+
+test("Share shows the kind that it marks, says when scenes are folded, and keeps the draft for the gallery", async ({ page }) => {
+  const dialog = await openShare(page, "?scenario=four-toggles&view=steps&lang=en&v=1");
+  const story = dialog.getByRole("radio", { name: "Story" });
+  await expect(story).toBeChecked();
+  expect(await snippetOf(dialog)).toContain("view=story");
+  await expect(dialog.getByText(/scenes are folded/)).toBeVisible();
+  await more(dialog);
+  await dialog.getByLabel("Height in px").fill("3000");
+  await expect(dialog.getByText(/scenes are folded/)).toHaveCount(0);
+  await dialog.getByRole("combobox").filter({ hasText: "Steps" }).selectOption("Steps");
+  await expect(story).not.toBeChecked();
+  await story.check();
+  expect(await snippetOf(dialog)).toContain("view=story");
+  await expect(dialog.getByRole("link", { name: "Ready figures" })).toHaveAttribute("target", "_blank");
+});
+
+test("another language translates a ready figure", async ({ page }) => {
+  await page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  await open(page, "gallery/en/");
+  await button(page.getByRole("region", { name: "min.insync.replicas 2 or 1" }), "Change this figure").click();
+  const dialog = page.getByRole("dialog");
+  await more(dialog);
+  await dialog.getByLabel("Language").selectOption("한국어");
+  await expect(dialog.getByLabel("Title")).toHaveValue(/복제본/);
+  await expect(dialog.getByLabel("Label of row 1")).toHaveValue("일관성 우선");
+  expect(await snippetOf(dialog)).toContain('columns="모두 정상');
 });
 
 test("a gallery table is right for five replicas, and keeps the new row", async ({ page }) => {

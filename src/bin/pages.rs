@@ -31,12 +31,12 @@ fn main() {
                 mount(DESTINATION_FORM_ID, language, DestinationForm);
                 let figure = |index| {
                     let element = document().get_element_by_id(&figure_buttons_id(index))?;
-                    let [id, query] =
-                        ["data-figure", "data-query"].map(|name| element.get_attribute(name));
-                    Some((index, id?, query?))
+                    let [id, queries] =
+                        ["data-figure", "data-queries"].map(|name| element.get_attribute(name));
+                    Some((index, id?, queries?))
                 };
-                for (index, id, query) in (0..).map_while(figure) {
-                    let actions = move || view! { <FigureButtons id query /> };
+                for (index, id, queries) in (0..).map_while(figure) {
+                    let actions = move || view! { <FigureButtons id queries /> };
                     mount(&figure_buttons_id(index), language, actions);
                 }
             }

@@ -12,6 +12,7 @@ mod preview;
 mod table;
 
 use highwater_i18n::{Text, say};
+use highwater_lab::figure::FigureSpec;
 use highwater_lab::link::LONGEST;
 use highwater_lab::session::Session;
 use highwater_lab::snippet::{Draft, Embed, EmbedForm};
@@ -23,6 +24,7 @@ use crate::browser::focus;
 use crate::i18n::{self, use_text};
 use crate::route::{Route, use_route};
 use destination::{PublicAddressField, use_destination};
+use drafts::with_drafts;
 use figure::{FigureKindPicker, FigureOptions};
 use link::LinkField;
 use more::MoreOptions;
@@ -36,6 +38,10 @@ const FIGURE_BUILDER_ID: &str = "share-builder";
 struct ShareState {
     session: StoredValue<Session>,
     form: RwSignal<EmbedForm>,
+    /// Whether the figure came from a link or a picture.
+    is_reopened: bool,
+    /// The gallery figure in each language, or nothing for the author's own figure.
+    translations: StoredValue<Vec<FigureSpec>>,
     /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
     /// The figure built from `form` and the hosting options, without the measured `heights` or the fallback text.
@@ -46,6 +52,14 @@ struct ShareState {
     measuring: RwSignal<bool>,
     /// The error messages for the current options. Any error disables copying the snippet and saving the picture.
     errors: RwSignal<Vec<String>>,
+}
+
+/// A figure of the gallery that the dialog starts from.
+pub struct ReadyFigure {
+    /// Until the figure is edited, the snippet can show the gallery's picture with this id while the widget loads.
+    pub id: String,
+    /// The figure in each language, in the order of `Locale::ALL`.
+    pub translations: Vec<FigureSpec>,
 }
 
 fn use_share() -> ShareState {
@@ -64,10 +78,12 @@ pub fn ShareDialog(
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
     link: Option<String>,
-    /// The id of the gallery figure that `form` came from. Until the figure is edited, the snippet can show the gallery's
-    /// picture of it while the widget loads.
+    /// Starts in the builder even if there is a link.
     #[prop(optional)]
-    gallery_id: Option<String>,
+    starts_in_builder: bool,
+    /// The gallery figure that `form` came from.
+    #[prop(optional)]
+    ready: Option<ReadyFigure>,
     /// Runs when the user closes the dialog. The parent must then unmount it.
     on_close: Callback<()>,
     /// Extra controls to add at the end of the "More" section.
@@ -77,15 +93,17 @@ pub fn ShareDialog(
     let text = use_text();
     // Treat an overlong link as missing, so that the builder opens. It explains the limit and can still save a picture.
     let link = link.filter(|url| url.len() <= LONGEST);
-    let is_building = RwSignal::new(link.is_none());
+    let is_building = RwSignal::new(starts_in_builder || link.is_none());
     let build = move |_| {
         is_building.set(true);
         focus::after_render(FIGURE_BUILDER_ID);
     };
-    let mut props = Some((session, form, draft_key, gallery_id, children));
+    // Leaving the page would lose the draft.
+    let gallery_target = with_drafts(|drafts| drafts.get(&draft_key).map(|_| "_blank"));
+    let mut props = Some((session, form, draft_key, ready, children));
     let builder = move || {
-        let (session, form, draft_key, gallery_id, more) = props.take_if(|_| is_building.get())?;
-        Some(view! { <FigureBuilder session form draft_key gallery_id more /> })
+        let (session, form, draft_key, ready, more) = props.take_if(|_| is_building.get())?;
+        Some(view! { <FigureBuilder session form draft_key ready more /> })
     };
     let gallery = use_route().href(&Route::Gallery, text.locale());
     view! {
@@ -96,7 +114,7 @@ pub fn ShareDialog(
                     <PublicAddressField />
                     <div class="share-heading">
                         <button type="button" class="btn" on:click=build>{say!(text, EmbedStartFigure)}</button>
-                        <a href=gallery.clone()>{say!(text, GalleryTitle)}</a>
+                        <a href=gallery.clone() target=gallery_target>{say!(text, GalleryTitle)}</a>
                     </div>
                 </div>
             </Show>
@@ -110,17 +128,20 @@ fn FigureBuilder(
     session: Session,
     form: EmbedForm,
     draft_key: String,
-    gallery_id: Option<String>,
+    ready: Option<ReadyFigure>,
     more: Option<Children>,
 ) -> impl IntoView {
     let (destination, site, mut form) = (use_destination(), site_url(), form);
-    let original = gallery_id.map(|id| (id, Embed::new(&session, use_text(), &site, form.clone())));
-    if let Some(draft) = drafts::get(&draft_key) {
+    let (id, translations) = ready.map(|ready| (ready.id, ready.translations)).unzip();
+    let original = id.map(|id| (id, Embed::new(&session, use_text(), &site, form.clone())));
+    let draft = with_drafts(|drafts| drafts.get(&draft_key).cloned());
+    if let Some(draft) = &draft {
         form = draft.resume(&session, use_text());
     }
+    let is_reopened = draft.is_some_and(|draft| draft.is_reopened);
     form.set_platform(destination.platform.get_untracked());
     let (session, form) = (StoredValue::new(session), RwSignal::new(form));
-    keep_draft(draft_key, session, form);
+    keep_draft(draft_key, session, form, is_reopened);
     Effect::new(move || form.write().set_platform(destination.platform.get()));
     let text = use_figure_text(form);
     let embed = Memo::new(move |_| {
@@ -136,6 +157,8 @@ fn FigureBuilder(
     provide_context(ShareState {
         session,
         form,
+        is_reopened,
+        translations: StoredValue::new(translations.unwrap_or_default()),
         text,
         embed,
         heights: RwSignal::new([None; 2]),
@@ -161,7 +184,12 @@ fn FigureBuilder(
 }
 
 /// Saves the form from the author's first change on. The platform does not count, because it is saved for all figures.
-fn keep_draft(key: String, session: StoredValue<Session>, form: RwSignal<EmbedForm>) {
+fn keep_draft(
+    key: String,
+    session: StoredValue<Session>,
+    form: RwSignal<EmbedForm>,
+    is_reopened: bool,
+) {
     let (mut opened, page_locale) = (form.get_untracked(), use_text().locale());
     let mut is_changed = false;
     Effect::new(move || {
@@ -173,8 +201,9 @@ fn keep_draft(key: String, session: StoredValue<Session>, form: RwSignal<EmbedFo
                 session: session.get_value(),
                 form,
                 page_locale,
+                is_reopened,
             };
-            drafts::set(&key, Some(draft));
+            with_drafts(|drafts| drafts.set(&key, draft));
         }
     });
 }

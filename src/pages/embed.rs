@@ -1,4 +1,4 @@
-//! The widget that other sites show in a frame. It touches neither storage nor its own URL.
+//! The widget that other sites show in a frame. It uses no storage, and the reader's changes do not reach its URL.
 
 mod diagrams;
 mod errors;
@@ -6,12 +6,14 @@ mod layout;
 mod state;
 mod table;
 
+use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::export::settings_for_display;
 use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
 use highwater_lab::session::{Session, naming};
+use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
 use crate::browser::assets;
@@ -67,7 +69,7 @@ pub fn EmbedPage(
         view! {
             <h1>{title}<ReleaseLabel /></h1>
             {body}
-            <Footer expanded=widget.expanded can_expand=!is_table />
+            <Footer widget can_expand=!is_table />
             {(!caption.is_empty()).then(|| view! { <div class="widget-caption">{lines.collect_view()}</div> })}
         }
     };
@@ -152,11 +154,21 @@ fn Prediction(widget: Widget) -> impl IntoView {
 }
 
 #[component]
-fn Footer(expanded: RwSignal<bool>, can_expand: bool) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
+    let (lab, expanded, text) = (widget.lab, widget.expanded, use_text());
+    // The cluster view depends on `acks` but does not name it, so name it here unless a toggle does.
+    let figure = widget.options.read_value().figure.clone();
+    let names_acks = figure.parts.has(FigurePart::Cluster)
+        && figure.parts.has(FigurePart::Settings)
+        && !figure.controls.contains(&Toggle::Acks);
+    let acks = move || {
+        let is_named = names_acks && lab.run_b.read().is_none();
+        is_named.then(|| Toggle::Acks.describe(text, &lab.settings.read()) + " · ")
+    };
     // Building the link is too slow for every frame, so during playback it is updated only when the script or a run changes.
     let href = move || {
-        let link = |session: &Session| assets::lab_link(&session.link(Some(text.locale().tag())));
+        let link =
+            |session: &Session| assets::lab_link(&widget.lab_link(session, text.locale().tag()));
         if lab.playing.get() {
             lab.with_content(link)
         } else {
@@ -175,7 +187,7 @@ fn Footer(expanded: RwSignal<bool>, can_expand: bool) -> impl IntoView {
                 {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
             </button>
             {assets::lab_link("").map(|_| view! { <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a> })}
-            <span>"Highwater · Kafka "{move || lab.settings.read().release_name()}</span>
+            <span>{acks}"Highwater · Kafka "{move || lab.settings.read().release_name()}</span>
         </p>
     }
 }

@@ -12,7 +12,7 @@ use crate::components::share::destination::{
 };
 use crate::components::share::output::SetupFileView;
 use crate::components::share::picture::SavePictureButton;
-use crate::components::share::{ShareDialog, site_url};
+use crate::components::share::{ReadyFigure, ShareDialog, site_url};
 use crate::i18n::use_text;
 
 /// The DOM id of the element in which [`DestinationForm`] is mounted.
@@ -50,12 +50,14 @@ pub fn DestinationForm() -> impl IntoView {
 pub fn FigureButtons(
     /// The figure's id in `gallery/figures.toml`.
     id: String,
-    /// The query string that makes `embed.html` show the figure.
-    query: String,
+    /// The query strings that make `embed.html` show the figure, in the order of `Locale::ALL` and separated by spaces.
+    queries: String,
 ) -> impl IntoView {
+    let (destination, text) = (use_destination(), use_text());
+    let query = queries.split(' ').nth(text.locale() as usize);
+    let query = query.unwrap_or_default().to_owned();
     let figure = widget::read(&query).figure;
     let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
-    let (destination, text) = (use_destination(), use_text());
     let (id, query) = (StoredValue::new(id), StoredValue::new(query));
     // A closure, so that the figure's scenario is not simulated until a button is pressed.
     let open = move || EmbedForm::of_widget(&query.read_value(), text.locale());
@@ -90,9 +92,12 @@ pub fn FigureButtons(
         let (session, mut form) = is_open.get().then(open)?;
         // Drop the gallery's preset height, so that the dialog measures the height of the customized figure.
         form.height.clear();
-        Some(
-            view! { <ShareDialog session form draft_key=id.get_value() gallery_id=id.get_value() on_close /> },
-        )
+        let translations = queries.split(' ').map(|query| widget::read(query).figure);
+        let ready = ReadyFigure {
+            id: id.get_value(),
+            translations: translations.collect(),
+        };
+        Some(view! { <ShareDialog session form draft_key=id.get_value() ready on_close /> })
     };
     // If the platform needs a picture, the copy button opens the Share dialog, which says to upload the picture first.
     let needs_picture = move || destination.platform.get().needs_picture();

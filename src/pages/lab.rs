@@ -70,6 +70,7 @@ pub fn LabPage() -> impl IntoView {
     });
     address::autoplay_if_requested(page);
     address::synchronize(page);
+    share::open_figures(page);
     files::load_recordings(page);
     files::accept_drop_and_paste(page);
     keyboard::handle_shortcuts(page);
@@ -106,6 +107,7 @@ fn Modals() -> impl IntoView {
         Modal::Settings => view! { <SettingsDialog /> }.into_any(),
         Modal::Compare => view! { <CompareDialog /> }.into_any(),
         Modal::Share => view! { <LabShareDialog /> }.into_any(),
+        Modal::Figure => view! { <LabShareDialog starts_in_builder=true /> }.into_any(),
     };
     view! { <For each=move || page.modal.get() key=|modal| *modal children=modal /> }
 }

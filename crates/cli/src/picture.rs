@@ -74,6 +74,7 @@ impl Args {
             figure: widget.figure,
             width: self.width,
             page: link.split_once('?').map_or("", |(page, _)| page),
+            link: None,
             outcomes: outcomes.as_ref(),
         };
         Ok(Export::of(

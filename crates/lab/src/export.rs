@@ -17,7 +17,7 @@ use highwater_diagram::view::Panel;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
-use crate::link::widget;
+use crate::link::widget::{self, Height};
 use crate::session::{Session, describe, naming};
 use crate::toggle::Toggle;
 
@@ -84,12 +84,11 @@ impl Export {
         if !options.figure.caption.is_empty() {
             about = format!("{about} {}", options.figure.caption);
         }
-        let link = format!(
-            "{}{}{}",
-            options.page,
-            session.link(Some(text.locale().tag())),
-            metadata::figure_fragment(&session, &options.figure),
-        );
+        let link = options.link.clone().unwrap_or_else(|| {
+            let language = text.locale().tag();
+            session.figure_link(&options.figure, Height::Unspecified, language)
+        });
+        let link = format!("{}{link}", options.page);
         let width = drawing.width;
         // Use non-breaking spaces within each setting, so that the line wraps only between settings.
         let settings = Vec::from_iter(settings.iter().map(|one| one.replace(' ', "\u{a0}")));

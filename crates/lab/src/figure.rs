@@ -1,6 +1,7 @@
 //! The options that define a figure's content. Widgets, exported pictures and embed code all use them.
 
 mod entry;
+pub mod fragment;
 
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;

@@ -11,21 +11,23 @@ mod platform;
 mod setup;
 #[cfg(test)]
 mod tests;
+mod urls;
 
 use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Text, say};
 
-pub use draft::Draft;
+pub use draft::{Draft, Drafts};
 pub use fallback::gallery_picture_path;
 pub use form::{EmbedForm, LessonStep};
 pub use kind::FigureKind;
 pub use platform::Platform;
 pub use setup::SetupFile;
+pub use urls::UrlTooLong;
 
 use self::hosting::{Addresses, Hosting};
 use crate::export::{Export, ExportOptions, file_name_hash};
-use crate::link::{self, query, widget};
+use crate::link::{self, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
 
@@ -35,14 +37,6 @@ pub const TEXT_COLUMN_WIDTHS: [u32; 2] = [700, 358];
 pub const NARROW_PICTURE_WIDTH: u32 = 390;
 /// The height in px to reserve for the feedback that appears once the reader answers a question: `[desktop, phone]`.
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
-
-/// The scenario and its options are too long to encode in a URL.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the URL has {length} characters; the limit is {}", link::LONGEST)]
-pub struct UrlTooLong {
-    /// The length of [`Embed::frame_url`].
-    pub length: usize,
-}
 
 /// A figure to put into another page, with the options that the author chose in the Share dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,9 +76,10 @@ impl Embed {
             addresses: Hosting::default().addresses(site),
             chosen_addresses: Hosting::default().addresses(site),
             query: link::write(&view),
-            title: match form.figure.heading.trim() {
-                "" => naming::name(text, session),
-                heading => heading.to_owned(),
+            title: match (&form.lesson, form.figure.heading.trim()) {
+                (Some(step), _) if form.kind == FigureKind::Lesson => step.title.clone(),
+                (_, "") => naming::name(text, session),
+                (_, heading) => heading.to_owned(),
             },
             invitation: say!(text, PictureInvitation),
             file_stem: file_stem(name),
@@ -110,10 +105,14 @@ impl Embed {
         }
     }
 
-    /// Whether the author can serve this figure from their own copy of the widget files. False on a platform that needs a
-    /// picture, and for a lesson or a recording, which those files do not contain.
+    /// Whether the author can serve this figure from their own copy of the widget files.
     pub fn can_self_host(&self) -> bool {
-        !(self.form.platform.needs_picture() || self.form.kind.is_lesson() || self.is_recording)
+        !(self.form.platform.needs_picture() || self.needs_whole_site())
+    }
+
+    /// Whether the figure is a lesson or a recording, which the widget files do not contain.
+    pub fn needs_whole_site(&self) -> bool {
+        self.form.kind.is_lesson() || self.is_recording
     }
 
     /// Whether two embeds draw the same figure, even if their platform or hosting options differ.
@@ -137,38 +136,6 @@ impl Embed {
         Embed { measured, ..self }
     }
 
-    /// Checks that [`Embed::frame_url`] is within the length limit. A figure that exceeds it can still be saved as a
-    /// picture.
-    pub fn validate_url_length(&self) -> Result<(), UrlTooLong> {
-        match self.frame_url().len() {
-            length if length > link::LONGEST => Err(UrlTooLong { length }),
-            _ => Ok(()),
-        }
-    }
-
-    /// The URL of the figure's own page, for use as an iframe's `src`.
-    pub fn frame_url(&self) -> String {
-        let height = self.height_attribute().map(|height| ("height", height));
-        let extra = height.into_iter().chain(self.lab_attribute()).collect();
-        self.build_frame_url(self.form.snippet_theme(), extra)
-    }
-
-    /// Like [`Embed::frame_url`], but for the Share dialog's preview: it loads from the current site, and `page_theme` replaces
-    /// the `auto` theme. A widget's height defaults to that of its content. Its link to the lab is the one that readers get.
-    pub fn preview_url(&self, page_theme: Option<&str>) -> String {
-        let theme = match self.form.snippet_theme() {
-            "auto" => page_theme.unwrap_or("auto"),
-            theme => theme,
-        };
-        let local = self.clone().with_hosting(&Hosting::default());
-        let height = self.custom_height().unwrap_or("content".to_owned());
-        let mut extra = vec![("height", height)];
-        if self.addresses != local.addresses {
-            extra.push(("lab", self.public_lab_url().unwrap_or("none").to_owned()));
-        }
-        local.build_frame_url(theme, extra)
-    }
-
     /// Whether the snippet shows the live figure, and not only a picture of it.
     pub fn shows_live_figure(&self) -> bool {
         let platform = self.form.platform;
@@ -186,9 +153,21 @@ impl Embed {
     /// Returns `highwater-NAME-HASH.png` or `.svg`. The hash distinguishes pictures of one scenario with different options.
     pub fn picture_file_name(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
-        let query = self.widget_query(self.form.attributes());
+        let query = self.widget_query(self.form.attributes(self.form.snippet_theme()));
         let view = format!("embed.html{query} {}", self.picture_width());
         format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
+    }
+
+    /// Returns a warning if the snippet shows a picture that the author saved or linked before the figure's last change.
+    pub fn outdated_picture_warning(&self, text: &Text) -> Option<String> {
+        let (form, file) = (&self.form, self.picture_file_name());
+        let has_url = form.platform.uses_picture_url() && !form.picture_url.trim().is_empty();
+        let is_older = |picture: &Option<String>| picture.as_ref().is_some_and(|old| *old != file);
+        match has_url {
+            _ if !self.needs_published_picture() => None,
+            true => is_older(&form.picture_at_url).then(|| say!(text, EmbedOldPictureUrl)),
+            false => is_older(&form.saved_picture).then(|| say!(text, EmbedOldPicture)),
+        }
     }
 
     /// Returns the error messages that the published widget would show for these options. A lesson is not checked.
@@ -210,7 +189,7 @@ impl Embed {
         &self,
         session: &Session,
     ) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
-        let mut attributes = self.form.attributes();
+        let mut attributes = self.form.attributes(self.form.snippet_theme());
         attributes.extend(self.custom_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_query(attributes));
         let mut session = session.with_link_view(&options.link);
@@ -226,6 +205,7 @@ impl Embed {
             figure: options.figure,
             width: Some(self.picture_width() - 2 * MARGIN),
             page: self.public_lab_url().unwrap_or_default(),
+            link: Some(self.figure_link()),
             outcomes: outcomes.as_ref(),
         };
         // Draw a PNG with the `auto` theme as light. A PNG cannot adapt to the reader's theme, and would otherwise get
@@ -269,17 +249,6 @@ impl Embed {
         })
     }
 
-    /// The URL of the lab, unless it is on `localhost`, which readers cannot reach.
-    fn public_lab_url(&self) -> Option<&str> {
-        Some(self.addresses.site.as_str()).filter(|site| !hosting::is_loopback(site))
-    }
-
-    /// The attribute that tells self-hosted widget files, which have no lab of their own, where to link.
-    fn lab_attribute(&self) -> Option<(&'static str, String)> {
-        self.addresses.folder.as_ref()?;
-        Some(("lab", self.public_lab_url().unwrap_or("none").to_owned()))
-    }
-
     fn lesson_step(&self) -> Option<&LessonStep> {
         self.form
             .lesson
@@ -299,75 +268,13 @@ impl Embed {
 
     /// The snippet's `<highwater-lab>` attributes. A lesson gets only `lesson`, `theme`, and `step` or `question`.
     fn attributes(&self) -> Vec<(&'static str, String)> {
-        let mut attributes = self.form.attributes();
+        let mut attributes = self.form.attributes(self.form.snippet_theme());
         if let Some(step) = self.lesson_step() {
             attributes.retain(|(name, _)| *name == "theme");
             attributes.insert(0, ("lesson", step.slug.clone()));
             attributes.extend(self.lesson_scope_attribute());
         }
         attributes
-    }
-
-    fn lesson_url(&self, step: &LessonStep) -> String {
-        let language = self.form.locale.folder();
-        format!("{}lessons/{language}/{}/", self.addresses.site, step.slug)
-    }
-
-    /// The URL that opens the figure's run in the lab, or its lesson step in the course.
-    fn lab_or_lesson_url(&self) -> String {
-        match (self.lesson_step(), self.lesson_scope_attribute()) {
-            (Some(step), Some((_, number))) => format!("{}?step={number}", self.lesson_url(step)),
-            (Some(step), None) => self.lesson_url(step),
-            (None, _) => format!("{}{}", self.addresses.site, self.query),
-        }
-    }
-
-    /// The URL that a published picture links to. A table links to its own widget page, because the lab cannot show
-    /// tables.
-    fn picture_link_url(&self) -> String {
-        match self.form.kind {
-            FigureKind::Table => self.widget_page_url() + &self.table_page_query(),
-            _ => self.lab_or_lesson_url(),
-        }
-    }
-
-    /// The query with which `embed.html` shows a table as a page of its own.
-    fn table_page_query(&self) -> String {
-        let height = vec![("height", "content".to_owned())];
-        self.frame_query(self.form.figure.theme.name(), height)
-    }
-
-    /// The URL of the figure's page. A lesson ignores the `extra` attributes.
-    fn build_frame_url(&self, theme: &str, extra: Vec<(&'static str, String)>) -> String {
-        if let Some(step) = self.lesson_step() {
-            let only = self.lesson_scope_attribute();
-            let only = only.map(|(name, number)| format!("&only={name}-{number}"));
-            let (url, only) = (self.lesson_url(step), only.unwrap_or_default());
-            return format!("{url}?embed{only}&theme={theme}");
-        }
-        self.widget_page_url() + &self.frame_query(theme, extra)
-    }
-
-    fn frame_query(&self, theme: &str, extra: Vec<(&'static str, String)>) -> String {
-        let mut attributes = self.form.attributes();
-        attributes.retain(|(name, _)| *name != "theme");
-        attributes.extend((theme != "auto").then(|| ("theme", theme.to_owned())));
-        attributes.extend(extra);
-        self.widget_query(attributes)
-    }
-
-    fn widget_page_url(&self) -> String {
-        format!("{}embed.html", self.addresses.widget_base_url())
-    }
-
-    fn widget_query(&self, attributes: Vec<(&str, String)>) -> String {
-        // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
-        let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
-        let mut query = view.to_owned();
-        for (name, value) in attributes {
-            query::append(&mut query, name, &value);
-        }
-        query + "&" + version
     }
 
     fn is_netlify_embed(&self) -> bool {

@@ -25,33 +25,37 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
     let mut pictures = Vec::new();
     // A picture spells out the site's address, if the build has one.
     let root = site.address.as_deref().unwrap_or(SITE_ROOT);
-    for locale in Locale::ALL {
-        let figures = figure::load(site::text(locale))?;
-        for figure in &figures {
+    let translations = Locale::ALL.map(|locale| figure::load(site::text(locale)));
+    let translations = translations.into_iter().collect::<Result<Vec<_>>>()?;
+    for (locale, figures) in Locale::ALL.into_iter().zip(&translations) {
+        for figure in figures {
             for narrow in [false, true] {
                 let path = gallery_picture_path(&figure.id, locale, narrow);
                 site.write(&path, figure.fallback_svg(site::text(locale), root, narrow))?;
                 pictures.push(path);
             }
         }
-        write_page(site, locale, &figures)?;
-        insert_example_post_figures(site, locale, &figures)?;
+        write_page(site, locale, &translations)?;
+        insert_example_post_figures(site, locale, figures)?;
     }
     Ok(pictures)
 }
 
-fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
-    let text = site::text(locale);
+/// Writes the gallery in one language. `translations` has the figures in each of [`Locale::ALL`].
+fn write_page(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) -> Result<()> {
+    let (text, figures) = (site::text(locale), &translations[locale as usize]);
     let mut sections = Vec::new();
     for (index, figure) in figures.iter().enumerate() {
         let code = figure.snippet_html(text, SITE_ROOT);
-        let (id, heading, query) = (figure.id.clone(), figure.heading(), figure.query.clone());
+        let (id, heading) = (figure.id.clone(), figure.heading());
+        let queries = translations.iter().map(|figures| &*figures[index].query);
+        let queries = Vec::from_iter(queries).join(" ");
         sections.push(move || {
             view! {
                 <section id=id.clone() aria-label=heading>
                     <div inner_html=code></div>
-                    <div class="gallery-actions" id=figure_buttons_id(index) data-figure=id.clone() data-query=query.clone()>
-                        <fieldset class="until-ready contents" role="none" disabled><FigureButtons id=id.clone() query=query.clone() /></fieldset>
+                    <div class="gallery-actions" id=figure_buttons_id(index) data-figure=id.clone() data-queries=queries.clone()>
+                        <fieldset class="until-ready contents" role="none" disabled><FigureButtons id=id.clone() queries=queries.clone() /></fieldset>
                     </div>
                 </section>
             }

@@ -2,24 +2,12 @@
 
 use std::cell::RefCell;
 
-use highwater_lab::snippet::Draft;
+use highwater_lab::snippet::Drafts;
 
 thread_local! {
-    /// Each draft with its key, which names the scenario, lesson step or gallery figure that it began from.
-    static DRAFTS: RefCell<Vec<(String, Draft)>> = const { RefCell::new(Vec::new()) };
+    static DRAFTS: RefCell<Drafts> = RefCell::default();
 }
 
-pub fn get(key: &str) -> Option<Draft> {
-    DRAFTS.with_borrow(|drafts| {
-        let (_, draft) = drafts.iter().find(|(other, _)| other == key)?;
-        Some(draft.clone())
-    })
-}
-
-/// Replaces a draft, or removes it for `None`.
-pub fn set(key: &str, draft: Option<Draft>) {
-    DRAFTS.with_borrow_mut(|drafts| {
-        drafts.retain(|(other, _)| other != key);
-        drafts.extend(draft.map(|draft| (key.to_owned(), draft)));
-    });
+pub fn with_drafts<T>(action: impl FnOnce(&mut Drafts) -> T) -> T {
+    DRAFTS.with_borrow_mut(action)
 }

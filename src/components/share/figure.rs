@@ -38,7 +38,7 @@ pub fn FigureKindPicker() -> impl IntoView {
         };
         view! {
             <label>
-                <input type="radio" name="share-kind" prop:checked=move || share.form.read().kind == kind on:change=choose />
+                <input type="radio" name="share-kind" prop:checked=move || share.form.read().selected_kind() == Some(kind) on:change=choose />
                 <svg viewBox="0 0 24 18" aria-hidden="true"><path d=icon_path(kind) /></svg>
                 {kind.name(text)}
             </label>
@@ -48,7 +48,8 @@ pub fn FigureKindPicker() -> impl IntoView {
     view! {
         <div class="share-heading">
             <h3 id="share-kinds">{say!(text, EmbedKind)}</h3>
-            <a href=route.href(&Route::Gallery, text.locale()) hidden=route == Route::Gallery>{say!(text, GalleryTitle)}</a>
+            // Leaving the page would lose the draft.
+            <a href=route.href(&Route::Gallery, text.locale()) target="_blank" hidden=route == Route::Gallery>{say!(text, GalleryTitle)}</a>
         </div>
         <div class="share-kinds" role="radiogroup" aria-labelledby="share-kinds">{kinds.into_iter().map(card).collect_view()}</div>
     }
@@ -58,13 +59,15 @@ pub fn FigureKindPicker() -> impl IntoView {
 pub fn FigureOptions() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let kind = Memo::new(move |_| share.form.read().kind);
+    let locale = Memo::new(move |_| share.form.read().locale);
     let name = Signal::derive(move || naming::name(share.text.get(), &share.session.read_value()));
     view! {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
             <EmbedFormTextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
             {move || match kind.get() {
                 FigureKind::Cluster => Some(view! { <ClusterFigureOptions /> }.into_any()),
-                FigureKind::Table => Some(view! { <TableRowsEditor /> }.into_any()),
+                // The editor reads the rows once, and another language may translate them.
+                FigureKind::Table => Some(view! { <For each=move || [locale.get()] key=|locale| *locale children=|_| TableRowsEditor() /> }.into_any()),
                 _ => None,
             }}
             <div hidden=move || kind.get() == FigureKind::Table>

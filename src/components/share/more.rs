@@ -16,7 +16,8 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn MoreOptions() -> impl IntoView {
-    let (form, text) = (use_share().form, use_text());
+    let (share, text) = (use_share(), use_text());
+    let form = share.form;
     let themes = [
         say!(text, EmbedThemeAuto),
         say!(text, ThemeLight),
@@ -36,7 +37,7 @@ pub fn MoreOptions() -> impl IntoView {
                 label=say!(text, Language)
                 options=Locale::ALL.map(|locale| locale.name().to_owned()).into()
                 selected=Signal::derive(move || Some(form.read().locale as usize))
-                on_change=move |index: usize| form.write().locale = Locale::ALL[index]
+                on_change=move |index: usize| form.write().set_locale(Locale::ALL[index], &share.translations.read_value())
             />
             <Dropdown
                 label=say!(text, Theme)
@@ -57,9 +58,14 @@ pub fn MoreOptions() -> impl IntoView {
 }
 
 fn figure_part_checkbox(part: FigurePart) -> impl IntoView {
-    let form = use_share().form;
-    let checked = Signal::derive(move || form.read().figure.parts.has(part));
-    view! { <Checkbox label=part.label(use_text()) checked on_change=move |on| form.write().figure.set_part_visible(part, on) /> }
+    let share = use_share();
+    let checked = Signal::derive(move || share.form.read().figure.parts.has(part));
+    let on_change = move |on: bool| {
+        let mut form = share.form.write();
+        form.figure.set_part_visible(part, on);
+        form.match_kind_to_diagrams(&share.session.read_value());
+    };
+    view! { <Checkbox label=part.label(use_text()) checked on_change /> }
 }
 
 #[component]
@@ -75,7 +81,8 @@ fn FigurePartCheckboxes() -> impl IntoView {
 
 #[component]
 fn DiagramOptions() -> impl IntoView {
-    let (form, text) = (use_share().form, use_text());
+    let (share, text) = (use_share(), use_text());
+    let form = share.form;
     let views = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).map(figure_part_checkbox);
     let toggles = Toggle::ALL.map(|toggle| {
         let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
@@ -87,6 +94,11 @@ fn DiagramOptions() -> impl IntoView {
         view! { <Checkbox label=toggle.label(text) checked on_change /> }
     });
     let timeline_views = TimelineView::ALL.map(|timeline_view| timeline_view.label(text));
+    let choose_view = move |index: usize| {
+        let mut form = form.write();
+        form.timeline_view = TimelineView::ALL[index];
+        form.match_kind_to_diagrams(&share.session.read_value());
+    };
     let mut questions = vec![say!(text, EmbedNoQuestion)];
     questions.extend(PredictionKind::ALL.map(|asks| default_prompt(asks, text)));
     let question = Signal::derive(move || {
@@ -103,7 +115,7 @@ fn DiagramOptions() -> impl IntoView {
             label=say!(text, TimelineStyle)
             options=timeline_views.into()
             selected=Signal::derive(move || Some(form.read().timeline_view as usize))
-            on_change=move |index: usize| form.write().timeline_view = TimelineView::ALL[index]
+            on_change=choose_view
         />
         <fieldset><legend>{say!(text, EmbedToggles)}</legend>{toggles.collect_view()}</fieldset>
         <Dropdown label=say!(text, EmbedQuestion) options=questions selected=question on_change=ask />

@@ -6,7 +6,6 @@ use highwater_lab::snippet::SetupFile;
 use leptos::prelude::*;
 
 use super::destination::{PlatformField, PublicAddressField, SelfHostingField, use_destination};
-use super::fields::EmbedFormTextField;
 use super::picture::SavePictureButton;
 use super::use_share;
 use crate::components::copy_button::CopyButton;
@@ -33,10 +32,21 @@ pub fn SnippetPanel() -> impl IntoView {
         let heights = wide.zip(narrow).map(<[u32; 2]>::from);
         described.get().with_measured_heights(heights).code()
     });
-    let export = Callback::new(move |()| untrack(|| (embed.read().picture_file_name(), draw())));
+    let file_name = move || embed.read_untracked().picture_file_name();
+    let export = Callback::new(move |()| {
+        let (name, picture) = (file_name(), untrack(draw));
+        form.write().saved_picture = Some(name.clone());
+        (name, picture)
+    });
+    let set_picture_url = move |event| {
+        let current = file_name();
+        form.write()
+            .set_picture_url(event_target_value(&event), current);
+    };
+    let outdated = Memo::new(move |_| embed.read().outdated_picture_warning(text));
     let too_long = Memo::new(move |_| {
         let error = embed.read().validate_url_length().err()?;
-        Some(say!(text, LinkTooLong, n = error.length, max = LONGEST))
+        Some(say!(text, EmbedTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();
     let setup = Memo::new(move |_| embed.read().setup_file());
@@ -49,7 +59,9 @@ pub fn SnippetPanel() -> impl IntoView {
     view! {
         <PlatformField />
         <div hidden=move || !can_self_host.get()><SelfHostingField /></div>
+        <p class="quiet" hidden=move || !embed.read().needs_whole_site() || form.read().platform.needs_picture()>{say!(text, EmbedNeedsSite)}</p>
         <PublicAddressField is_optional=uses_files />
+        {move || outdated.get().map(|message| view! { <p class="share-warning" role="alert">{message}</p> })}
         <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().shows_live_figure()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
@@ -60,7 +72,10 @@ pub fn SnippetPanel() -> impl IntoView {
         <div class="share-fields share-snippet" hidden=move || !has_code()>
             <p class="quiet" aria-live="polite">{move || embed.read().instructions(text)}</p>
             <div hidden=move || !has_picture.get() || !form.read().platform.uses_picture_url()>
-                <EmbedFormTextField label=say!(text, EmbedPictureUrl) field=|form| &mut form.picture_url />
+                <label class="share-field">
+                    {say!(text, EmbedPictureUrl)}
+                    <input class="field" autocomplete="off" prop:value=move || form.read().picture_url.clone() on:input=set_picture_url />
+                </label>
             </div>
             <SetupFileView setup=setup.into() />
             <CodeBox label=say!(text, EmbedSnippet) content=code.into() />

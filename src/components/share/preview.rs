@@ -19,6 +19,10 @@ use crate::i18n::use_text;
 const DEBOUNCE_MS: u32 = 200;
 /// How long the Copy button stays disabled while the preview measures the widget's heights, in ms.
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
+/// How long a story gets to fold its scenes after the widget has reported its height, in ms.
+const FOLDING_DELAY_MS: u32 = 400;
+/// Selects the line that stands for a story's folded scenes.
+const FOLDED_SCENES: &str = ".st-more";
 
 #[component]
 pub fn Preview() -> impl IntoView {
@@ -29,7 +33,23 @@ pub fn Preview() -> impl IntoView {
     });
     let wants_picture = RwSignal::new(false);
     let shows_picture = Memo::new(move |_| wants_picture.get() || !is_live.get());
-    let is_narrow = Memo::new(move |_| share.form.read().narrow);
+    // The widget's preview has its own width, so that a look at it does not rename the picture in the snippet.
+    let is_widget_narrow = RwSignal::new(false);
+    let is_narrow = Memo::new(move |_| match shows_picture.get() {
+        true => share.form.read().narrow,
+        false => is_widget_narrow.get(),
+    });
+    let set_narrow = move |on| match shows_picture.get_untracked() {
+        true => share.form.write().narrow = on,
+        false => is_widget_narrow.set(on),
+    };
+    let folds = [RwSignal::new(false), RwSignal::new(false)];
+    let fold_notice = move || match folds.map(|folds| folds.get()) {
+        _ if shows_picture.get() => None,
+        [true, _] => Some(say!(text, EmbedFolded)),
+        [false, true] => Some(say!(text, EmbedFoldedOnPhone)),
+        [false, false] => None,
+    };
     let choice = |off, on| Signal::stored(vec![(false, off), (true, on)]);
     let status = RwSignal::new(String::new());
     let height = move || match share.heights.get()[usize::from(is_narrow.get())] {
@@ -52,7 +72,7 @@ pub fn Preview() -> impl IntoView {
     let frame = move |column: usize| {
         let shown =
             Signal::derive(move || !shows_picture.get() && is_narrow.get() == (column == 1));
-        view! { <WidgetPreview column url shown available /> }
+        view! { <WidgetPreview column url shown available folds=folds[column] /> }
     };
     view! {
         <div class="share-preview">
@@ -70,10 +90,11 @@ pub fn Preview() -> impl IntoView {
                     label=say!(text, EmbedWidth)
                     options=choice(say!(text, EmbedWidthBlog), say!(text, EmbedWidthPhone))
                     value=is_narrow.into()
-                    on_change=Callback::new(move |on| share.form.write().narrow = on)
+                    on_change=Callback::new(set_narrow)
                 />
                 <p class="quiet" role="status">{move || if shows_picture.get() { status.get() } else { height() }}</p>
             </div>
+            {move || fold_notice().map(|notice| view! { <p class="share-warning">{notice}</p> })}
             <div class="share-stage" tabindex="0" role="group" aria-label=say!(text, EmbedPreview)>
                 <div node_ref=stage>
                     {[0, 1].map(frame)}
@@ -114,6 +135,8 @@ fn WidgetPreview(
     url: Memo<Option<String>>,
     shown: Signal<bool>,
     available: Memo<u32>,
+    /// Set to whether the widget folds scenes at this width.
+    folds: RwSignal<bool>,
 ) -> impl IntoView {
     let (share, frame) = (use_share(), NodeRef::<html::Iframe>::new());
     let frame_window = move || frame.try_get_untracked()??.content_window();
@@ -124,8 +147,22 @@ fn WidgetPreview(
         let url = url.get()?;
         Some(Timeout::new(DEBOUNCE_MS, move || {
             is_current.set_value(true);
-            // Use `replace`, because setting `src` would add an entry to the page's history.
-            let _ = frame_window().map(|frame| frame.location().replace(&url));
+            let Some(location) = frame_window().map(|frame| frame.location()) else {
+                return;
+            };
+            // Setting `src` would add an entry to the page's history. Replacing a URL with itself only goes to its fragment.
+            let _ = match location.href() {
+                Ok(current) if current == url => location.reload(),
+                _ => location.replace(&url),
+            };
+        }))
+    });
+    Effect::new(move |_| {
+        share.heights.read()[column]?;
+        Some(Timeout::new(FOLDING_DELAY_MS, move || {
+            let widget = frame_window().and_then(|frame| frame.document());
+            let line = widget.and_then(|widget| widget.query_selector(FOLDED_SCENES).ok()?);
+            folds.try_set(line.is_some());
         }))
     });
     let is_focused = move || {

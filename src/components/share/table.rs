@@ -67,9 +67,10 @@ pub fn TableRowsEditor() -> impl IntoView {
         options.push(name);
     }
     let first = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
-    // Rows that came with the figure, such as a gallery figure's, take precedence over the rows in storage. A suggested
-    // table is only a default, so it does not.
+    // Rows that came with the figure take precedence over the rows in storage. A suggested table is only a default, so it
+    // does not, unless a link or a picture brought it.
     let own = match suggested.contains(&first) {
+        true if share.is_reopened => Vec::new(),
         true => TableEntry::restore(
             &storage::read(ROWS_STORAGE_KEY).unwrap_or_default(),
             &this_run,

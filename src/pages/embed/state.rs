@@ -1,5 +1,6 @@
 //! The state of a widget, which outlives a change of language.
 
+use highwater_diagram::style::Theme;
 use highwater_i18n::Locale;
 use highwater_lab::link::message::HostRequest;
 use highwater_lab::link::widget::Height;
@@ -15,6 +16,9 @@ use crate::i18n::{Language, use_language};
 use crate::recordings::{self, RecordingLoadError};
 use crate::store::Lab;
 
+/// The name that `embed.js` gives a frame whose `theme` parameter is the page's theme, and not the author's choice.
+const AUTO_THEME_FRAME_NAME: &str = "highwater-auto-theme";
+
 /// A session with its author's options.
 #[derive(Clone, Copy)]
 pub struct Widget {
@@ -29,6 +33,8 @@ pub struct Widget {
     pub(super) outcomes: StoredValue<Option<Outcomes>>,
     /// The index of the run that is expanded in the table of outcomes, if any.
     pub(super) open_run_index: RwSignal<Option<usize>>,
+    /// The run that a table's link opens in the lab while no run is expanded.
+    table_session: StoredValue<Option<Session>>,
 }
 
 impl Widget {
@@ -42,6 +48,8 @@ impl Widget {
             lab.update(|session| session.apply_widget_options(&mut options));
         }
         let outcomes = lab.peek(|session| Outcomes::new(session, &mut options));
+        let table_session = (outcomes.as_ref())
+            .map(|outcomes| lab.peek(|base| outcomes.linked_session(base).clone()));
         if let Some(outcomes) = &outcomes {
             lab.update(|session| session.clone_from(&outcomes.runs[0]));
         }
@@ -49,6 +57,7 @@ impl Widget {
             lab,
             outcomes: StoredValue::new(outcomes),
             open_run_index: RwSignal::new(None),
+            table_session: StoredValue::new(table_session),
             options: StoredValue::new(options),
             load_error: StoredValue::new(load_error),
             prompt: RwSignal::new(lab.peek(|session| session.question().cloned())),
@@ -79,6 +88,23 @@ impl Widget {
         let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);
         let fill = |height: u32| height.max(frame.unwrap_or(0));
         options.collapsed_heights().map(fill)
+    }
+
+    /// The query and fragment that open the figure in the lab, as `session` shows it. An expanded run of a table opens alone.
+    pub(super) fn lab_link(self, session: &Session, language: &str) -> String {
+        if self.open_run_index.get().is_some() {
+            return session.link(Some(language));
+        }
+        let (options, table) = (self.options.read_value(), self.table_session.read_value());
+        let mut figure = options.figure.clone();
+        if window()
+            .name()
+            .is_ok_and(|name| name == AUTO_THEME_FRAME_NAME)
+        {
+            figure.theme = Theme::Auto;
+        }
+        let session = table.as_ref().unwrap_or(session);
+        session.figure_link(&figure, options.height, language)
     }
 
     /// Expands or collapses the table's run at `index`. Expanding it replaces the widget's session with that run.

@@ -1,6 +1,7 @@
 //! Keeps the address bar and the browser's history in step with the session.
 
 use gloo_timers::callback::Timeout;
+use highwater_lab::figure::fragment;
 use highwater_lab::link::{self, LONGEST};
 use highwater_lab::session::{Command, Session};
 use leptos::ev;
@@ -52,11 +53,19 @@ pub fn autoplay_if_requested(page: Page) {
 }
 
 /// Keeps the session's link in the address bar, if it fits, and reloads the session from the URL on Back or Forward.
+/// Opens the figure in the URL's fragment, if there is one.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     let current_key = StoredValue::new(lab.peek(history_entry_key));
     let current_query = StoredValue::new(query());
     let scheduled = StoredValue::new(false);
+    let open_figure = move || {
+        let link = query() + &location().hash().unwrap_or_default();
+        if fragment::widget_query(&link).is_some() {
+            page.opened_link.set(Some(link));
+        }
+    };
+    Effect::new(open_figure);
     let write = move || {
         scheduled.set_value(false);
         let (Some(key), Ok(history)) = (lab.peek(history_entry_key), window().history()) else {
@@ -111,8 +120,10 @@ pub fn synchronize(page: Page) {
         false,
     );
     on_window(ev::popstate, move |_| {
-        // The skip link changes only the fragment, which must not reopen the scenario.
-        if query() != current_query.get_value() {
+        // A new fragment must not reopen the scenario, because the skip link sets one. It may be another figure of this run.
+        if query() == current_query.get_value() {
+            open_figure();
+        } else {
             lab.dispatch(Command::OpenLink(link::query_or_front_page(&query())));
             if link::opens_front_page(&query()) {
                 page.wants_front.set(true);

@@ -2,10 +2,8 @@
 
 use highwater_core::scenario::normalize;
 use highwater_i18n::say;
-use highwater_lab::export::metadata;
 use highwater_lab::open_file::{self, MAX_FILE_BYTES, OpenError};
 use highwater_lab::session::{Command, naming};
-use highwater_lab::snippet::Draft;
 use leptos::ev;
 use leptos::html::Input;
 use leptos::prelude::*;
@@ -13,7 +11,6 @@ use leptos::task::spawn_local;
 use web_sys::HtmlInputElement;
 
 use super::keyboard::is_typing;
-use super::share;
 use super::state::{Page, Tab, use_page};
 use crate::browser::download;
 use crate::browser::observe::on_window;
@@ -116,12 +113,13 @@ fn open_or_show_error(page: Page, name: &str, content: &[u8], opened: Result<Com
         return;
     }
     page.modal.set(None);
-    match opened {
-        Ok(command) => page.lab.dispatch(command),
+    let command = match opened {
+        Ok(command) => command,
         Err(error) => return page.set_error(Some(error.message(page.text(), name))),
-    }
-    if let Some(link) = metadata::link(content) {
-        share::set_draft(page, Draft::of_picture(&link, page.text().locale()));
+    };
+    page.lab.dispatch(command.clone());
+    if let Command::OpenLink(link) = command {
+        page.opened_link.set(Some(link));
     }
     page.set_error(open_file::warning(page.text(), content));
     if page.lab.peek(|session| !session.errors().is_empty()) {

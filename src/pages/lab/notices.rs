@@ -12,6 +12,7 @@ use leptos::prelude::*;
 use super::address;
 use super::files::SaveScriptButton;
 use super::script::ScriptErrors;
+use super::share::FigureNotice;
 use super::state::{Modal, Tab, use_page};
 use crate::components::copy_button::CopyButton;
 use crate::components::run_warnings::RunWarnings;
@@ -67,6 +68,7 @@ pub fn Notices() -> impl IntoView {
     };
     view! {
         <div class="lab-notices">
+            <FigureNotice />
             {open_error}
             {rejected}
             {move || bad_link.get().map(|opened| view! { <LinkErrors opened /> })}

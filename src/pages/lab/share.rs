@@ -1,35 +1,72 @@
-//! The lab's Share dialog. It extends [`ShareDialog`] with a button that saves the script.
+//! The lab's Share dialog, which extends [`ShareDialog`] with a button that saves the script, and the figures that links and
+//! pictures bring to it.
 
 use highwater_i18n::say;
 use highwater_lab::link::CORRECTIONS;
-use highwater_lab::session::{Origin, Session};
-use highwater_lab::snippet::{Draft, EmbedForm, FigureKind};
+use highwater_lab::session::Session;
+use highwater_lab::snippet::{Drafts, EmbedForm, FigureKind};
 use leptos::prelude::*;
 
 use super::address;
 use super::files::SaveScriptButton;
-use super::state::{DetailView, Page, Tab, use_page};
-use crate::components::share::{ShareDialog, drafts};
+use super::state::{DetailView, Modal, Page, Tab, use_page};
+use crate::components::share::ShareDialog;
+use crate::components::share::drafts::with_drafts;
 use crate::i18n::use_text;
 
-/// Names the scenario or recording that was opened last, so that a figure survives edits but stays with its scenario.
-fn draft_key(session: &Session) -> String {
-    match (session.wanted_recording(), session.origin()) {
-        (Some(id), _) | (None, &Origin::Library(id)) => id.to_owned(),
-        (None, Origin::Recording(recording)) => recording.id.clone(),
+/// Makes Share start a new figure of the open scenario.
+pub fn discard_draft(page: Page) {
+    with_drafts(|drafts| page.lab.peek(|session| drafts.discard(session)));
+}
+
+/// Passes the figure of each [`Page::opened_link`] to Share and to the page, once the link's run has loaded.
+pub fn open_figures(page: Page) {
+    let lab = page.lab;
+    let is_loading = lab.select(|session| session.wanted_recording().is_some());
+    Effect::new(move || {
+        let Some(link) = page.opened_link.get().filter(|_| !is_loading.get()) else {
+            return;
+        };
+        page.opened_link.set(None);
+        let form = with_drafts(|drafts| {
+            let (session, locale) = (lab.peek(Session::clone), page.text().locale());
+            Some(drafts.open(&link, &session, locale)?.form.clone())
+        });
+        if form
+            .as_ref()
+            .is_some_and(|form| form.kind == FigureKind::Cluster)
+        {
+            page.chosen_tab.set(Tab::Cluster);
+        }
+        page.set_figure(form.map(|form| form.figure));
+    });
+}
+
+/// Shows the caption of the figure that a link or a picture opened, and a button that opens the figure in Share.
+#[component]
+pub fn FigureNotice() -> impl IntoView {
+    let (page, text) = (use_page(), use_text());
+    move || {
+        let figure = page.figure()?;
+        let texts = [&figure.heading, &figure.caption, &figure.rows];
+        texts.iter().any(|words| !words.is_empty()).then(|| {
+            view! {
+                <div class="lab-row share-opened">
+                    <span>{figure.caption.clone()}</span>
+                    <button type="button" class="link" aria-haspopup="dialog" on:click=move |_| page.modal.set(Some(Modal::Figure))>
+                        {say!(text, GalleryCustomize)}
+                    </button>
+                </div>
+            }
+        })
     }
 }
 
-/// Replaces the figure that Share shows for the open scenario. With `None`, Share starts a new one.
-pub fn set_draft(page: Page, draft: Option<Draft>) {
-    drafts::set(&page.lab.peek(draft_key), draft);
-}
-
 #[component]
-pub fn LabShareDialog() -> impl IntoView {
+pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let session = page.lab.peek(Session::clone);
-    let draft_key = draft_key(&session);
+    let draft_key = Drafts::key(&session);
     let kind = match page.tab.get_untracked() {
         Tab::Details if page.detail.get_untracked() == Some(DetailView::Matrix) => {
             FigureKind::Table
@@ -39,13 +76,10 @@ pub fn LabShareDialog() -> impl IntoView {
     };
     let mut form = EmbedForm::new(text.locale());
     form.choose_kind(kind, &session);
-    if kind == FigureKind::Story {
-        form.timeline_view = session.timeline_view.unwrap_or(form.timeline_view);
-    }
     let on_close = Callback::new(move |()| page.modal.set(None));
     let corrections = CORRECTIONS.lines().filter(|line| !line.starts_with('#'));
     view! {
-        <ShareDialog session form draft_key link=address::link(page) on_close>
+        <ShareDialog session form draft_key link=address::link(page) starts_in_builder on_close>
             <div class="share-heading"><h3>{say!(text, Script)}</h3><SaveScriptButton /></div>
             <details class="quiet">
                 <summary>{say!(text, LinkChanges)}</summary>

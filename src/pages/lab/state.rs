@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use highwater_i18n::Text;
+use highwater_lab::figure::FigureSpec;
 use highwater_lab::link::FRONT_PAGE_SCENARIO_ID;
 use highwater_lab::session::{Command, Session, naming};
 use leptos::prelude::*;
@@ -43,6 +44,8 @@ pub enum Modal {
     Settings,
     Compare,
     Share,
+    /// Share, starting in its figure builder.
+    Figure,
 }
 
 impl Modal {
@@ -52,7 +55,7 @@ impl Modal {
             Modal::Picker => "open-picker",
             Modal::Settings => "open-settings",
             Modal::Compare => "open-compare",
-            Modal::Share => "open-share",
+            Modal::Share | Modal::Figure => "open-share",
         }
     }
 }
@@ -61,7 +64,7 @@ impl Modal {
 pub struct Page {
     pub lab: Lab,
     language: Language,
-    chosen_tab: RwSignal<Tab>,
+    pub chosen_tab: RwSignal<Tab>,
     pub tab: Memo<Tab>,
     /// The view that the user chose in the Details tab. The tab falls back to its first available view.
     pub detail: RwSignal<Option<DetailView>>,
@@ -71,11 +74,15 @@ pub struct Page {
     pub wants_front: RwSignal<bool>,
     /// Whether the front page is shown instead of the lab. Another scenario, a script error or a run B switches to the lab.
     pub is_front: Memo<bool>,
-    /// The name of the scenario.
+    /// The name of the scenario, or the title of the open figure.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
     /// A message about a file, paste or recording, and the script open at the time. A change of script hides the message.
     error: RwSignal<Option<(String, Arc<str>)>>,
+    /// The link that the user has just opened, until its figure has been read.
+    pub opened_link: RwSignal<Option<String>>,
+    /// The figure that a link or a picture opened, and its script. A change of script hides the figure's texts.
+    figure: RwSignal<Option<(FigureSpec, Arc<str>)>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,
 }
@@ -116,6 +123,7 @@ impl Page {
             },
             false,
         );
+        let figure = RwSignal::new(None);
         Page {
             lab,
             language,
@@ -126,10 +134,17 @@ impl Page {
             wants_front,
             is_front,
             name: Memo::new(move |_| {
-                lab.with_content(|session| naming::name(language.text(), session))
+                let heading = while_script_is_open(lab, figure).map(|one: FigureSpec| one.heading);
+                heading
+                    .filter(|heading| !heading.is_empty())
+                    .unwrap_or_else(|| {
+                        lab.with_content(|session| naming::name(language.text(), session))
+                    })
             }),
             modal,
             error,
+            opened_link: RwSignal::new(None),
+            figure,
             oversized_link: RwSignal::new(None),
         }
     }
@@ -142,8 +157,18 @@ impl Page {
 
     /// The message from [`Page::set_error`], unless the script has changed since. Reactive.
     pub fn error(self) -> Option<String> {
-        let (message, script) = self.error.get()?;
-        (script == self.lab.script.get()).then_some(message)
+        while_script_is_open(self.lab, self.error)
+    }
+
+    /// Shows a figure's title and caption until they are replaced or the script changes.
+    pub fn set_figure(self, figure: Option<FigureSpec>) {
+        self.figure
+            .set(figure.map(|figure| (figure, self.lab.script.get_untracked())));
+    }
+
+    /// The figure from [`Page::set_figure`], unless the script has changed since. Reactive.
+    pub fn figure(self) -> Option<FigureSpec> {
+        while_script_is_open(self.lab, self.figure)
     }
 
     pub fn select_tab_and_scroll(self, tab: Tab) {
@@ -162,6 +187,15 @@ impl Page {
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }
+}
+
+/// Returns the value that was stored with a script, if that script is the open one.
+fn while_script_is_open<T: Clone + Send + Sync + 'static>(
+    lab: Lab,
+    stored: RwSignal<Option<(T, Arc<str>)>>,
+) -> Option<T> {
+    let (value, script) = stored.get()?;
+    (script == lab.script.get()).then_some(value)
 }
 
 pub fn use_page() -> Page {

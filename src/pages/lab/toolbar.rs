@@ -23,7 +23,7 @@ pub fn Toolbar() -> impl IntoView {
     );
     let new = move |_| {
         lab.dispatch(Command::New);
-        share::set_draft(page, None);
+        share::discard_draft(page);
         page.select_tab(Tab::Timelines);
     };
     view! {

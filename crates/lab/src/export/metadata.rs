@@ -1,25 +1,6 @@
-//! Recognises image files, and writes and reads the link in an exported picture.
-
-use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::time;
+//! Recognises image files, and reads the link in an exported picture.
 
 use super::png;
-use crate::figure::FigureSpec;
-use crate::link::query;
-use crate::session::Session;
-
-/// Writes the figure's attributes as a URL fragment such as `#heading=Title&answer=off`, from which Share restores the
-/// figure. The lab ignores a fragment, whereas it would reject them in the query. Empty if all have their defaults.
-pub(super) fn figure_fragment(session: &Session, figure: &FigureSpec) -> String {
-    let (window, mut attributes) = (session.window(), figure.attributes());
-    attributes.extend((window.from > Millis(0)).then(|| ("start", time::print(window.from))));
-    attributes.extend(window.to.map(|to| ("end", time::print(to))));
-    let mut fragment = String::new();
-    for (name, value) in attributes {
-        query::append(&mut fragment, name, &value);
-    }
-    fragment.replacen('&', "#", 1)
-}
 
 /// Whether a file is a PNG, SVG, JPEG, GIF or WebP image, judging by its first bytes.
 pub fn is_image(bytes: &[u8]) -> bool {

@@ -49,10 +49,7 @@ impl Session {
         let mut view = self.encode_script_for_link();
         let (selected, playhead) = self.default_focus();
         if self.playhead != playhead {
-            view.playhead = Some(match self.playhead.position {
-                u32::MAX => Playhead::End,
-                position => Playhead::At(self.playhead.at.0, position),
-            });
+            view.playhead = Some(self.link_playhead());
         }
         if self.selected != selected {
             view.record = Some(self.selected);
@@ -73,6 +70,13 @@ impl Session {
         view.language = language.map(str::to_owned);
         view.against = (self.compared()).map(|b| b.shortest_overrides(&self.result.script));
         link::write(&view)
+    }
+
+    pub(super) fn link_playhead(&self) -> Playhead {
+        match self.playhead.position {
+            u32::MAX => Playhead::End,
+            position => Playhead::At(self.playhead.at.0, position),
+        }
     }
 
     /// Returns a copy of this session that takes its view, comparison, playhead and selection from `link`. The link's

@@ -4,10 +4,14 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
 use highwater_core::sim::Instant;
 use highwater_diagram::part::FigurePart;
+use highwater_diagram::style::Theme;
 
 use super::command::Command;
 use super::state::Session;
+use super::views;
+use crate::figure::{FigureSpec, fragment};
 use crate::link::message::HostRequest;
+use crate::link::widget::Height;
 use crate::link::{self, LinkError, Playhead, widget};
 use crate::question;
 use highwater_diagram::svg::Tenths;
@@ -82,6 +86,29 @@ impl Session {
             to => window.to = to,
         }
         self.window = window;
+    }
+
+    /// Returns the query and fragment of the lab link that reopens this session as `figure`, with its time range and a fixed
+    /// `height`. Share measures any other height again.
+    pub fn figure_link(&self, figure: &FigureSpec, height: Height, language: &str) -> String {
+        let mut view = link::read(&self.link(Some(language))).view;
+        // A link omits the lab's default playhead, but the cluster view and a question have other defaults in a widget.
+        let has_moment = figure.parts.has(FigurePart::Cluster) || figure.question.is_some();
+        if has_moment && view.playhead.is_none() {
+            view.playhead = Some(self.link_playhead());
+            view.timeline_view = Some(views::timeline_view(self));
+        }
+        let (from, to) = (self.window.from, self.window.to);
+        let mut attributes = figure.attributes();
+        attributes.extend((from > Millis(0)).then(|| ("start", time::print(from))));
+        attributes.extend(to.map(|to| ("end", time::print(to))));
+        if figure.theme != Theme::Auto {
+            attributes.push(("theme", figure.theme.name().to_owned()));
+        }
+        if let Height::Fixed(height) = height {
+            attributes.push(("height", height.to_string()));
+        }
+        link::write(&view) + &fragment::write(&attributes)
     }
 
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.

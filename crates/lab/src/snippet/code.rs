@@ -35,14 +35,16 @@ impl Embed {
         let (attributes, fallback) = (self.element_attributes(), self.fallback_html());
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
         match platform {
-            Platform::Html | Platform::Eleventy | Platform::Hexo | Platform::WordPress => {
-                format!("{script}\n{element}")
-            }
+            // Markdown leaves the content of a `<div>` alone, whereas some parsers do not know a custom element as a block.
+            Platform::Html
+            | Platform::Jekyll
+            | Platform::Eleventy
+            | Platform::Hexo
+            | Platform::WordPress => format!("<div>\n{script}\n{element}\n</div>"),
             Platform::Frame | Platform::Tistory => self.iframe_html(),
             Platform::Hugo => {
                 format!("{{{{< highwater `{attributes}` >}}}}{fallback}{{{{< /highwater >}}}}")
             }
-            Platform::Jekyll => format!("<div>\n{script}\n{element}\n</div>"),
             Platform::Mdx => format!("{script}\n\n{element}"),
             Platform::Notion => format!("{}\n\n{}", self.frame_url(), self.picture_link_url()),
             Platform::Medium => self.picture_link_url(),
@@ -66,6 +68,7 @@ impl Embed {
         let mut sentences = vec![text.fill(note, &[])];
         if self.needs_published_picture() && platform.uses_picture_url() {
             let folder = platform.source_folder(platform.picture_folder());
+            let folder = folder.or(self.picture_folder_url());
             sentences.push(match (platform, folder) {
                 (_, Some(folder)) => say!(text, EmbedPictureFolder, file, folder),
                 (Platform::Html, _) => say!(text, EmbedPictureBeside, file),
@@ -88,7 +91,7 @@ impl Embed {
         let platform = self.form.platform;
         let mut url = self.frame_url();
         if !self.form.kind.is_lesson() {
-            url += &self.iframe_url_fragment();
+            self.append_placeholder_text(&mut url);
         }
         format!(
             r#"<div style="container-type:inline-size"><noscript>{}{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
@@ -163,27 +166,30 @@ impl Embed {
             "" => self.picture_file_name(),
             url => target(url),
         };
-        let escape = |c| {
-            "[]\\`*_{}<>%&~$|"
-                .contains(c)
-                .then_some('\\')
-                .into_iter()
-                .chain([c])
-        };
-        let [alt, invitation]: [String; 2] =
-            [&self.alt, &self.invitation].map(|words| words.chars().flat_map(escape).collect());
+        let [alt, invitation] = [&self.alt, &self.invitation].map(|words| escape_markdown(words));
         let link = target(&self.picture_link_url());
-        let platform = self.form.platform;
-        // Prefer `<img>`, which can set a width. Markdown's image syntax would show the double-resolution PNG too large.
-        let picture = match platform {
-            Platform::Zhihu => format!("![{alt}]({source})"),
-            _ => format!(
-                r#"<img src="{}" alt="{}" width="{}">"#,
-                platform.escape_attribute(&source),
-                platform.escape_attribute(&self.alt),
-                self.picture_width(),
-            ),
-        };
-        format!("[{picture}]({link})\n\n[{invitation}]({link})")
+        // An `<img>` could set the width, but Hugo and other tools remove HTML from Markdown.
+        format!("[![{alt}]({source})]({link})\n\n[{invitation}]({link})")
     }
+}
+
+/// Escapes Markdown and template syntax. It leaves harmless punctuation alone, as in `{1, 2}` and `NOT_LEADER`, because some
+/// parsers keep the backslash in a picture's alt text, and others drop the character.
+fn escape_markdown(words: &str) -> String {
+    let mut escaped = String::new();
+    for (index, c) in words.char_indices() {
+        let (before, after) = (&words[..index], &words[index + c.len_utf8()..]);
+        let is_syntax = match c {
+            '_' => {
+                !(before.ends_with(char::is_alphanumeric)
+                    && after.starts_with(char::is_alphanumeric))
+            }
+            '{' | '%' => before.ends_with('{'),
+            '&' => !after.starts_with(' '),
+            _ => "[]\\`*<$~|".contains(c),
+        };
+        escaped.extend(is_syntax.then_some('\\'));
+        escaped.push(if c.is_control() { ' ' } else { c });
+    }
+    escaped
 }

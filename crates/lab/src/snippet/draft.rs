@@ -1,10 +1,53 @@
-//! A figure that the author has begun, which outlives the Share dialog and edits of the run.
+//! The figures that the author has begun, which outlive the Share dialog and edits of the run.
+
+use std::collections::BTreeMap;
 
 use highwater_i18n::{Locale, Text};
 
 use super::{EmbedForm, FigureKind, kind};
-use crate::figure::TableEntry;
-use crate::session::Session;
+use crate::figure::{TableEntry, fragment};
+use crate::session::{Origin, Session};
+
+/// The author's drafts. A key names the scenario, lesson step or gallery figure that a draft began from.
+#[derive(Debug, Default)]
+pub struct Drafts(BTreeMap<String, Draft>);
+
+impl Drafts {
+    /// The key of a figure of the lab. It names the scenario or recording that was opened last, so that the figure survives
+    /// edits but stays with its scenario.
+    pub fn key(session: &Session) -> String {
+        match (session.wanted_recording(), session.origin()) {
+            (Some(id), _) | (None, &Origin::Library(id)) => id.to_owned(),
+            (None, Origin::Recording(recording)) => recording.id.clone(),
+        }
+    }
+
+    pub fn get(&self, key: &str) -> Option<&Draft> {
+        self.0.get(key)
+    }
+
+    pub fn set(&mut self, key: &str, draft: Draft) {
+        self.0.insert(key.to_owned(), draft);
+    }
+
+    /// Removes the draft of the lab's `session`.
+    pub fn discard(&mut self, session: &Session) {
+        self.0.remove(&Drafts::key(session));
+    }
+
+    /// Replaces the draft of `session`, which has just opened `link`, with the link's figure, and returns it. A link without a
+    /// figure removes the draft. `page_locale` applies if the link names no language.
+    pub fn open(&mut self, link: &str, session: &Session, page_locale: Locale) -> Option<&Draft> {
+        self.discard(session);
+        let draft = Draft {
+            session: session.clone(),
+            form: EmbedForm::of_query(&fragment::widget_query(link)?, session, page_locale),
+            page_locale,
+            is_reopened: true,
+        };
+        Some(self.0.entry(Drafts::key(session)).or_insert(draft))
+    }
+}
 
 /// The author's choices, with the run that they were made for.
 #[derive(Clone, Debug)]
@@ -13,29 +56,22 @@ pub struct Draft {
     pub form: EmbedForm,
     /// The language of the page at the time. The figure follows the page's language unless the author chose another.
     pub page_locale: Locale,
+    /// Whether the figure came from a link or a picture. Its language, toggles and rows then count as the author's choices,
+    /// even if they equal the defaults.
+    pub is_reopened: bool,
 }
 
 impl Draft {
-    /// Reads the figure from the link in an exported picture. `None` if the link has no figure attributes.
-    pub fn of_picture(link: &str, page_locale: Locale) -> Option<Draft> {
-        let (query, attributes) = link.split_once('#')?;
-        let (session, form) = EmbedForm::of_widget(&format!("{query}&{attributes}"), page_locale);
-        Some(Draft {
-            session,
-            form,
-            page_locale,
-        })
-    }
-
     /// Returns the form for `session`, whose run may have been edited. The author's choices stay, and the options that still
     /// had their defaults get those of the new run.
     pub fn resume(&self, session: &Session, text: &Text) -> EmbedForm {
         let mut form = self.form.clone();
         let [before, now] = [&self.session, session].map(|run| defaults(form.kind, run));
-        if form.locale == self.page_locale {
+        let follows_defaults = !self.is_reopened;
+        if follows_defaults && form.locale == self.page_locale {
             form.locale = text.locale();
         }
-        if form.figure.controls == before.figure.controls {
+        if follows_defaults && form.figure.controls == before.figure.controls {
             form.figure.controls = now.figure.controls;
         }
         let moments = kind::playhead_choices(text, session);
@@ -44,7 +80,7 @@ impl Draft {
             form.playhead = now.playhead;
         }
         let rows = TableEntry::parse_all(&form.figure.rows);
-        if form.figure.rows == before.figure.rows {
+        if follows_defaults && form.figure.rows == before.figure.rows {
             form.figure.rows = now.figure.rows;
         } else if rows.iter().any(TableEntry::has_own_scenario) {
             // This table collects several runs, so the rows that varied the previous run keep it.

@@ -1,9 +1,9 @@
 //! A snippet's fallback content, which readers see before the widget loads, in print, and if scripts are disabled.
 
-use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
+use highwater_diagram::outcomes::{OutcomeHeading, OutcomeTable};
 use highwater_i18n::{Locale, Text, answer, say};
 
-use super::hosting::is_loopback;
+use super::hosting::{ARCHIVE_FOLDER_NAME, PICTURE_FOLDER_NAME, is_loopback};
 use super::{Embed, FigureKind, Platform};
 use crate::export::shared_settings_for_display;
 use crate::link::query;
@@ -105,18 +105,23 @@ impl Embed {
 
     fn fallback_picture_html(&self, height: &str) -> Option<String> {
         let platform = self.form.platform;
-        let alt = platform.escape_attribute(&self.alt);
+        let (img, alt) = (
+            platform.img_tag_start(),
+            platform.escape_attribute(&self.alt),
+        );
         if self.needs_published_picture() {
-            let source = match self.form.picture_url.trim() {
-                "" => platform.picture_source(&self.picture_file_name()),
-                url => platform.escape_attribute(url),
+            let file = self.picture_file_name();
+            let source = match (self.form.picture_url.trim(), self.picture_folder_url()) {
+                ("", Some(folder)) => platform.escape_attribute(&(folder + &file)),
+                ("", None) => platform.picture_source(&file),
+                (url, _) => platform.escape_attribute(url),
             };
             let (width, style) = (
                 self.picture_width(),
                 platform.style(&[("max-width", "100%")]),
             );
             return Some(format!(
-                r#"<img src="{source}" alt="{alt}" width="{width}" {style} />"#
+                r#"{img} src="{source}" alt="{alt}" width="{width}" {style} />"#
             ));
         }
         let id = self.gallery_id.as_deref()?;
@@ -139,22 +144,29 @@ impl Embed {
             ("max-height", height),
         ]);
         Some(format!(
-            r#"<picture>{source}<img src="{wide}" alt="{alt}" {style} /></picture>"#
+            r#"<picture>{source}{img} src="{wide}" alt="{alt}" {style} /></picture>"#
         ))
+    }
+
+    /// The URL of the folder for the author's pictures on a plain HTML site that serves the widget files: beside their folder,
+    /// or in it if the author renamed it. A bare file name would fail where a post's URL is a folder, as in MkDocs.
+    pub(super) fn picture_folder_url(&self) -> Option<String> {
+        let widget_files = self.chosen_addresses.folder.as_deref()?;
+        let parent = widget_files.strip_suffix(&format!("/{ARCHIVE_FOLDER_NAME}/"));
+        let parent = parent.unwrap_or(widget_files.trim_end_matches('/'));
+        (self.form.platform == Platform::Html).then(|| format!("{parent}/{PICTURE_FOLDER_NAME}/"))
     }
 
     /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. It opens `embed.html` for a table, which the lab
     /// cannot show, and if the author hosts that page while the lab is on `localhost`, which readers cannot reach.
     fn fallback_href(&self) -> String {
         let (platform, addresses) = (self.form.platform, &self.addresses);
-        let query = if self.form.kind == FigureKind::Table {
-            self.table_page_query()
-        } else if addresses.folder.is_some() && is_loopback(&addresses.site) {
-            self.query.clone()
-        } else {
+        let has_no_lab = addresses.folder.is_some() && is_loopback(&addresses.site);
+        if self.form.kind != FigureKind::Table && !has_no_lab {
             return platform.escape_attribute(&self.lab_or_lesson_url());
-        };
-        addresses.widget_file_url(platform, "embed.html") + &platform.escape_attribute(&query)
+        }
+        let query = platform.escape_attribute(&self.own_page_query());
+        addresses.widget_file_url(platform, "embed.html") + &query
     }
 
     /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only inline elements, because
@@ -184,41 +196,54 @@ impl Embed {
         format!("<span {style}><b>{title}</b>{body}</span>")
     }
 
-    /// Builds the URL fragment that carries the title and the summary, which a plain iframe shows while it loads.
-    pub(super) fn iframe_url_fragment(&self) -> String {
-        let mut fragment = "#heading=".to_owned();
-        query::encode(&mut fragment, &self.title);
+    /// Appends the title and the summary, which a plain iframe shows while it loads, to the fragment of its `url`.
+    pub(super) fn append_placeholder_text(&self, url: &mut String) {
+        query::append(url, "heading", &self.title);
         for line in &self.summary {
-            query::append(&mut fragment, "text", line);
+            query::append(url, "text", line);
         }
-        fragment
     }
 }
 
-/// Returns a table as text: the settings that all rows share, each row, and the results that all rows share.
+/// Returns a table as text: the settings that all runs share, a line for each run, and the results that all runs share.
 fn table_lines(text: &Text, settings: String, table: OutcomeTable) -> Vec<String> {
     let name = |heading: &OutcomeHeading| {
-        with_notes(text, &heading.label, [&heading.settings, &heading.isr])
-    };
-    let row = |(heading, cells): &(OutcomeHeading, Vec<OutcomeCell>)| {
-        let cell = |((column, _), cell): (&(OutcomeHeading, u32), &OutcomeCell)| {
-            let value = with_notes(text, &cell.value, &cell.notes);
-            say!(text, AnswerLine, name = name(column), value)
-        };
-        let cells: Vec<_> = table.columns.iter().zip(cells).map(cell).collect();
-        format!("{} → {}", name(heading), cells.join(" · "))
+        let parts = [&*heading.label, &heading.settings, &heading.isr].into_iter();
+        Vec::from_iter(parts.filter(|part| !part.is_empty())).join(" · ")
     };
     let mut lines = vec![settings];
-    lines.extend(table.rows.iter().map(row));
+    for (row, cells) in &table.rows {
+        let cells = table.columns.iter().map(|(column, _)| column).zip(cells);
+        if table.is_grid {
+            lines.extend(cells.map(|(column, cell)| {
+                let result = (cell.notes.iter())
+                    .fold(cell.value.clone(), |a, b| say!(text, SceneAlso, a, b));
+                format!("{} / {} – {result}", name(row), name(column))
+            }));
+        } else {
+            let results = cells.map(|(column, cell)| {
+                let value = with_notes(text, &cell.value, &cell.notes);
+                say!(text, AnswerLine, name = name(column), value)
+            });
+            lines.push(format!(
+                "{} – {}",
+                name(row),
+                Vec::from_iter(results).join(" · ")
+            ));
+        }
+    }
     lines.push(table.common);
     lines.retain(|line| !line.is_empty());
     lines
 }
 
-/// Writes `value (note; note)`, or only `value` if every note is empty.
-fn with_notes<'a>(text: &Text, value: &str, notes: impl IntoIterator<Item = &'a String>) -> String {
-    let notes = notes.into_iter().filter(|note| !note.is_empty()).cloned();
-    match notes.reduce(|a, b| say!(text, SceneAlso, a, b)) {
+/// Writes `value (note; note)`, or only `value` if there is no note.
+fn with_notes(text: &Text, value: &str, notes: &[String]) -> String {
+    match notes
+        .iter()
+        .cloned()
+        .reduce(|a, b| say!(text, SceneAlso, a, b))
+    {
         Some(note) => say!(text, AnswerWithNote, value, note),
         None => value.to_owned(),
     }

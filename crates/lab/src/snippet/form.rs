@@ -8,13 +8,15 @@ use super::kind::{self, FigureKind};
 use super::platform::Platform;
 use crate::figure::FigureSpec;
 use crate::link::{self, Playhead};
-use crate::session::Session;
+use crate::session::{Session, views};
 
 /// The lesson step that the Share dialog was opened from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonStep {
     /// The lesson's name in its URL.
     pub slug: String,
+    /// The lesson's title.
+    pub title: String,
     /// The step's number, from 1.
     pub number: usize,
     pub has_question: bool,
@@ -42,7 +44,7 @@ pub struct EmbedForm {
     pub height: String,
     /// The language of the figure, which can differ from the dialog's.
     pub locale: Locale,
-    /// Whether the preview and the picture have a phone's width instead of a blog column's.
+    /// Whether the picture has a phone's width instead of a blog column's.
     pub narrow: bool,
     /// Whether the picture is an SVG file, where the platform accepts one.
     pub svg: bool,
@@ -53,6 +55,10 @@ pub struct EmbedForm {
     pub load_on_touch: bool,
     /// The URL at which the author publishes the picture. If empty, the platform's usual image path is used.
     pub picture_url: String,
+    /// The [file name](super::Embed::picture_file_name) of the picture that the author saved last.
+    pub saved_picture: Option<String>,
+    /// The file name of the picture that was the newest when the author typed `picture_url`.
+    pub picture_at_url: Option<String>,
 }
 
 impl EmbedForm {
@@ -66,26 +72,31 @@ impl EmbedForm {
     /// Rebuilds the session and the form of an existing figure, such as one in the gallery. `query` is the query of the
     /// figure's `embed.html` URL.
     pub fn of_widget(query: &str, locale: Locale) -> (Session, EmbedForm) {
+        let session = Session::from_link(&link::widget::read(query).link);
+        let form = EmbedForm::of_query(query, &session, locale);
+        (session, form)
+    }
+
+    /// Reads the form from a widget's `query`, whose run `session` has opened. `locale` applies if it names no language.
+    pub(super) fn of_query(query: &str, session: &Session, locale: Locale) -> EmbedForm {
         let options = link::widget::read(query);
-        let session = Session::from_link(&options.link);
-        let figure = options.figure;
+        let view = link::read(&options.link).view;
+        let timeline_view = views::timeline_view(session);
         let typed = |name| link::query::plain(query, name);
-        let form = EmbedForm {
-            kind: match () {
-                () if !figure.rows.is_empty() => FigureKind::Table,
-                () if figure.parts.has(FigurePart::Requests) => FigureKind::Messages,
-                () if figure.parts.has(FigurePart::Cluster) => FigureKind::Cluster,
-                () => FigureKind::of(&session),
+        let language = view.language.and_then(|tag| Locale::of_tag(&tag));
+        EmbedForm {
+            kind: match options.figure.rows.is_empty() {
+                true => FigureKind::of_diagrams(options.figure.parts, timeline_view),
+                false => FigureKind::Table,
             },
-            timeline_view: crate::session::views::timeline_view(&session),
-            playhead: link::read(&options.link).view.playhead,
-            figure,
+            timeline_view,
+            playhead: view.playhead,
+            figure: options.figure,
             start: typed("start"),
             end: typed("end"),
             height: typed("height"),
-            ..EmbedForm::new(locale)
-        };
-        (session, form)
+            ..EmbedForm::new(language.unwrap_or(locale))
+        }
     }
 
     /// Lists the kinds of figure that the dialog offers. The lesson kinds come first, if it was opened from a lesson.
@@ -140,6 +151,50 @@ impl EmbedForm {
         if !self.has_diagram_options() {
             (self.figure.question, self.start, self.end) = Default::default();
         }
+    }
+
+    /// The kind to mark as chosen. `None` for the Steps view, which is no kind's default.
+    pub fn selected_kind(&self) -> Option<FigureKind> {
+        let is_steps = self.kind == FigureKind::Story && self.timeline_view == TimelineView::Steps;
+        (!is_steps).then_some(self.kind)
+    }
+
+    /// Makes the kind match the diagrams, after the author has changed those. Unlike [`EmbedForm::choose_kind`], it keeps the
+    /// other options.
+    pub fn match_kind_to_diagrams(&mut self, session: &Session) {
+        if !self.has_diagram_options() {
+            return;
+        }
+        self.kind = FigureKind::of_diagrams(self.figure.parts, self.timeline_view);
+        if self.figure.parts.has(FigurePart::Cluster) && self.playhead.is_none() {
+            self.playhead = Some(kind::playhead_at(session, kind::initial_instant(session)));
+        }
+    }
+
+    /// Changes the language. `translations` is empty, or has a ready figure in each of [`Locale::ALL`]: its texts are then
+    /// translated too, except those that the author has edited.
+    pub fn set_locale(&mut self, locale: Locale, translations: &[FigureSpec]) {
+        let [from, to] = [self.locale, locale].map(|locale| translations.get(locale as usize));
+        self.locale = locale;
+        let (Some(from), Some(to)) = (from, to) else {
+            return;
+        };
+        for (own, from, to) in [
+            (&mut self.figure.heading, &from.heading, &to.heading),
+            (&mut self.figure.caption, &from.caption, &to.caption),
+            (&mut self.figure.rows, &from.rows, &to.rows),
+            (&mut self.figure.columns, &from.columns, &to.columns),
+        ] {
+            if own == from {
+                own.clone_from(to);
+            }
+        }
+    }
+
+    /// Sets the picture's URL, which is taken to hold the picture that was saved last, or else the `current` one.
+    pub fn set_picture_url(&mut self, url: String, current: String) {
+        self.picture_url = url;
+        self.picture_at_url = Some(self.saved_picture.clone().unwrap_or(current));
     }
 
     /// Whether the author can choose diagrams, toggles, a question and a time range. False for a table or a lesson.
@@ -198,18 +253,17 @@ impl EmbedForm {
         }
     }
 
-    /// The widget attributes that differ from their defaults, except the height.
-    pub(super) fn attributes(&self) -> Vec<(&'static str, String)> {
+    /// The widget attributes that differ from their defaults, except the height. `theme` replaces the figure's.
+    pub(super) fn attributes(&self, theme: &str) -> Vec<(&'static str, String)> {
         let mut attributes = self.figure.attributes();
         attributes.retain(|(name, _)| match self.kind {
             FigureKind::Table => *name != "controls",
             _ => !["rows", "columns"].contains(name),
         });
-        let theme = Some(self.snippet_theme()).filter(|theme| *theme != "auto");
         let rest = [
             ("start", self.start.trim()),
             ("end", self.end.trim()),
-            ("theme", theme.unwrap_or_default()),
+            ("theme", if theme == "auto" { "" } else { theme }),
         ];
         let rest = rest.into_iter().filter(|(_, value)| !value.is_empty());
         attributes.extend(rest.map(|(name, value)| (name, value.to_owned())));

@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Instant;
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
@@ -51,6 +52,16 @@ impl FigureKind {
     pub fn of(session: &Session) -> FigureKind {
         match views::timeline_view(session) {
             _ if session.messages => FigureKind::Messages,
+            TimelineView::Charts => FigureKind::Charts,
+            TimelineView::Story | TimelineView::Steps => FigureKind::Story,
+        }
+    }
+
+    /// The kind of a figure that draws these diagrams.
+    pub(super) fn of_diagrams(parts: Parts, timeline_view: TimelineView) -> FigureKind {
+        match timeline_view {
+            _ if parts.has(FigurePart::Requests) => FigureKind::Messages,
+            _ if parts.has(FigurePart::Cluster) => FigureKind::Cluster,
             TimelineView::Charts => FigureKind::Charts,
             TimelineView::Story | TimelineView::Steps => FigureKind::Story,
         }

@@ -194,6 +194,14 @@ impl Platform {
         }
     }
 
+    /// The start of an `<img>` tag. Eleventy's image plugin would look for the file among the posts, and rewrite its URL.
+    pub(super) fn img_tag_start(self) -> &'static str {
+        match self {
+            Self::Eleventy => "<img eleventy:ignore",
+            _ => "<img",
+        }
+    }
+
     /// Escapes HTML, and the characters that the platform would read as template or Markdown syntax.
     pub(super) fn escape_text(self, text: &str) -> String {
         let syntax = match self {
@@ -208,7 +216,8 @@ impl Platform {
             '<' => "&lt;".to_owned(),
             '>' => "&gt;".to_owned(),
             // Escape braces on every platform, because most site generators would read them as template syntax.
-            _ if "{}".contains(c) || syntax.contains(c) => format!("&#{};", u32::from(c)),
+            // A blank line would end the HTML block in Markdown.
+            _ if "{}\r\n".contains(c) || syntax.contains(c) => format!("&#{};", u32::from(c)),
             _ => c.to_string(),
         };
         text.chars().map(escape).collect()

@@ -1,6 +1,7 @@
 mod drafts;
 mod figures;
 mod hosting;
+mod reopening;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
@@ -26,10 +27,13 @@ fn defaults_are_left_out() {
     let code = embed(Platform::Html, |_| {}).code();
     let link = LAB.replace('&', "&amp;");
     let start = format!(
-        "<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\" style=\"display:block;container-type:inline-size\">\n  <span style=\"display:block;min-height:640px;"
+        "<div>\n<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\" style=\"display:block;container-type:inline-size\">\n  <span style=\"display:block;min-height:640px;"
     );
     assert!(code.starts_with(&start), "{code}");
-    assert!(code.contains(&format!("<a href=\"{link}\">")), "{code}");
+    assert!(
+        code.contains(&format!("<a href=\"{link}#answer=on\">")),
+        "{code}"
+    );
 }
 
 #[test]
@@ -94,6 +98,7 @@ fn a_lesson_is_embedded_by_its_step_its_question_or_whole() {
         let embed = embed(Platform::Html, |form| {
             form.lesson = Some(LessonStep {
                 slug: "five-states".into(),
+                title: "Five states".into(),
                 number: 2,
                 has_question: true,
             });
@@ -104,6 +109,7 @@ fn a_lesson_is_embedded_by_its_step_its_question_or_whole() {
         let start = format!(r#"<highwater-lab lesson="five-states"{attribute} height="700,900""#);
         assert!(code.contains(&start), "{code}");
         assert!(code.contains(&format!(r#"href="{page}{step}""#)), "{code}");
+        assert_eq!(code.contains(">Five states<"), kind == FigureKind::Lesson);
     }
 }
 
@@ -154,9 +160,11 @@ fn pictures_go_where_the_platform_publishes_them() {
             "{code}"
         );
         assert!(
-            code.contains(&format!(r#"<img src="{source}" alt="A loss""#)),
+            code.contains(&format!(r#" src="{source}" alt="A loss""#)),
             "{code}"
         );
+        let is_ignored = code.contains("<img eleventy:ignore ");
+        assert_eq!(is_ignored, platform == Platform::Eleventy);
         assert!(
             embed.instructions(&Text::english()).contains(place),
             "{platform:?}"
@@ -198,22 +206,69 @@ fn an_uploaded_picture_is_used_by_its_url() {
         code.contains(r#"load="touch""#) && code.contains("/up/a (1).png?w=1&amp;h=2"),
         "{code}"
     );
-    let markdown = |platform| {
-        let alt = "[a]".to_owned();
-        Embed {
+    for platform in [Platform::Markdown, Platform::Zhihu, Platform::DevTo] {
+        let alt = "[a] {1, 2} NOT_LEADER _b_ {{<c>}} & 5%".to_owned();
+        let code = Embed {
             alt,
             ..embed(platform, upload)
         }
-        .code()
-    };
-    let html = r#"[<img src="/up/a%20%281%29.png?w=1&amp;h=2" alt="[a]" width="700">]("#;
-    assert!(markdown(Platform::Markdown).starts_with(html));
-    assert_eq!(
-        markdown(Platform::Zhihu),
-        format!(
-            "[![\\[a\\]](/up/a%20%281%29.png?w=1&h=2)]({LAB})\n\n[Try it live in Highwater]({LAB})"
-        )
-    );
+        .code();
+        let picture =
+            r"![\[a\] {1, 2} NOT_LEADER \_b\_ {\{\<c>}} & 5%](/up/a%20%281%29.png?w=1&h=2)";
+        let link = format!("{LAB}#answer=on");
+        assert_eq!(
+            code,
+            format!("[{picture}]({link})\n\n[Try it live in Highwater]({link})")
+        );
+    }
+}
+
+#[test]
+fn a_picture_that_is_older_than_the_figure_gets_a_warning() {
+    let text = Text::english();
+    let of = |form: &EmbedForm| Embed::new(&Session::from_link(LAB), &text, SITE, form.clone());
+    let warning = |form: &EmbedForm| of(form).outdated_picture_warning(&text);
+    let save = |form: &mut EmbedForm| form.saved_picture = Some(of(form).picture_file_name());
+    let link =
+        |form: &mut EmbedForm| form.set_picture_url("/a.png".into(), of(form).picture_file_name());
+    let [old_picture, old_url] =
+        [say!(text, EmbedOldPicture), say!(text, EmbedOldPictureUrl)].map(Some);
+
+    let mut form = embed(Platform::Markdown, |_| {}).form;
+    assert_eq!(warning(&form), None);
+    save(&mut form);
+    assert_eq!(warning(&form), None);
+    form.figure.heading = "Changed".into();
+    assert_eq!(warning(&form), old_picture);
+    link(&mut form);
+    assert_eq!(warning(&form), old_url);
+    save(&mut form);
+    assert_eq!(warning(&form), old_url);
+    link(&mut form);
+    assert_eq!(warning(&form), None);
+    form.figure.caption = "Changed".into();
+    assert_eq!(warning(&form), old_url);
+    // This snippet shows no picture.
+    form.platform = Platform::Html;
+    assert_eq!(warning(&form), None);
+}
+
+#[test]
+fn markdown_cannot_end_a_snippets_html_block() {
+    for platform in [
+        Platform::Html,
+        Platform::Frame,
+        Platform::Jekyll,
+        Platform::Eleventy,
+        Platform::Hexo,
+    ] {
+        let code = embed(platform, |form| form.figure.caption = "a\n\n`b`".into()).code();
+        assert!(
+            code.starts_with("<div") && code.ends_with("</div>"),
+            "{code}"
+        );
+        assert!(!code.contains("\n\n"), "{code}");
+    }
 }
 
 #[test]
@@ -251,7 +306,7 @@ fn dev_to_gets_a_frame_only_from_netlify() {
     assert!(
         code("https://a.netlify.app/").starts_with("{% embed https://a.netlify.app/embed.html?")
     );
-    assert!(code("https://example.org/a.netlify.app/").starts_with("[<img "));
+    assert!(code("https://example.org/a.netlify.app/").starts_with("[!["));
 }
 
 #[test]

@@ -103,7 +103,7 @@ impl GalleryFigure {
         let script = entry.script.as_ref();
         let script =
             script.map(|steps| script::shorten(&format!("title {}\n{steps}", words.heading)));
-        let mut query = format!("?{}", entry.query);
+        let mut query = format!("?{}", entry.query.replace(' ', "%20"));
         for (name, value) in [
             ("script", &script.unwrap_or_default()),
             ("heading", &words.heading),

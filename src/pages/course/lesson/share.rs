@@ -28,6 +28,7 @@ pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
         let mut form = EmbedForm {
             lesson: Some(LessonStep {
                 slug,
+                title: lesson.entry.title.replace('`', ""),
                 number,
                 has_question: step.prediction.is_some(),
             }),

@@ -1,7 +1,6 @@
-//! A figure that is resumed after its run was edited, or from its picture.
+//! A figure that is resumed after its run was edited.
 
 use super::*;
-use crate::export::metadata;
 use crate::link::Playhead;
 use crate::toggle::Toggle;
 
@@ -17,6 +16,7 @@ fn resume(kind: FigureKind, [from, to]: [&str; 2], change: impl Fn(&mut EmbedFor
         session,
         form,
         page_locale: Locale::En,
+        is_reopened: false,
     };
     draft.resume(&Session::from_link(to), &Text::english())
 }
@@ -69,27 +69,5 @@ fn rows_of_settings_follow_the_run_unless_the_table_collects_runs() {
             form.figure.rows = typed.into()
         });
         assert_eq!(form.figure.rows, expected);
-    }
-}
-
-#[test]
-fn a_picture_brings_back_its_figure() {
-    let (text, session) = (Text::english(), Session::from_link(ALONE));
-    for kind in FigureKind::RUN_KINDS {
-        let mut form = EmbedForm::new(Locale::En);
-        form.choose_kind(kind, &session);
-        (form.figure.heading, form.figure.caption) = ("<A> & #1?".into(), "50% 啊.".into());
-        if kind == FigureKind::Charts {
-            (form.start, form.end) = ("500ms".into(), "2s".into());
-        }
-        let embed = Embed::new(&session, &text, SITE, form);
-        let svg = embed.picture(&session, &text).svg;
-        let link = metadata::link(svg.as_bytes()).expect("a link");
-        let opened = Session::from_link(&link);
-        assert_eq!(opened.opened().expect("the link").mistakes, []);
-        let draft = Draft::of_picture(&link, Locale::En).expect("a figure");
-        let again = Embed::new(&opened, &text, SITE, draft.resume(&opened, &text));
-        assert_eq!(again.form.kind, kind);
-        assert_eq!(again.frame_url(), embed.frame_url());
     }
 }

@@ -4,6 +4,7 @@ use super::*;
 use crate::session::library;
 use crate::toggle::Toggle;
 use highwater_diagram::part::{FigurePart, PartView};
+use highwater_diagram::view::TimelineView;
 
 fn figure(link: &str, kind: FigureKind, text: &Text) -> (Session, Embed) {
     let (session, mut form) = (Session::from_link(link), EmbedForm::new(text.locale()));
@@ -208,4 +209,45 @@ fn a_table_keeps_its_last_part() {
     }
     let hidden = ("hide", "data,copies,writes,settings".to_owned());
     assert!(form.figure.attributes().contains(&hidden));
+}
+
+#[test]
+fn the_selected_kind_follows_the_diagrams() {
+    let (session, mut form) = (
+        Session::from_link("?scenario=state-e"),
+        EmbedForm::default(),
+    );
+    for (view, expected) in [
+        (TimelineView::Steps, None),
+        (TimelineView::Charts, Some(FigureKind::Charts)),
+        (TimelineView::Story, Some(FigureKind::Story)),
+    ] {
+        form.timeline_view = view;
+        form.match_kind_to_diagrams(&session);
+        assert_eq!(form.selected_kind(), expected);
+    }
+    form.figure.set_part_visible(FigurePart::Cluster, true);
+    form.match_kind_to_diagrams(&session);
+    assert_eq!(form.selected_kind(), Some(FigureKind::Cluster));
+    assert_eq!(form.playhead, Some(link::Playhead::End));
+}
+
+#[test]
+fn another_language_translates_a_ready_figure_but_not_the_authors_edits() {
+    let translations = Locale::ALL.map(|locale| {
+        let tag = locale.folder();
+        widget::read(&format!(
+            "?heading={tag}&caption={tag}&rows={tag}:%20acks=1"
+        ))
+        .figure
+    });
+    let mut form = EmbedForm::new(Locale::En);
+    form.figure = translations[Locale::En as usize].clone();
+    form.figure.caption = "Mine".into();
+    form.set_locale(Locale::Ko, &translations);
+    let figure = &form.figure;
+    assert_eq!(
+        [&figure.heading, &figure.caption, &figure.rows],
+        ["ko", "Mine", "ko: acks=1"]
+    );
 }

@@ -106,6 +106,34 @@ fn a_snippet_for_the_widget_files_needs_no_other_host() {
 }
 
 #[test]
+fn a_picture_for_plain_html_follows_the_folder_url() {
+    for (folder, expected) in [
+        ("", "/highwater-pictures/"),
+        ("/docs/highwater/", "/docs/highwater-pictures/"),
+        (
+            "https://a.example/hw",
+            "https://a.example/hw/highwater-pictures/",
+        ),
+    ] {
+        let embed =
+            embed(Platform::Html, |form| form.picture = true).with_hosting(&own_files(folder));
+        let source = format!(r#"<img src="{expected}{}""#, embed.picture_file_name());
+        assert!(embed.code().contains(&source), "{}", embed.code());
+        assert!(embed.instructions(&Text::english()).contains(expected));
+    }
+}
+
+#[test]
+fn a_frame_repeats_its_query_before_its_placeholder_text() {
+    let code = described(Platform::Frame, "?scenario=state-e&caption=A%23b").replace("&amp;", "&");
+    let (_, rest) = code.split_once("<iframe src=\"").expect("a frame");
+    let [_, query, fragment] = rest.splitn(3, ['?', '#']).collect::<Vec<_>>()[..] else {
+        panic!("{code}");
+    };
+    assert!(fragment.starts_with(&format!("{query}&heading=")), "{code}");
+}
+
+#[test]
 fn a_lesson_does_not_use_the_widget_files() {
     let lesson = embed(Platform::Html, |form| form.kind = FigureKind::Lesson);
     let code = lesson.with_hosting(&own_files("")).code();
@@ -130,7 +158,7 @@ fn the_fallback_has_the_title_the_answer_and_the_caption() {
             ("acks=all&b.acks=1", "B: Data"),
             (
                 "rows=Fast:%20acks=1|acks=all",
-                "Fast (ISR &#123;1, 2, 3&#125;",
+                "Fast · acks=1 · ISR &#123;1, 2, 3&#125;",
             ),
             ("rows=acks=1|acks=all", "min.insync.replicas="),
             ("show=cluster&answer=off", "Broker 1"),
@@ -173,12 +201,14 @@ fn a_tables_text_and_link_say_what_the_table_says() {
             let table = outcomes
                 .expect("a table")
                 .table(&text, options.figure.parts);
-            for ((heading, cells), line) in table.rows.iter().zip(&embed.summary[1..]) {
-                let of_cells = cells
-                    .iter()
-                    .flat_map(|cell| cell.notes.iter().chain([&cell.value]));
-                for words in of_cells.chain([&heading.label, &heading.settings, &heading.isr]) {
-                    assert!(line.contains(words), "{words}: {line}");
+            for (heading, cells) in &table.rows {
+                for cell in cells {
+                    // The first line has the shared settings, and each run has a line after it.
+                    let line = &embed.summary[1 + cell.run];
+                    let of_row = [&heading.label, &heading.settings, &heading.isr];
+                    for words in cell.notes.iter().chain([&cell.value]).chain(of_row) {
+                        assert!(line.contains(words), "{words}: {line}");
+                    }
                 }
             }
             let warning = "but one failure can lose them";
