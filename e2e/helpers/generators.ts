@@ -1,8 +1,9 @@
-// Real site generators, each run with its production settings on a folder of sources.
-import { execFileSync } from "node:child_process";
+// Real site generators, each run with its production settings on a folder of sources, and a real preview server.
+import { execFileSync, spawn } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { post } from "./host";
+import { freePort } from "./port";
 
 const MODULES = resolve("blog-tools/node_modules");
 
@@ -63,3 +64,14 @@ export const mdx: Generator = {
     return join(root, "out");
   },
 };
+
+/** Starts `npx serve` on a folder, with its default of redirecting `page.html?query` to `page`. It may not be listening yet. */
+export async function serve(folder: string): Promise<{ origin: string; stop(): void }> {
+  const address = `127.0.0.1:${await freePort()}`;
+  const options = ["--listen", `tcp://${address}`, "--no-clipboard", "--no-port-switching", "--no-compression", folder];
+  const server = spawn(process.execPath, [join(MODULES, "serve/build/main.js"), ...options], {
+    env: { ...process.env, NO_UPDATE_CHECK: "1" },
+    stdio: ["ignore", "ignore", "inherit"],
+  });
+  return { origin: `http://${address}`, stop: () => server.kill() };
+}

@@ -1,5 +1,5 @@
 // The Share dialog.
-import type { Locator, Page } from "@playwright/test";
+import type { Download, Locator, Page } from "@playwright/test";
 import { expect, open } from "./page";
 
 export const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
@@ -23,4 +23,9 @@ export async function openBuilder(page: Page, path: string): Promise<Locator> {
 export async function snippetOf(dialog: Locator): Promise<string> {
   await expect(button(dialog, "Copy embed")).toBeEnabled({ timeout: 30_000 });
   return dialog.getByRole("textbox", { name: "Snippet" }).inputValue();
+}
+
+export async function download(page: Page, trigger: Locator): Promise<Download> {
+  const [file] = await Promise.all([page.waitForEvent("download"), trigger.click()]);
+  return file;
 }

@@ -1,20 +1,15 @@
 // Posts that real site generators build, set up only as Share says.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Download, Locator, Page } from "@playwright/test";
-import { expect, test, toggle, verdict, widget } from "../helpers/blog";
-import { eleventy, hugo, mdx, write } from "../helpers/generators";
+import type { Locator } from "@playwright/test";
+import { expect, post, test, toggle, verdict, widget } from "../helpers/blog";
+import { eleventy, hugo, mdx, serve, write } from "../helpers/generators";
 import { ready } from "../helpers/page";
-import { button, openBuilder, snippetOf } from "../helpers/share";
+import { button, download, openBuilder, snippetOf } from "../helpers/share";
 
 const LAB = "https://lab.example/kafka/";
 const TITLE = `"Mine" {{ a }} {% b %} <c> *d* \`e\``;
-
-async function download(page: Page, trigger: Locator): Promise<Download> {
-  const [file] = await Promise.all([page.waitForEvent("download"), trigger.click()]);
-  return file;
-}
 
 /** The folder that one of Share's instructions names. */
 async function folderIn(instruction: Locator): Promise<string> {
@@ -47,6 +42,11 @@ for (const { platform, base, build } of [hugo, eleventy, mdx]) {
     await picture.saveAs(join(root, await folderIn(dialog.getByText("in your site’s folder")), picture.suggestedFilename()));
 
     await dialog.getByLabel("Show my own picture").uncheck();
+    await dialog.getByLabel("Platform").selectOption("Markdown (GitHub, velog, CSDN)");
+    await dialog.getByLabel("Picture URL").fill(`${base}highwater-pictures/${picture.suggestedFilename()}`);
+    const still = await snippetOf(dialog);
+    await dialog.getByLabel("Platform").selectOption(platform);
+
     await dialog.getByRole("radio", { name: "Table of settings" }).check();
     await dialog.getByLabel("Columns for a grid").fill("Fast: acks=1 | acks=all");
     const table = await snippetOf(dialog);
@@ -57,7 +57,7 @@ for (const { platform, base, build } of [hugo, eleventy, mdx]) {
 
     // An author may add attributes by hand.
     const messages = figure.replace(/data-controls="/, `view="messages" $&`);
-    const output = build(root, ["Some *text*.", figure, table, lesson, messages, "The end."].join("\n\n"));
+    const output = build(root, ["Some *text*.", figure, table, lesson, messages, still, "The end."].join("\n\n"));
     for (const file of readdirSync(output, { recursive: true, encoding: "utf8" })) {
       if (statSync(join(output, file)).isFile()) site.put(base + file.replace(/index\.html$/, ""), readFileSync(join(output, file)));
     }
@@ -74,6 +74,7 @@ for (const { platform, base, build } of [hugo, eleventy, mdx]) {
       await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
     }
     await expect(elements.first().locator("img")).toHaveJSProperty("naturalWidth", 1400);
+    await expect(page.locator("p > a > img")).toHaveJSProperty("naturalWidth", 1400);
     await expect(widget(page).getByRole("heading")).toHaveText(TITLE);
     await expect(widget(page).getByRole("radiogroup")).toHaveCount(1);
     await toggle(widget(page), "Unclean election", "on").check();
@@ -95,3 +96,52 @@ for (const { platform, base, build } of [hugo, eleventy, mdx]) {
     await plain.close();
   });
 }
+
+test("a figure, a table and a lesson show their own runs behind `serve`, which drops the query @full", async ({ page, watched, baseURL }, info) => {
+  const root = info.outputPath("site");
+  cpSync(process.env.HIGHWATER_SITE ?? "", root, { recursive: true });
+  const { origin, stop } = await serve(root);
+  try {
+    watched.origins.add(origin);
+    await expect(() => fetch(origin)).toPass({ timeout: 20_000 });
+    expect((await fetch(`${origin}/embed.html?v=1`, { redirect: "manual" })).headers.get("location")).toBe("/embed");
+
+    // Share's preview is behind the server too.
+    await page.goto(`${origin}/?scenario=state-e&unclean=true&lang=en&v=1`);
+    await ready(page);
+    await button(page, "Share").click();
+    const dialog = page.getByRole("dialog");
+    await button(dialog, "Make a figure for a post").click();
+    await expect(verdict(dialog.locator("iframe").first().contentFrame())).toContainText("lost: m1");
+    const figure = await snippetOf(dialog);
+    await dialog.getByLabel("Platform").selectOption("HTML (iframe)");
+    const frame = await snippetOf(dialog);
+    await dialog.getByLabel("Platform").selectOption("HTML");
+    await dialog.getByRole("radio", { name: "Table of settings" }).check();
+    await dialog.getByLabel("Label of row 1").fill("Mine");
+    const table = await snippetOf(dialog);
+    const lesson = (await snippetOf(await openBuilder(page, "lessons/en/the-fetch-is-the-ack/?step=3"))).replaceAll(baseURL ?? "", `${origin}/`);
+    const heading = await page.locator("#heading-3").innerText();
+
+    write(root, "post/index.html", post(figure + table + lesson + frame, { filler: 0 }));
+    watched.origins.delete(new URL(baseURL ?? "").origin);
+    await page.goto(`${origin}/post/`);
+    const reach = async (nth: number) => {
+      await page.locator("highwater-lab").nth(nth).scrollIntoViewIfNeeded();
+      await ready(widget(page, nth));
+      return widget(page, nth);
+    };
+    const expectTable = (inside: Pick<Locator, "getByRole">) => expect(inside.getByRole("row", { name: /^Mine .* Unclean election off/ })).toContainText("nothing lost");
+    await expect(verdict(await reach(0))).toContainText("lost: m1");
+    await expectTable(await reach(1));
+    await expect((await reach(2)).locator("#heading-3")).toHaveText(heading);
+    await expect(widget(page, 2).locator("#heading-3")).toBeVisible();
+    await page.locator("noscript + iframe").scrollIntoViewIfNeeded();
+    await expect(verdict(page.frameLocator("noscript + iframe"))).toContainText("lost: m1");
+
+    await page.goto((await page.locator("highwater-lab").nth(1).locator("a").getAttribute("href")) ?? "");
+    await expectTable(page);
+  } finally {
+    stop();
+  }
+});
