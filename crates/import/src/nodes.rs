@@ -7,8 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::location::Location;
-use crate::partition::Partition;
-use crate::reading::union;
+use crate::partition::{Partition, union};
 use crate::transcript::Transcript;
 
 /// Why a node cannot be relied on. Of several signs, the first in this order is reported.

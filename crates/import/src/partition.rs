@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::keys::MAX_LISTED_REPLICAS;
+
 /// The state of one partition. Brokers are listed in the order of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Partition {
@@ -135,4 +137,15 @@ impl Partition {
 /// Broker ids as Kafka's tools list them.
 pub fn ids(ids: &[u32]) -> String {
     Vec::from_iter(ids.iter().map(u32::to_string)).join(",")
+}
+
+/// The ids of `first`, then the new ones of `second`.
+pub fn union(first: &[u32], second: &[u32]) -> Vec<u32> {
+    let new = second.iter().filter(|id| !first.contains(id));
+    first
+        .iter()
+        .chain(new)
+        .copied()
+        .take(MAX_LISTED_REPLICAS)
+        .collect()
 }

@@ -13,7 +13,7 @@ use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::node_values::NodeValues;
 use crate::nodes::NodeSigns;
-use crate::partition::Partition;
+use crate::partition::{Partition, union};
 use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::ParsedQuorum;
 use crate::software::Software;
@@ -459,17 +459,6 @@ impl Reading {
             });
         }
     }
-}
-
-/// The ids of `first`, then the new ones of `second`.
-pub fn union(first: &[u32], second: &[u32]) -> Vec<u32> {
-    let new = second.iter().filter(|id| !first.contains(id));
-    first
-        .iter()
-        .chain(new)
-        .copied()
-        .take(keys::MAX_LISTED_REPLICAS)
-        .collect()
 }
 
 /// Whether a value is a template's placeholder or a name in a program.

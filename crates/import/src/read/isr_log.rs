@@ -2,9 +2,9 @@
 
 use super::fields::{id, ids, topic_name};
 use super::line::Line;
-use crate::partition::Partition;
+use crate::partition::{Partition, union};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, union};
+use crate::reading::{Format, Reading};
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for line in lines.iter_mut().filter(|line| line.text.contains("ISR")) {
