@@ -1,11 +1,14 @@
 //! The headline, the zones and the restart guard agree about the controller quorum, on random clusters.
 
+use std::cell::Cell;
+
 use highwater_import::text::ids;
 use highwater_import::{
     ImportAnswer, Majority, Reason, Status, assess_shutdown, assess_zone_shutdown,
 };
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
+use proptest::test_runner::TestRunner;
 
 use crate::support::{import, seeded};
 
@@ -177,27 +180,53 @@ proptest! {
         }
         prop_assert_eq!(report.assessment.answer() == ImportAnswer::Safe, all_are_safe, "{}", text);
     }
+}
 
-    #[test]
-    fn the_zone_summary_agrees_with_stopping_the_zone(cluster in cluster()) {
+#[test]
+fn the_zone_summary_agrees_with_stopping_the_zone() {
+    // The number of zones compared whose loss is harmless, and the number whose loss is not.
+    let (spared, harmed) = (Cell::new(0), Cell::new(0));
+    let outcome = TestRunner::new(seeded(64)).run(&cluster(), |cluster| {
         let plain = cluster.describe() + &cluster.quorum();
         let text = plain.clone() + &cluster.racks();
         let report = import(&text);
         prop_assert_eq!(&report.assessment, &import(&plain).assessment);
         prop_assert!(!report.zones.is_empty());
         // The stop of any zone is refused during an outage, and while an unnamed voter may hold stale replicas.
-        let is_working = report.findings.iter().all(|finding| finding.status > Status::BelowMinIsr);
-        let are_isrs_certain = !report.cluster.quorum.suspects.iter().any(|id| BROKERS.contains(id));
+        let is_working = report
+            .findings
+            .iter()
+            .all(|finding| finding.status > Status::BelowMinIsr);
+        let are_isrs_certain = !report
+            .cluster
+            .quorum
+            .suspects
+            .iter()
+            .any(|id| BROKERS.contains(id));
         for zone in &report.zones {
-            let stop = assess_zone_shutdown(&report, std::slice::from_ref(&zone.name), &[]).assessment;
+            let stop =
+                assess_zone_shutdown(&report, std::slice::from_ref(&zone.name), &[]).assessment;
             let majorities = stop.reasons.iter().filter_map(|reason| match reason {
                 Reason::Quorum(_, majority) => Some(*majority),
                 _ => None,
             });
-            prop_assert_eq!(zone.majority, majorities.min().unwrap_or(Majority::Kept), "{}: {}", zone.name, text);
-            if (is_working && are_isrs_certain) || zone.may_cause_outage() {
-                prop_assert_eq!(zone.may_cause_outage(), stop.answer() != ImportAnswer::Safe, "{}: {}", zone.name, text);
+            let majority = majorities.min().unwrap_or(Majority::Kept);
+            prop_assert_eq!(zone.majority, majority, "{}: {}", zone.name, text);
+            let is_harmed = zone.may_cause_outage();
+            let is_refused = stop.answer() != ImportAnswer::Safe;
+            if is_working && are_isrs_certain {
+                prop_assert_eq!(is_harmed, is_refused, "{}: {}", zone.name, text);
+                let count = if is_harmed { &harmed } else { &spared };
+                count.set(count.get() + 1);
+            } else {
+                prop_assert!(is_refused || !is_harmed, "{}: {}", zone.name, text);
             }
         }
-    }
+        Ok(())
+    });
+    outcome.unwrap();
+    assert!(
+        spared.get() >= 30 && harmed.get() >= 30,
+        "{spared:?} {harmed:?}"
+    );
 }
