@@ -100,8 +100,11 @@ impl Cluster {
             let topic = reading.topics.get(partition.topic.as_str());
             topic.is_some_and(|topic| topic.configs != ConfigVisibility::Hidden)
         });
-        let mut doubts = reading.transcript.doubts(shows_configs);
-        doubts.retain(|_| !hosts.is_empty());
+        let lines = || findings.iter().filter_map(|finding| finding.at);
+        let doubts = match lines().min().zip(lines().max()) {
+            Some((first, last)) => reading.transcript.doubts(shows_configs, &(first..=last)),
+            None => Vec::new(),
+        };
         Cluster {
             racks,
             without_rack: without_rack.into_iter().collect(),

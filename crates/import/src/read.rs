@@ -27,6 +27,7 @@ mod mention;
 mod outage;
 mod pair;
 mod producer;
+mod program;
 mod properties;
 mod quorum;
 mod racks;

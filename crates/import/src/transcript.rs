@@ -1,6 +1,8 @@
 //! The doubts that the commands in a pasted terminal session raise about their output.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
+use std::ops::RangeInclusive;
 
 use crate::answer::Reason;
 use crate::location::Location;
@@ -15,6 +17,14 @@ pub enum Subject {
     Replication,
     Nodes,
     Configs,
+    Features,
+}
+
+impl Subject {
+    /// Whether the output for this subject shows `other` too.
+    pub fn includes(self, other: Subject) -> bool {
+        self == other || (self, other) == (Subject::Replication, Subject::QuorumStatus)
+    }
 }
 
 /// A command's effect on the cluster.
@@ -22,12 +32,13 @@ pub enum Subject {
 pub enum Change {
     /// It adds a topic, whose settings are read from the command.
     Creation,
-    /// It changes settings, replicas or leaders.
+    /// It changes the settings or partitions of a topic, or a broker's settings.
     Alteration,
-    /// It may stop a node, or change the quorum.
-    Stop,
-    /// It may stop a node abruptly, which the output that follows does not show at once.
+    /// It is not known to be harmless, so it may have done anything.
+    Unknown,
+    /// Like `Unknown`, but it seems to stop a node abruptly, which the output that follows does not show at once.
     Crash,
+    /// Like `Unknown`, but it seems to start a node, which ends the doubt about a crash.
     Start,
 }
 
@@ -56,11 +67,15 @@ pub struct Transcript {
     selection: Option<Location>,
     filters: BTreeMap<Subject, Location>,
     /// The commands that printed nothing, unless later output makes up for it.
-    silent: BTreeMap<Subject, Location>,
+    silent: BTreeMap<Subject, Reason>,
     /// The commands whose output went to a file or another program.
     redirected: BTreeMap<Subject, Location>,
-    /// The changes that are newer than each subject's output.
-    stale: BTreeMap<Subject, Location>,
+    /// For each subject, the queries whose output no change has followed yet. An empty query stands for unrequested output.
+    current: BTreeMap<Subject, BTreeSet<String>>,
+    /// The queries whose output is older than a change, with that change. Grouped by the change's source and the subject.
+    stale: BTreeMap<(usize, Subject), BTreeMap<String, Location>>,
+    /// Each source's last change, unless a query for the partitions follows it.
+    last_changes: BTreeMap<usize, Location>,
     creation: Option<Location>,
     crash: Option<Location>,
     partial_roster: Option<Location>,
@@ -97,53 +112,102 @@ impl Transcript {
         }
     }
 
-    pub fn add_missing_output(&mut self, at: Location, subject: Subject, is_redirected: bool) {
-        if is_redirected {
-            self.redirected.insert(subject, at);
-        } else {
-            self.silent.insert(subject, at);
-        }
+    pub fn add_missing_output(&mut self, subject: Subject, reason: Reason) {
+        self.silent.insert(subject, reason);
     }
 
-    /// Records output that no visible command asks for, as from `cat`. It may be old or filtered.
+    pub fn add_redirected_output(&mut self, at: Location, subject: Subject, query: &str) {
+        self.redirected.insert(subject, at);
+        self.refresh(at, subject, query);
+    }
+
+    /// Records that the input shows output for a subject, whatever printed it.
     pub fn add_output(&mut self, subject: Subject) {
         self.shown.insert(subject);
         self.silent.remove(&subject);
     }
 
-    /// Records the output of the command at `at`, which replaces what was printed before a change in the same source.
-    pub fn add_fresh_output(&mut self, at: Location, subject: Subject, is_complete: bool) {
-        if is_complete || !self.complete.contains(&subject) {
-            self.stale
-                .retain(|other, change| *other != subject || change.source != at.source);
+    /// Records output that no visible query asks for, as from `cat`. It may be old or filtered, so it replaces nothing.
+    pub fn add_unrequested_output(&mut self, subjects: &BTreeSet<Subject>) {
+        for subject in subjects {
+            let queries = self.current.entry(*subject).or_default();
+            queries.insert(String::new());
         }
+    }
+
+    /// Records the output of the query at `at`. Complete output replaces all that is stale about its subject in this source.
+    pub fn add_fresh_output(
+        &mut self,
+        at: Location,
+        subject: Subject,
+        query: &str,
+        is_complete: bool,
+    ) {
+        self.refresh(at, subject, query);
         if is_complete {
             self.complete.insert(subject);
-            self.creation = self.creation.filter(|_| subject != Subject::Partitions);
+            // A query for configs covers only the topics or brokers that it names.
+            if subject != Subject::Configs {
+                self.stale.remove(&(at.source, subject));
+            }
         }
+        if subject == Subject::Partitions {
+            self.last_changes.remove(&at.source);
+            self.creation = self.creation.filter(|_| !is_complete);
+        }
+    }
+
+    /// Replaces the stale output of the same query in the same source.
+    fn refresh(&mut self, at: Location, subject: Subject, query: &str) {
+        if let Some(stale) = self.stale.get_mut(&(at.source, subject)) {
+            stale.remove(query);
+        }
+        let queries = self.current.entry(subject).or_default();
+        queries.insert(query.to_owned());
     }
 
     pub fn add_change(&mut self, at: Location, change: Change) {
         match change {
-            Change::Creation => self.creation = Some(at),
+            Change::Creation => {
+                self.creation = Some(at);
+                return;
+            }
             Change::Start => self.crash = None,
             Change::Crash => self.crash = Some(at),
-            Change::Alteration | Change::Stop => {}
+            Change::Alteration | Change::Unknown => {}
         }
-        if matches!(change, Change::Alteration | Change::Stop | Change::Crash) {
-            self.stale.insert(Subject::Partitions, at);
+        self.last_changes.insert(at.source, at);
+        for (subject, queries) in &mut self.current {
+            if change != Change::Alteration || *subject == Subject::Partitions {
+                let stale = self.stale.entry((at.source, *subject)).or_default();
+                stale.extend(take(queries).into_iter().map(|query| (query, at)));
+            }
         }
-        if matches!(change, Change::Stop | Change::Crash)
-            && self.shown.contains(&Subject::QuorumStatus)
-        {
-            self.stale.insert(Subject::QuorumStatus, at);
-        }
+    }
+
+    /// A change that some output does not show. `partitions` has the first and last lines that describe a partition.
+    fn unseen_change(&self, partitions: &RangeInclusive<Location>) -> Option<Location> {
+        let stale = self.stale.values().flat_map(BTreeMap::values);
+        // This covers tables that `current` does not know, and other sources, which may have been saved at any time.
+        let may_follow_partitions =
+            |at: &&Location| partitions.start() < *at || partitions.end().source != at.source;
+        let last = self.last_changes.values().filter(may_follow_partitions);
+        self.crash.or(stale.chain(last).min().copied())
     }
 
     /// The reasons that rule out "safe" for a running cluster. `shows_configs` is whether the input shows each topic's
     /// configs, so that a command about configs can hide nothing.
-    pub fn doubts(&self, shows_configs: bool) -> Vec<Reason> {
-        let matters = |subject: &Subject| *subject != Subject::Configs || !shows_configs;
+    pub fn doubts(
+        &self,
+        shows_configs: bool,
+        partitions: &RangeInclusive<Location>,
+    ) -> Vec<Reason> {
+        let matters = |subject: &Subject| match subject {
+            Subject::Configs => !shows_configs,
+            // Without this output, the release is an unknown setting.
+            Subject::Features => false,
+            _ => true,
+        };
         let filters = self.filters.iter();
         let filters = filters
             .filter(|(subject, _)| matters(subject) && !self.complete.contains(subject))
@@ -152,17 +216,18 @@ impl Transcript {
                 _ => Reason::Piped(*at),
             });
         let unseen = self.redirected.iter();
+        let silent = self.silent.iter();
         let missing = unseen
             .filter(|(subject, _)| !self.shown.contains(subject))
-            .chain(&self.silent)
+            .map(|(subject, at)| (subject, Reason::NoOutput(*at)))
+            .chain(silent.map(|(subject, reason)| (subject, reason.clone())))
             .filter(|(subject, _)| matters(subject))
-            .map(|(_, at)| Reason::NoOutput(*at));
-        let change = self.crash.or(self.stale.values().next().copied());
+            .map(|(_, reason)| reason);
         let hides_node = !self.complete.contains(&Subject::Nodes);
         let roster = self.partial_roster.filter(|_| hides_node);
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
-            change.map(Reason::Changed),
+            self.unseen_change(partitions).map(Reason::Changed),
             roster.map(Reason::Piped),
         ];
         let others = others.into_iter().flatten();

@@ -11,6 +11,8 @@ use crate::reading::Reading;
 pub struct Line<'a> {
     pub at: Location,
     pub section: Section,
+    /// Whether the line started with `>`, which is either a quotation mark of a mail or a prompt.
+    pub is_quoted: bool,
     /// Empty once a reader has used the line.
     pub text: &'a str,
 }
@@ -73,6 +75,7 @@ pub fn split<'a>(
         .enumerate()
         .filter(|(_, text)| !text.trim().is_empty())
     {
+        let is_quoted = text.starts_with('>');
         let text = without_prefix(text);
         if !reading.check_limit(InputLimit::Lines, lines.len() + 1) {
             return Vec::new();
@@ -84,6 +87,7 @@ pub fn split<'a>(
             lines.push(Line {
                 at: locate(index),
                 section,
+                is_quoted,
                 text,
             });
         }
@@ -105,6 +109,9 @@ fn starts_section(line: &str) -> bool {
 
 /// Removes email quote markers (`> `) and the service name of `docker compose logs` (`kafka-1  | `).
 fn without_prefix(mut line: &str) -> &str {
+    // After a `>` that is a prompt, `reboot | tee log` is a pipeline.
+    let may_be_typed = line.starts_with('>');
+    let is_program = |rest: &str| may_be_typed && rest.trim_start().starts_with(char::is_lowercase);
     while let Some(quoted) = line.strip_prefix('>') {
         line = quoted.strip_prefix(' ').unwrap_or(quoted);
     }
@@ -116,7 +123,11 @@ fn without_prefix(mut line: &str) -> &str {
                 .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
     };
     match line.split_once(" |") {
-        Some((service, rest)) if is_service(service) && !rest.contains(" | ") => rest,
+        Some((service, rest))
+            if is_service(service) && !rest.contains(" | ") && !is_program(rest) =>
+        {
+            rest
+        }
         _ => line,
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::line::Line;
 use super::shell::{self, Statement};
+use crate::answer::Reason;
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
@@ -12,7 +13,7 @@ use crate::reading::Reading;
 use crate::transcript::{CommandFacts, Subject, Transcript};
 
 /// Text that shows which state a line of output belongs to.
-const OUTPUT_MARKERS: [(&str, Subject); 16] = [
+const OUTPUT_MARKERS: [(&str, Subject); 17] = [
     ("Isr:", Subject::Partitions),
     ("isrs", Subject::Partitions),
     ("Topic:", Subject::Partitions),
@@ -29,6 +30,7 @@ const OUTPUT_MARKERS: [(&str, Subject); 16] = [
     ("onfigs for ", Subject::Configs),
     ("sensitive=", Subject::Configs),
     ("synonyms=", Subject::Configs),
+    ("FinalizedVersionLevel", Subject::Features),
 ];
 
 struct Command {
@@ -48,18 +50,22 @@ struct Terminal {
     width: usize,
     /// The indentation of commands without a prompt. `None` if the text has no tool output.
     margin: Option<usize>,
-    /// Whether a bare `#` has turned out to be root's prompt.
-    has_root_prompt: bool,
+    /// A mark such as root's `#` or `λ` that has turned out to be the prompt, because a Kafka command follows it.
+    prompt: Option<char>,
+    /// Whether a leading `>` is a prompt, because the output is not quoted with it.
+    has_angle_prompt: bool,
 }
 
 /// `width` is the length of the longest line before wrapped lines were joined.
 pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
-    let has_output = lines.iter().any(|line| subject_shown(line).is_some());
+    let mut output = lines.iter().filter(|line| subject_shown(line).is_some());
+    let has_output = output.clone().next().is_some();
     let indents = lines.iter().filter(|line| !line.text.is_empty());
     let mut terminal = Terminal {
         width,
         margin: indents.map(Line::indent).min().filter(|_| has_output),
-        has_root_prompt: false,
+        prompt: None,
+        has_angle_prompt: has_output && output.all(|it| !it.is_quoted || it.text.contains("--")),
     };
     let (mut start, mut follows_query) = (0, false);
     while start < lines.len() {
@@ -73,6 +79,9 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
         }
         for subject in &shown {
             reading.transcript.add_output(*subject);
+        }
+        if command.is_none() {
+            reading.transcript.add_unrequested_output(&shown);
         }
         if let Some(command) = command {
             if follows_query && command.text.contains("$?") && command.prints_nonzero {
@@ -98,8 +107,15 @@ fn subject_shown(line: &Line) -> Option<Subject> {
 
 impl Terminal {
     fn strip_prompt<'a>(&self, line: &Line<'a>) -> Option<&'a str> {
-        let as_root = line.text.trim_start().strip_prefix("# ");
-        shell::strip_prompt(line.text).or(as_root.filter(|_| self.has_root_prompt))
+        let text = line.text.trim_start();
+        let after_mark = self
+            .prompt
+            .and_then(|mark| text.strip_prefix(mark)?.strip_prefix(' '));
+        let starts_with_word =
+            text.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
+        let after_angle =
+            (self.has_angle_prompt && line.is_quoted && starts_with_word).then_some(text);
+        shell::strip_prompt(text).or(after_mark).or(after_angle)
     }
 
     fn starts_command(&self, line: &Line) -> bool {
@@ -126,7 +142,13 @@ impl Terminal {
         }
         let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
         let is_bare = names_server && Some(first.indent()) == self.margin;
-        self.has_root_prompt |= is_bare && text.trim_start().starts_with("# ");
+        if let Some((word, rest)) = text.trim_start().split_once(' ').filter(|_| is_bare)
+            && let Ok(mark) = word.parse::<char>()
+            && (mark == '#' || !mark.is_ascii())
+        {
+            self.prompt = Some(mark);
+            text = rest.to_owned();
+        }
         // The line below the longest one is read as its wrapped end, although it may be output.
         let mut below = lines[1..].iter().take(line_count);
         Some(Command {
@@ -141,14 +163,18 @@ impl Terminal {
     /// The text that separates `next` from `previous`, if it continues a command in a Unix shell, PowerShell or `cmd`.
     fn gap_before(&self, next: &Line, previous: &Line, has_prompt: bool) -> Option<&'static str> {
         let (before, after) = (previous.text.trim_end(), next.text.trim());
-        let is_open = ["\\", "|", "&&", " `", " ^"]
+        let is_open = ["\\", "|", "&&", " `", " ^", " --bootstrap-server"]
             .iter()
             .any(|end| before.ends_with(end));
         let has_arguments = after.contains(" --") || after.contains(" | ");
         let is_output = subject_shown(next).is_some() && !is_open && !after.contains("grep ");
-        if after.is_empty() || is_output || self.strip_prompt(next).is_some() {
+        // A shell also prints `>` before the rest of an open command.
+        let is_new = self.strip_prompt(next).is_some() && !(next.is_quoted && is_open);
+        let is_argument =
+            after.starts_with("--") || (after == "describe" && !before.ends_with('-'));
+        if after.is_empty() || is_output || is_new {
             None
-        } else if is_open || after.starts_with("--") || after.starts_with('|') {
+        } else if is_open || is_argument || after.starts_with('|') {
             Some(" ")
         } else if previous.text.len() == self.width {
             Some(if shell::breaks_between_words(before, after) {
@@ -166,9 +192,23 @@ impl Terminal {
 fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Reading) -> bool {
     let statements = shell::statements(&command.text);
     let mut facts = CommandFacts::default();
+    let transcript = &mut reading.transcript;
+    // The output that no statement so far accounts for. Without a query or a file, it belongs to the last statement.
+    let mut unclaimed = shown.clone();
     for statement in &statements {
-        facts.is_filtered |= read_statement(statement, command, shown, &mut reading.transcript);
+        if command.is_typed {
+            for change in statement.changes() {
+                transcript.add_change(command.at, change);
+            }
+        }
+        facts.is_filtered |= read_statement(statement, command, shown, transcript);
+        if let Some(subject) = statement.subject() {
+            unclaimed.retain(|other| !subject.includes(*other));
+        } else if statement.reads_file() {
+            transcript.add_unrequested_output(&std::mem::take(&mut unclaimed));
+        }
     }
+    transcript.add_unrequested_output(&unclaimed);
     let is_describe = |statement: &Statement| statement.subject() == Some(Subject::Partitions);
     if command.text.contains("kafka-topics") || statements.iter().any(is_describe) {
         facts.uses_bootstrap_server = command.text.contains("--bootstrap-server");
@@ -191,9 +231,6 @@ fn read_statement(
 ) -> bool {
     let at = command.at;
     let Some(mut subject) = statement.subject() else {
-        if let Some(change) = statement.change().filter(|_| command.is_typed) {
-            transcript.add_change(at, change);
-        }
         // A command such as `grep orders out.txt` is known only by its output.
         let mut is_filtered = false;
         for &subject in shown.iter().filter(|_| command.is_typed) {
@@ -219,14 +256,17 @@ fn read_statement(
     }
     if has_output {
         let is_complete = filter.is_none() && statement.is_describe();
-        transcript.add_fresh_output(at, subject, is_complete);
+        transcript.add_fresh_output(at, subject, statement.text(), is_complete);
         if subject == Subject::Replication {
-            transcript.add_fresh_output(at, Subject::QuorumStatus, is_complete);
+            transcript.add_fresh_output(at, Subject::QuorumStatus, statement.text(), is_complete);
         }
     } else if command.is_typed {
         // Earlier output makes up for redirected output, but not for a newer count of unhealthy partitions.
-        let is_redirected = statement.is_redirected() && !statement.selects_by_state();
-        transcript.add_missing_output(at, subject, is_redirected);
+        if statement.is_redirected() && !statement.selects_by_state() {
+            transcript.add_redirected_output(at, subject, statement.text());
+        } else {
+            transcript.add_missing_output(subject, Reason::NoOutput(at));
+        }
     }
     filter.is_some()
 }

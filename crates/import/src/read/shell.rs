@@ -3,40 +3,32 @@
 //! Commands are often quoted inside `ssh` or `sh -c`, so quotes are dropped rather than parsed.
 
 use super::mention;
+use super::program::{self, FILTER_PROGRAMS, SINK_PROGRAMS, TEXT_PROGRAMS, keeps_every_line};
 use crate::transcript::{Change, Filter, Subject};
 
 const MAX_PROMPT_CHARACTERS: usize = 120;
 const MAX_WORDS: usize = 1_000;
+/// A longer statement is not searched for programs, and counts as unknown.
+const MAX_STATEMENT_BYTES: usize = 2_000;
 
-/// The programs that print all of their input. Any other program in a pipe may be a filter.
-const PASS_THROUGH_PROGRAMS: [&str; 7] = ["tee", "cat", "less", "more", "column", "sort", "fold"];
-/// The programs that take all of their input, and print none of it.
-const SINK_PROGRAMS: [&str; 4] = ["pbcopy", "xclip", "clip", "highwater"];
-const FILTER_PROGRAMS: [&str; 7] = ["grep", "egrep", "rg", "head", "tail", "sed", "awk"];
-/// The programs, besides those above, whose arguments are text or file names rather than actions.
-const TEXT_PROGRAMS: [&str; 7] = ["echo", "cd", "ls", "vi", "vim", "man", "rm"];
 /// Parts of the options and names of other tools that take `--describe`.
-const OTHER_DESCRIBE_MARKERS: [&str; 5] = [
-    "--group",
-    "-groups",
-    "--topic-list",
-    "-log-dirs",
-    "-features",
-];
+const OTHER_DESCRIBE_MARKERS: [&str; 4] = ["--group", "-groups", "--topic-list", "-log-dirs"];
 const CONFIGS_MARKERS: [&str; 4] = ["--entity-", "--all", "--broker", "kafka-configs"];
-/// The words that name an action, as an argument or inside a script's name.
-const ACTIONS: [(&str, Change); 3] = [
-    ("kill pkill killall pause poweroff halt", Change::Crash),
-    (
-        "stop restart reboot shutdown down delete rm drain scale terminate unregister remove upgrade downgrade apply",
-        Change::Stop,
-    ),
-    ("start unpause up", Change::Start),
-];
+/// The words, as an argument or inside a script's name, that name an abrupt stop. They only ever add a doubt.
+const CRASH_WORDS: [&str; 6] = ["kill", "pkill", "killall", "pause", "poweroff", "halt"];
+const START_WORDS: [&str; 3] = ["start", "unpause", "up"];
 
 /// The command after a prompt such as `$`, `[ops@host ~]#` or `PS C:\>`. A bare `#` does not count, as it may start a comment.
 pub fn strip_prompt(line: &str) -> Option<&str> {
     let line = line.trim_start();
+    // Oh My Zsh prints the directory and its Git status after the arrow.
+    if let Some(rest) = line.strip_prefix("➜  ") {
+        let (_, command) = rest.split_once(' ').unwrap_or_default();
+        let status = command
+            .strip_prefix("git:(")
+            .and_then(|it| it.split_once(')'));
+        return Some(status.map_or(command, |(_, it)| it.trim_start_matches([' ', '✗'])));
+    }
     if let Some(command) = line.strip_prefix("+ ").or(line.strip_prefix('➜')) {
         return Some(command);
     }
@@ -44,12 +36,18 @@ pub fn strip_prompt(line: &str) -> Option<&str> {
     let (end, mark) = start.find(|(_, c)| matches!(c, '$' | '#' | '%' | '>' | '❯' | '\t'))?;
     let (prompt, command) = (&line[..end], &line[end + mark.len_utf8()..]);
     let is_separate = command.is_empty() || command.starts_with(' ');
+    let (user, _) = prompt.split_once('@').unwrap_or_default();
+    let is_name = |text: &str| {
+        text.starts_with(|c: char| c.is_ascii_lowercase() || c == '[') && !text.contains(' ')
+    };
     let is_prompt = match mark {
-        _ if prompt.contains(['=', '"']) || prompt.contains(": ") => false,
+        _ if mark == '\t' || prompt.contains(['=', '"']) => false,
+        _ if is_name(user) => true,
+        _ if prompt.contains(": ") => false,
         '>' => prompt.contains(":\\") || prompt.starts_with("PS "),
         '#' => is_separate && (prompt.starts_with(['/', '~']) || prompt.ends_with(|c| c != ' ')),
-        '%' => is_separate && (prompt.is_empty() || prompt.contains('@')),
-        _ => is_separate && mark != '\t',
+        '%' => is_separate && (prompt.is_empty() || prompt.contains('@') || is_name(prompt)),
+        _ => is_separate,
     };
     is_prompt.then_some(command)
 }
@@ -57,13 +55,9 @@ pub fn strip_prompt(line: &str) -> Option<&str> {
 /// Whether a line break between `before` and `after` is next to a word with a meaning here, and so replaced a space.
 pub fn breaks_between_words(before: &str, after: &str) -> bool {
     let is_known = |word: &str| {
-        let stops = ACTIONS
-            .iter()
-            .filter(|(_, change)| *change != Change::Start);
-        let mut actions = stops.flat_map(|(actions, _)| actions.split(' '));
         ["--describe", "--status", "--replication", "-L"].contains(&word)
             || keeps_every_line(word)
-            || actions.any(|action| action == word)
+            || CRASH_WORDS.contains(&word)
     };
     let edges = [words(before).last(), words(after).next()];
     !before.ends_with('-') && edges.into_iter().flatten().any(is_known)
@@ -77,23 +71,32 @@ pub struct Statement<'a> {
     pipe: Option<&'a str>,
 }
 
-/// Splits a command line at `;`, `&&` and `||`.
+/// Splits a command line at `;`, `&`, `&&` and `||`.
 pub fn statements(line: &str) -> Vec<Statement<'_>> {
     // A pipe after a group or a loop applies to each statement in it.
     let shared_pipe = ["} |", ") |", "done |"]
         .into_iter()
         .find_map(|end| Some(line.split_once(end)?.1))
         .filter(|pipe| !pipe.starts_with('|'));
-    let parts = line.split(';').flat_map(|part| part.split("&&"));
-    let parts = parts.flat_map(|part| part.split("||"));
+    let (mut parts, mut start) = (Vec::new(), 0);
+    for (end, mark) in line.match_indices([';', '&', '|']) {
+        let (before, after) = (&line[..end], &line[end + 1..]);
+        let is_separator = match mark {
+            "&" => !before.ends_with(['>', '<', '|']) && !after.starts_with('>'),
+            "|" => before.ends_with('|') || after.starts_with('|'),
+            _ => true,
+        };
+        // The last part takes the rest of an overlong line.
+        if is_separator && parts.len() < MAX_WORDS {
+            parts.push(&line[start..end]);
+            start = end + 1;
+        }
+    }
+    parts.push(&line[start..]);
     parts
+        .into_iter()
         .filter(|text| !text.trim().is_empty())
-        .take(MAX_WORDS)
-        .map(|text| Statement {
-            text,
-            words: words(text).take(MAX_WORDS).collect(),
-            pipe: text.split_once('|').map(|(_, pipe)| pipe).or(shared_pipe),
-        })
+        .map(|text| Statement::new(text, shared_pipe))
         .collect()
 }
 
@@ -102,19 +105,19 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
-fn program(stage: &str) -> &str {
-    let path = words(stage).find(|word| *word != "sudo");
-    path.and_then(|path| path.rsplit('/').next())
-        .unwrap_or_default()
-}
+impl<'a> Statement<'a> {
+    fn new(text: &'a str, shared_pipe: Option<&'a str>) -> Self {
+        Statement {
+            text,
+            words: words(text).take(MAX_WORDS).collect(),
+            pipe: text.split_once('|').map(|(_, pipe)| pipe).or(shared_pipe),
+        }
+    }
 
-fn keeps_every_line(stage: &str) -> bool {
-    let program = program(stage);
-    let only_indents = program == "jq" && words(stage).skip(1).all(|word| word == ".");
-    only_indents || PASS_THROUGH_PROGRAMS.contains(&program) || SINK_PROGRAMS.contains(&program)
-}
+    pub fn text(&self) -> &str {
+        self.text.trim()
+    }
 
-impl Statement<'_> {
     fn has(&self, word: &str) -> bool {
         self.words.contains(&word)
     }
@@ -130,7 +133,7 @@ impl Statement<'_> {
     /// The state that the statement asks for.
     pub fn subject(&self) -> Option<Subject> {
         let asks_quorum = |option| self.has(option) && self.mentions(&["describe"]);
-        if self.has("--help") || TEXT_PROGRAMS.contains(&program(self.text)) {
+        if self.has("--help") || TEXT_PROGRAMS.contains(&program::name(self.text)) {
             None
         } else if asks_quorum("--replication") {
             Some(Subject::Replication)
@@ -140,6 +143,8 @@ impl Statement<'_> {
             Some(Subject::Nodes)
         } else if self.has("-L") && (self.has("-b") || self.mentions(&["kcat", "kafkacat"])) {
             Some(Subject::Partitions)
+        } else if self.mentions(&["-features"]) && self.mentions(&["describe"]) {
+            Some(Subject::Features)
         } else if !self.has("--describe") {
             None
         } else if self.mentions(&["kafka-topics"]) {
@@ -178,45 +183,58 @@ impl Statement<'_> {
     /// Whether its output goes somewhere other than the terminal.
     pub fn is_redirected(&self) -> bool {
         let is_target = |word: &&str| word.starts_with('>') || word.starts_with("1>");
-        let is_sink = |stage| SINK_PROGRAMS.contains(&program(stage));
+        let is_sink = |stage| SINK_PROGRAMS.contains(&program::name(stage));
         self.words.iter().any(is_target) || self.stages().any(is_sink)
     }
 
-    pub fn change(&self) -> Option<Change> {
-        if self.subject().is_some() || self.has("--help") {
-            return None;
+    /// Whether it may print saved output, as `cat` does.
+    pub fn reads_file(&self) -> bool {
+        keeps_every_line(self.text) || FILTER_PROGRAMS.contains(&program::name(self.text))
+    }
+
+    /// The changes that its programs may make to the cluster.
+    pub fn changes(&self) -> Vec<Change> {
+        if self.text.len() > MAX_STATEMENT_BYTES {
+            return vec![self.unknown_change()];
         }
-        let is_text = |stage: &&str| {
-            let lists = [&FILTER_PROGRAMS, &TEXT_PROGRAMS];
-            keeps_every_line(stage) || lists.iter().any(|list| list.contains(&program(stage)))
-        };
-        // A `|` without a space is usually part of a pattern, as in `grep 'start|stop'`.
-        let stages = Vec::from_iter(self.text.split("| ").filter(|stage| !is_text(stage)));
-        if stages.is_empty() {
-            return None;
-        }
-        if self.mentions(&["--add-config ", "--add-config=", "--delete-config"]) {
+        let commands = program::commands(self.text).into_iter();
+        commands
+            .filter_map(|command| Statement::new(&command, None).change())
+            .collect()
+    }
+
+    /// The change that a single command may make. `None` only if the command is known to be harmless.
+    fn change(&self) -> Option<Change> {
+        if self.subject().is_some() || program::is_harmless(self.text) {
+            None
+        } else if self.mentions(&["--add-config ", "--add-config=", "--delete-config"]) {
             let matters = !mention::settings(self.text).is_empty() || self.mentions(&["$"]);
-            return matters.then_some(Change::Alteration);
+            matters.then_some(Change::Alteration)
+        } else if self.has("--alter") && self.mentions(&["--topic", "--entity-", "--broker"]) {
+            Some(Change::Alteration)
+        } else if self.has("--create") && self.has("--topic") {
+            Some(Change::Creation)
+        } else {
+            Some(self.unknown_change())
         }
-        let moves_replicas = self.has("--reassignment-json-file") && !self.has("--verify");
-        if moves_replicas || self.mentions(&["--alter", "alter-config", "--election-type"]) {
-            return Some(Change::Alteration);
-        }
-        if self.has("--create") {
-            return Some(Change::Creation);
-        }
-        // An option's value, such as a topic's name, is not an action.
-        let names_action = |stage: &&str, actions: &str| {
-            let arguments = words(stage).take_while(|word| !["--topic", "--group"].contains(word));
-            arguments
+    }
+
+    fn unknown_change(&self) -> Change {
+        let names = |actions: &[&str]| {
+            // An option's value, such as a topic's name, is not an action.
+            let words = self.words.iter();
+            words
+                .take_while(|word| !["--topic", "--group"].contains(word))
                 .filter(|word| !word.starts_with('-'))
                 .flat_map(|word| word.split(['-', '_', '.', '/', '\\']))
-                .any(|part| actions.split(' ').any(|action| action == part))
+                .any(|part| actions.contains(&part))
         };
-        let (_, change) = ACTIONS
-            .into_iter()
-            .find(|(actions, _)| stages.iter().any(|stage| names_action(stage, actions)))?;
-        Some(change)
+        if names(&CRASH_WORDS) {
+            Change::Crash
+        } else if names(&START_WORDS) {
+            Change::Start
+        } else {
+            Change::Unknown
+        }
     }
 }

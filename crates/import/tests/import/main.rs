@@ -2,6 +2,7 @@
 
 mod analysis;
 mod cases;
+mod commands;
 mod guard;
 mod mutation;
 mod quorum;

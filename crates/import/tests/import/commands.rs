@@ -1,0 +1,169 @@
+//! A typed command that is not known to be harmless makes the output above it stale.
+
+use highwater_import::{ImportAnswer, assess_shutdown};
+use proptest::prelude::*;
+use proptest::sample::{Index, select, subsequence};
+
+use crate::support::{import, seeded};
+
+/// A query and its healthy output.
+type Query = (&'static str, &'static str);
+
+const TOPICS: Query = (
+    "kafka-topics.sh --bootstrap-server kafka-1:9092 --describe",
+    "Topic: orders\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\
+     \tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: \n\
+     \tTopic: orders\tPartition: 1\tLeader: 2\tReplicas: 2,3,1\tIsr: 2,3,1\tElr: \tLastKnownElr: ",
+);
+
+/// Each has its own subject, because output that is printed again is no longer stale.
+const OTHER_QUERIES: &[Query] = &[
+    (
+        "kafka-metadata-quorum.sh --bootstrap-server kafka-1:9092 describe --replication",
+        "NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus\n\
+         1\t100\t0\t90000\t90000\tLeader\n2\t100\t0\t89900\t89900\tFollower\n3\t100\t0\t89900\t89900\tFollower",
+    ),
+    (
+        "kafka-cluster.sh list-endpoints --bootstrap-server kafka-1:9092",
+        "ID HOST PORT RACK STATE ENDPOINT_TYPE\n1 kafka-1 9092 a unfenced broker\n\
+         2 kafka-2 9092 b unfenced broker\n3 kafka-3 9092 c unfenced broker",
+    ),
+    (
+        "kafka-configs.sh --bootstrap-server kafka-1:9092 --describe --topic orders",
+        "Dynamic configs for topic orders are:\n  min.insync.replicas=2 sensitive=false synonyms={}",
+    ),
+    (
+        "kafka-features.sh --bootstrap-server kafka-1:9092 describe",
+        "Feature: metadata.version SupportedMinVersion: 3.3-IV3 SupportedMaxVersion: 4.3-IV0 \
+         FinalizedVersionLevel: 4.3-IV0 Epoch: 33",
+    ),
+];
+
+const PROMPTS: &[&str] = &[
+    "$ ",
+    "# ",
+    "% ",
+    "> ",
+    "+ ",
+    "❯ ",
+    "λ ",
+    "/ # ",
+    "bash-5.2# ",
+    "bastion% ",
+    "ops@bastion:~$ ",
+    "ops@bastion: ~$ ",
+    "ops@bastion ~> ",
+    "root@bastion ~ # ",
+    "[root@kafka-1 ~]# ",
+    "[ops@kafka-1 ~]$",
+    "(venv) ops@laptop kafka % ",
+    "➜  kafka git:(main) ✗ ",
+    "PS C:\\kafka> ",
+    "C:\\kafka>",
+];
+
+/// `{}` stands for a command. Each wrapper is harmless around a harmless command.
+const WRAPPERS: &[&str] = &[
+    "sudo {}",
+    "sudo -u kafka {}",
+    "ssh kafka-3 {}",
+    "ssh -p 2222 ops@kafka-3 '{}'",
+    "docker exec -i kafka-3 {}",
+    "kubectl -n kafka exec kafka-2 -- {}",
+    "sh -c \"{}\"",
+    "{} 2>&1 | tee log",
+    "{} | grep -E 'a|b'",
+    "echo yes|{}",
+    "grep -l 'a ' hosts | {}",
+    "cd /opt && {}",
+    "{} && date",
+    "ls || {}",
+    "sleep 5; {}",
+    "sleep 5 & {}",
+    "({})",
+    "echo $({})",
+    "cat <({})",
+    "for i in 1 2; do {}; done",
+];
+
+const HARMLESS: &[&str] = &[
+    "date",
+    "ls -l /data",
+    "/usr/bin/tail -1 server.log",
+    "kubectl get pods",
+    "systemctl status kafka",
+];
+
+const UNKNOWN: &[&str] = &[
+    "virsh destroy kafka-3",
+    "helm uninstall kafka",
+    "terraform destroy",
+    "kubectl rollout undo sts/kafka",
+    "kubectl cordon get",
+    "docker network disconnect net kafka-3",
+    "docker compose up -d",
+    "systemctl mask --now kafka",
+    "rm -r /data",
+    "ssh kafka-3",
+    "date=today ./roll.sh",
+    "./roll.sh --help",
+    "kafka-topics.sh --bootstrap-server kafka-1:9092 --delete --topic orders",
+];
+
+fn wrapped(command: impl Strategy<Value = String>) -> impl Strategy<Value = String> {
+    (command, prop::collection::vec(select(WRAPPERS), 0..3)).prop_map(|(command, wrappers)| {
+        let wrap = |command: String, wrapper: &&str| wrapper.replace("{}", &command);
+        wrappers.iter().fold(command, wrap)
+    })
+}
+
+fn unknown_command() -> impl Strategy<Value = String> {
+    wrapped(prop_oneof![
+        select(UNKNOWN).prop_map(str::to_owned),
+        "(\\./)?[a-z]{3,6}[0-9]( -{0,2}[a-z]{1,2}){0,3}",
+    ])
+}
+
+/// A prompt, and the lines of a healthy paste that starts with a query.
+fn healthy_paste() -> impl Strategy<Value = (&'static str, Vec<String>)> {
+    let others = subsequence(OTHER_QUERIES, 0..=OTHER_QUERIES.len());
+    let queries = others.prop_map(|others| [others, vec![TOPICS]].concat());
+    (select(PROMPTS), queries.prop_shuffle()).prop_map(|(prompt, queries)| {
+        let run = |(query, output): &Query| format!("{prompt}{query}\n{output}\n");
+        let text = String::from_iter(queries.iter().map(run));
+        (prompt, text.lines().map(str::to_owned).collect())
+    })
+}
+
+/// Whether one crash, and the stop of broker 2, are reported as safe.
+fn are_safe(lines: &[String]) -> [bool; 2] {
+    let report = import(&(lines.join("\n") + "\n"));
+    let stop = assess_shutdown(&report, &[2]).assessment;
+    [&report.assessment, &stop].map(|assessment| assessment.answer() == ImportAnswer::Safe)
+}
+
+proptest! {
+    #![proptest_config(seeded(256))]
+
+    #[test]
+    fn an_unknown_command_below_the_first_output_is_never_safe(
+        (prompt, mut lines) in healthy_paste(),
+        command in unknown_command(),
+        position: Index,
+    ) {
+        lines.insert(2 + position.index(lines.len() - 1), format!("{prompt}{command}"));
+        prop_assert_eq!(are_safe(&lines), [false; 2], "{}", lines.join("\n"));
+    }
+
+    #[test]
+    fn unknown_commands_above_the_output_and_harmless_ones_below_it_are_safe(
+        (prompt, mut lines) in healthy_paste(),
+        unknown in unknown_command(),
+        harmless in select(HARMLESS),
+        wrapper in select(WRAPPERS),
+    ) {
+        lines.insert(0, format!("{prompt}{unknown}"));
+        lines.push(format!("{prompt}{}", wrapper.replace("{}", harmless)));
+        prop_assert_eq!(are_safe(&lines), [true; 2], "{}", lines.join("\n"));
+    }
+}
