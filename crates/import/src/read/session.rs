@@ -122,6 +122,7 @@ impl Terminal {
         let mut options = line.text.split("--").skip(1);
         self.strip_prompt(line).is_some()
             || options.any(|name| name.starts_with(|c: char| c.is_ascii_lowercase()))
+            || line.text.contains(" -describe")
             || line.text.trim_end().ends_with(" \\")
     }
 
@@ -140,6 +141,7 @@ impl Terminal {
             text.extend([gap, next.text]);
             line_count += 1;
         }
+        text = shell::with_double_dashes(&text);
         let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
         let is_bare = names_server && Some(first.indent()) == self.margin;
         if let Some((word, rest)) = text.trim_start().split_once(' ').filter(|_| is_bare)

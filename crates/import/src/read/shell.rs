@@ -63,6 +63,20 @@ pub fn breaks_between_words(before: &str, after: &str) -> bool {
     !before.ends_with('-') && edges.into_iter().flatten().any(is_known)
 }
 
+/// Spells long options with two dashes, because Kafka's tools also accept one, as in `-topic`.
+pub fn with_double_dashes(line: &str) -> String {
+    let is_long_option = |word: &str| {
+        let name = word.strip_prefix('-').unwrap_or_default();
+        let is_name_byte = |byte: &u8| byte.is_ascii_lowercase() || *byte == b'-';
+        !name.starts_with('-') && name.bytes().take_while(is_name_byte).count() > 2
+    };
+    let mut spelled = String::new();
+    for word in line.split_inclusive([' ', '\t', '"', '\'']) {
+        spelled.extend([if is_long_option(word) { "-" } else { "" }, word]);
+    }
+    spelled
+}
+
 /// One pipeline of a command line.
 pub struct Statement<'a> {
     text: &'a str,
