@@ -59,6 +59,8 @@ pub enum Reason {
     Piped(Location),
     /// The command on this line has no output in the input.
     NoOutput(Location),
+    /// The command on this line, with an option such as `--under-replicated-partitions`, counted this many partitions.
+    UnhealthyCount(Location, String, u32),
     /// The command on this line may have changed the cluster in a way that the output does not show.
     Changed(Location),
     /// This line shows that a server is down, but not its node id.

@@ -1,6 +1,7 @@
 //! Finds the commands in a pasted terminal session, and matches each with the output below it.
 
 use std::collections::BTreeSet;
+use std::num::NonZeroU32;
 
 use super::line::Line;
 use super::shell::{self, Statement};
@@ -40,8 +41,8 @@ struct Command {
     line_count: usize,
     /// Whether it was run, as opposed to being part of a script, a manifest or a sentence.
     is_typed: bool,
-    /// Whether the line below it is a number other than 0, such as a count or an exit status.
-    prints_nonzero: bool,
+    /// The number on the line below it, such as a count or an exit status, unless that is 0.
+    number: Option<NonZeroU32>,
 }
 
 /// The conventions of one pasted session.
@@ -84,7 +85,7 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
             reading.transcript.add_unrequested_output(&shown);
         }
         if let Some(command) = command {
-            if follows_query && command.text.contains("$?") && command.prints_nonzero {
+            if follows_query && command.text.contains("$?") && command.number.is_some() {
                 reading.warn(command.at, Problem::CommandFailed);
             }
             follows_query = read_command(&command, &shown, reading);
@@ -158,7 +159,7 @@ impl Terminal {
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
-            prints_nonzero: below.any(|line| matches!(line.text.trim().parse::<u32>(), Ok(1..))),
+            number: below.find_map(|line| line.text.trim().parse().ok()),
         })
     }
 
@@ -249,7 +250,11 @@ fn read_statement(
     }
     let has_output = shown.contains(&subject);
     // An empty list of unhealthy partitions is good news, but a count of them hides their lines.
-    if statement.selects_by_state() && !has_output && !command.prints_nonzero {
+    if let Some(option) = statement.state_option().filter(|_| !has_output) {
+        if let Some(count) = command.number {
+            let reason = Reason::UnhealthyCount(at, option.to_owned(), count.get());
+            transcript.add_missing_output(subject, reason);
+        }
         return false;
     }
     let filter = statement.filter(subject);
@@ -263,8 +268,7 @@ fn read_statement(
             transcript.add_fresh_output(at, Subject::QuorumStatus, statement.text(), is_complete);
         }
     } else if command.is_typed {
-        // Earlier output makes up for redirected output, but not for a newer count of unhealthy partitions.
-        if statement.is_redirected() && !statement.selects_by_state() {
+        if statement.is_redirected() {
             transcript.add_redirected_output(at, subject, statement.text());
         } else {
             transcript.add_missing_output(subject, Reason::NoOutput(at));

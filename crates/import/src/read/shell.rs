@@ -13,6 +13,12 @@ const MAX_STATEMENT_BYTES: usize = 2_000;
 
 /// Parts of the options and names of other tools that take `--describe`.
 const OTHER_DESCRIBE_MARKERS: [&str; 4] = ["--group", "-groups", "--topic-list", "-log-dirs"];
+const STATE_OPTIONS: [&str; 4] = [
+    "--under-replicated-partitions",
+    "--under-min-isr-partitions",
+    "--at-min-isr-partitions",
+    "--unavailable-partitions",
+];
 const CONFIGS_MARKERS: [&str; 4] = ["--entity-", "--all", "--broker", "kafka-configs"];
 /// The words, as an argument or inside a script's name, that name an abrupt stop. They only ever add a doubt.
 const CRASH_WORDS: [&str; 6] = ["kill", "pkill", "killall", "pause", "poweroff", "halt"];
@@ -172,10 +178,9 @@ impl<'a> Statement<'a> {
         }
     }
 
-    /// Whether it lists only unhealthy partitions, as `--under-replicated-partitions` does, and so may print nothing.
-    pub fn selects_by_state(&self) -> bool {
-        let mut words = self.words.iter();
-        words.any(|word| word.starts_with("--") && word.ends_with("-partitions"))
+    /// The option with which it lists only unhealthy partitions, and so may print nothing.
+    pub fn state_option(&self) -> Option<&'static str> {
+        STATE_OPTIONS.into_iter().find(|option| self.has(option))
     }
 
     pub fn filter(&self, subject: Subject) -> Option<Filter> {
@@ -184,7 +189,7 @@ impl<'a> Statement<'a> {
         if runs_filter || !self.stages().all(keeps_every_line) {
             Some(Filter::Lines)
         } else {
-            let is_selection = selects_topics || self.selects_by_state();
+            let is_selection = selects_topics || self.state_option().is_some();
             (is_selection && subject == Subject::Partitions).then_some(Filter::Topics)
         }
     }

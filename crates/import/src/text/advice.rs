@@ -110,7 +110,9 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             say!(text, ImportNextRackConfigs)
         }
         Reason::UnknownRacks(_) => how_to_find_racks(text),
-        Reason::Piped(_) | Reason::NoOutput(_) => say!(text, ImportNextWholeOutput),
+        Reason::Piped(_) | Reason::NoOutput(_) | Reason::UnhealthyCount(..) => {
+            say!(text, ImportNextWholeOutput)
+        }
         Reason::Changed(_) => say!(text, ImportNextFreshOutput),
         Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
         Reason::UnnamedLag => say!(text, ImportNextReplication),
