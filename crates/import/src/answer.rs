@@ -65,6 +65,8 @@ pub enum Reason {
     Changed(Location),
     /// This line shows that a server is down, but not its node id.
     UnnamedOutage(Location),
+    /// The list of running nodes on this line has none of the brokers that hold the partitions.
+    NoBrokerListed(Location),
     /// A voter is behind, the input does not say which, and it may be a broker that an ISR still lists.
     UnnamedLag,
     /// Some partitions are known only from log lines.

@@ -129,8 +129,10 @@ impl NodeSigns {
                 if !hosts.is_subset(roster) {
                     transcript.add_partial_roster(*at);
                 }
-            // Some broker described the partitions, so a list without any of them is not a list of brokers.
-            } else if roster.iter().any(|id| hosts.contains(id)) {
+            // Some broker described the partitions, so a list without any of them does not show which are down.
+            } else if roster.is_disjoint(hosts) {
+                transcript.roster_without_brokers.get_or_insert(*at);
+            } else {
                 listed.retain(|id| roster.contains(id));
             }
         }

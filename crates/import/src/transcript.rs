@@ -81,6 +81,8 @@ pub struct Transcript {
     partial_roster: Option<Location>,
     /// A line which shows that a server is down, without its node id.
     pub unnamed_outage: Option<Location>,
+    /// A list of the running nodes that has no broker with a replica.
+    pub roster_without_brokers: Option<Location>,
 }
 
 impl Transcript {
@@ -229,6 +231,7 @@ impl Transcript {
             self.unnamed_outage.map(Reason::UnnamedOutage),
             self.unseen_change(partitions).map(Reason::Changed),
             roster.map(Reason::Piped),
+            self.roster_without_brokers.map(Reason::NoBrokerListed),
         ];
         let others = others.into_iter().flatten();
         others.chain(missing).chain(filters).collect()

@@ -110,7 +110,10 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             say!(text, ImportNextRackConfigs)
         }
         Reason::UnknownRacks(_) => how_to_find_racks(text),
-        Reason::Piped(_) | Reason::NoOutput(_) | Reason::UnhealthyCount(..) => {
+        Reason::Piped(_)
+        | Reason::NoOutput(_)
+        | Reason::NoBrokerListed(_)
+        | Reason::UnhealthyCount(..) => {
             say!(text, ImportNextWholeOutput)
         }
         Reason::Changed(_) => say!(text, ImportNextFreshOutput),

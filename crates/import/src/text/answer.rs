@@ -106,6 +106,7 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         }
         Reason::Changed(at) => say!(text, ImportChanged, place = place(at)),
         Reason::UnnamedOutage(at) => say!(text, ImportUnnamedOutage, place = place(at)),
+        Reason::NoBrokerListed(at) => say!(text, ImportNoBrokerListed, place = place(at)),
         Reason::UnnamedLag => quorum::describe_unnamed_lag(text, &report.cluster.quorum),
         Reason::OnlyLogs => say!(text, ImportOnlyLogs),
         Reason::AllIgnored => say!(text, ImportAllIgnored),
