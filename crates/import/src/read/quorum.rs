@@ -1,7 +1,7 @@
 //! Reads the KRaft voters from `kafka-metadata-quorum.sh describe`, or infers them from the configs of a dynamic
 //! quorum.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::Context;
 use super::fields::id;
@@ -146,6 +146,11 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     let mut voters = Vec::new();
     let leader = rows.iter().find(|row| status(row) == Some("Leader"));
     let [_, now] = leader.map(timestamps).unwrap_or_default();
+    let mut last_fetches = BTreeMap::new();
+    for row in rows {
+        let last = last_fetches.entry(node_id(row)).or_insert(None);
+        *last = timestamps(row)[0].max(*last);
+    }
     for row in rows {
         let (Some(id), Some(role @ ("Leader" | "Follower" | "Observer"))) =
             (node_id(row), status(row))
@@ -155,6 +160,9 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
         };
         if role != "Observer" {
             voters.push(id);
+        } else if timestamps(row)[0] < last_fetches[&Some(id)] {
+            // After a disk is replaced, Kafka lists the observer's old directory for five more minutes.
+            continue;
         }
         let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
         let [silence, delay] = timestamps(row).map(|time| Some(now?.saturating_sub(time?)));
