@@ -78,6 +78,7 @@ pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     attachment::mark_unmatched_msk_resources(&mut reading);
     sections::finalize_entries(&mut reading);
     quorum::infer_dynamic_voters(&mut reading);
+    describe::infer_effective_configs(&mut reading);
     producer::warn_missing_acks(&mut reading);
     completeness::warn_incomplete_topics(&mut reading);
     Ok(reading)

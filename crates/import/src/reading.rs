@@ -63,6 +63,8 @@ pub enum ConfigVisibility {
 #[derive(Default)]
 pub struct TopicReading {
     pub configs: ConfigVisibility,
+    /// Whether `kafka-topics.sh --describe` printed a whole `Configs` column for it.
+    pub has_configs_column: bool,
     /// The line of the topic's header, and the partition count that it states.
     pub partition_count: Option<(Location, usize)>,
     /// Where `kafka-configs.sh` shows that the topic exists.

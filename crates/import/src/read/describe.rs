@@ -201,12 +201,24 @@ fn read_partition(record: &Fields, topic: &str, at: Location, reading: &mut Read
     }
 }
 
+/// A KRaft quorum, in any source, also implies `--bootstrap-server`, and so that `Configs` includes inherited values.
+pub fn infer_effective_configs(reading: &mut Reading) {
+    for topic in reading.topics.values_mut() {
+        if topic.has_configs_column && reading.quorum.is_described {
+            topic.configs = ConfigVisibility::Effective;
+        }
+    }
+}
+
 fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
     let shown = match record.get(Field::Configs) {
         Some(configs) if is_complete_config_list(configs) => ConfigVisibility::Overrides,
         _ => ConfigVisibility::Hidden,
     };
     let scope = reading.add_topic(Some(topic), shown);
+    if let Some(topic) = reading.topics.get_mut(topic) {
+        topic.has_configs_column |= shown == ConfigVisibility::Overrides;
+    }
     if let Some(factor) = record.get(Field::ReplicationFactor) {
         reading.add_setting(
             Format::Describe,
