@@ -39,6 +39,7 @@ mod shell;
 mod table;
 mod tree;
 mod uncertain_config;
+mod variables;
 mod yaml;
 
 use std::mem::take;

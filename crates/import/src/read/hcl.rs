@@ -1,5 +1,5 @@
 //! Parses Terraform into a document tree. It evaluates only literals and references to locals and
-//! variable defaults.
+//! variable defaults that nothing in the input overrides.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -13,6 +13,7 @@ use super::deployment::MSK_CONFIGURATION_PREFIX;
 use super::document;
 use super::line::{self, Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
+use super::variables::Overrides;
 use crate::limit::InputLimit;
 use crate::problem::Problem;
 use crate::reading::{BYTES_PER_VALUE, Format, Reading};
@@ -36,11 +37,15 @@ type Variables = BTreeMap<String, (Node, usize)>;
 pub struct Module {
     sources: BTreeSet<usize>,
     variables: Variables,
+    overrides: Overrides,
 }
 
 impl Module {
     pub fn parse(sources: &[Source], reading: &mut Reading) -> Module {
-        let mut module = Module::default();
+        let mut module = Module {
+            overrides: Overrides::find(sources),
+            ..Module::default()
+        };
         let is_candidate = |source: &Source| {
             let has_block = |block| source.text.contains(block);
             sources.len() > 1
@@ -164,6 +169,7 @@ impl<'a> Converter<'a> {
     }
 
     fn define_variables(&mut self, body: &Body) {
+        let mut defaults = BTreeMap::new();
         for block in body.get_blocks("variable").chain(body.get_blocks("locals")) {
             for attribute in block.body.attributes() {
                 let name = match block.labels.first() {
@@ -174,7 +180,17 @@ impl<'a> Converter<'a> {
                     Some(_) => continue,
                 };
                 let before = self.reading.values;
-                let node = self.expression(&attribute.value);
+                let mut node = self.expression(&attribute.value);
+                let default = self.source(&attribute.value);
+                let overrides = &self.module.overrides;
+                let is_overridden = (block.labels.first())
+                    .is_some_and(|label| overrides.contradict(label.as_str(), default));
+                // Two different definitions belong to two modules, and neither can be chosen.
+                let is_ambiguous = *defaults.entry(name.clone()).or_insert(default) != default;
+                if is_overridden || is_ambiguous {
+                    node.value = Value::Scalar(EXPRESSION.into());
+                    defaults.insert(name.clone(), EXPRESSION);
+                }
                 self.variables
                     .insert(name, (node, self.reading.values - before));
             }
@@ -214,12 +230,7 @@ impl<'a> Converter<'a> {
 
     fn expression(&mut self, expression: &Expression) -> Node {
         let mut line = self.line(expression);
-        let text = self.text;
-        let source = expression
-            .span()
-            .and_then(|span| text.get(span))
-            .unwrap_or_default()
-            .trim();
+        let source = self.source(expression);
         self.reading.values += 1 + source.len() / BYTES_PER_VALUE;
         let value = match expression {
             Expression::Null(_) | Expression::Bool(_) | Expression::Number(_) => {
@@ -253,6 +264,11 @@ impl<'a> Converter<'a> {
             },
         };
         Node { line, value }
+    }
+
+    fn source(&self, expression: &Expression) -> &'a str {
+        let text = expression.span().and_then(|span| self.text.get(span));
+        text.unwrap_or_default().trim()
     }
 
     fn line(&self, item: &impl Span) -> usize {
