@@ -46,25 +46,22 @@ impl Module {
             overrides: Overrides::find(sources),
             ..Module::default()
         };
-        let is_candidate = |source: &Source| {
-            let has_block = |block| source.text.contains(block);
-            sources.len() > 1
-                && source.text.len() <= InputLimit::ItemLength.max()
-                && TERRAFORM_BLOCK_STARTS
-                    .into_iter()
-                    .chain(["output \""])
-                    .any(has_block)
+        let is_candidate = |text: &str| {
+            let mut blocks = TERRAFORM_BLOCK_STARTS.into_iter().chain(["output \""]);
+            text.len() <= InputLimit::ItemLength.max() && blocks.any(|block| text.contains(block))
         };
+        // The page joins the files that the user adds, with a separator between them.
+        let files = sources.iter().enumerate().flat_map(|(index, source)| {
+            source.text.split("\n---\n").map(move |text| (index, text))
+        });
+        if files.clone().nth(1).is_none() {
+            return module;
+        }
+        let mut files = Vec::from_iter(files.filter(|(_, text)| is_candidate(text)));
         // Locals may refer to the variables of any file, so the files with locals go last.
-        let mut files = Vec::from_iter(
-            sources
-                .iter()
-                .enumerate()
-                .filter(|(_, it)| is_candidate(it)),
-        );
-        files.sort_by_key(|(_, source)| source.text.contains("locals {"));
-        for (index, source) in files {
-            let text = line::clean(&source.text);
+        files.sort_by_key(|(_, text)| text.contains("locals {"));
+        for (index, text) in files {
+            let text = line::clean(text);
             let Ok(body) = hcl_edit::parser::parse_body(&text) else {
                 continue;
             };
