@@ -10,20 +10,7 @@ use crate::keys::{ACKS, CONTROLLER, ELR, VERSION};
 use crate::location::Location;
 use crate::reading::Reading;
 
-/// Text that only a broker logs.
-const BROKER_LOG_MARKERS: [&str; 4] = [
-    "(kafka.server.",
-    "[KafkaServer id",
-    "[KafkaRaftServer",
-    "KafkaConfig values",
-];
-
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    let has_broker_log = lines.iter().any(|line| {
-        BROKER_LOG_MARKERS
-            .iter()
-            .any(|mark| line.text.contains(mark))
-    });
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
@@ -34,11 +21,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Brokers and Java clients both log their version. Assume that a line without a logger prefix is the user stating the
-            // brokers' release. A client's version only tells us its default `acks`.
-            if text.trim_start().starts_with("Kafka version")
-                || (has_broker_log && text.contains("AppInfoParser)"))
-            {
+            // Brokers and Java clients both log their version, but a broker's layout has the logger in parentheses after it.
+            // A line without a logger is the user stating the brokers' release. A client's version only gives its default `acks`.
+            if text.trim_start().starts_with("Kafka version") || text.contains("AppInfoParser)") {
                 reading.add_implied_setting(at, Scope::Static, VERSION, version);
             } else if let Some(release) = Release::parse(version) {
                 let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
