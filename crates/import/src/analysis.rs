@@ -8,7 +8,7 @@ use crate::answer::Assessment;
 use crate::assessment;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
-use crate::finding::{OutageEffect, PartitionHealth, Status, described_partitions};
+use crate::finding::{OutageEffect, PartitionHealth, Status, described_partitions, merge_states};
 use crate::impacts::impacts;
 use crate::keys::{DEFAULT_REPLICATION_FACTOR, INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::InputLimit;
@@ -63,6 +63,10 @@ pub fn analyze(
     let mut simulator = Simulator::new(&profiles);
     for finding in &mut findings {
         assess_partition(finding, &mut simulator);
+    }
+    let is_repeat = |problem: &Problem| matches!(problem, Problem::RepeatedPartition(_));
+    if reading.problems.iter().any(|(_, it)| is_repeat(it)) {
+        findings = merge_states(findings);
     }
     let loses_record =
         (0..profiles.len()).any(|profile| simulator.loses_record(profile) == Some(true));
@@ -160,6 +164,7 @@ fn group_into_profiles(
             profile: index,
             status: Status::NotSimulated,
             weakest: None,
+            other_states: Vec::new(),
         });
     }
     for profile in &mut profiles {
@@ -224,8 +229,8 @@ fn broker_reports(
 ) -> Vec<BrokerReport> {
     let mut hosted: BTreeMap<u32, Vec<(usize, &PartitionHealth)>> = BTreeMap::new();
     for (index, finding) in described_partitions(findings) {
-        for broker in &finding.partition.replicas {
-            hosted.entry(*broker).or_default().push((index, finding));
+        for broker in finding.hosts() {
+            hosted.entry(broker).or_default().push((index, finding));
         }
     }
     let stop = cluster.effective_outage(Outage::Stop);

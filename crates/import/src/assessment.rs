@@ -159,7 +159,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     let mut sorted = brokers.to_vec();
     sorted.sort_unstable();
     let hosted = described_partitions(&report.findings).filter(|(_, finding)| {
-        let mut replicas = finding.partition.replicas.iter();
+        let mut replicas = finding.states().flat_map(|state| &state.partition.replicas);
         replicas.any(|id| sorted.binary_search(id).is_ok())
     });
     let outage = report.cluster.effective_outage(Outage::Stop);
@@ -178,7 +178,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     assessment.add_quorum_reason_if_worse(report, QuorumTrigger::Stop, majority);
     // Simulate each partition with no broker stopped, so that `deciding_settings` below also names the unknown settings
     // that could make it unavailable already.
-    for (_, finding) in described_partitions(&report.findings) {
+    for finding in described_partitions(&report.findings).flat_map(|(_, it)| it.states()) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.record_and_merge_results(
             finding.profile,

@@ -34,6 +34,8 @@ pub struct Cluster {
     pub troubles: BTreeMap<u32, NodeTrouble>,
     /// Whether one of [`Quorum::suspects`] holds a replica, so that an ISR may list a broker that is down.
     pub(crate) has_suspect_host: bool,
+    /// Whether some output shows trouble that later output does not. The trouble still counts.
+    pub(crate) shows_recovery: bool,
     /// Why the tools' output may not show the cluster as it is.
     pub(crate) doubts: Vec<Reason>,
     /// The further doubts that matter only for a stop.
@@ -114,6 +116,7 @@ impl Cluster {
             quorum,
             stops_abruptly: disabled.is_some(),
             troubles,
+            shows_recovery: reading.transcript.shows_recovery,
             doubts,
             doubts_about_stop: reading.transcript.doubts_about_stop(),
         }

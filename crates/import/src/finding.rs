@@ -1,5 +1,8 @@
 //! A partition's health, and the effects of an outage on it.
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{swap, take};
+
 use serde::{Deserialize, Serialize};
 
 use crate::location::Location;
@@ -78,6 +81,8 @@ pub struct PartitionHealth {
     /// The in-sync broker whose crash would do the most harm, with the crash's effect (never `LosesLatest`). Set for
     /// `OneFailureAway` partitions, and for `BelowMinIsr` partitions that a crash would make worse.
     pub weakest: Option<(u32, OutageEffect)>,
+    /// The partition's other states in the input. None of them has a worse status.
+    pub other_states: Vec<PartitionHealth>,
 }
 
 impl PartitionHealth {
@@ -85,6 +90,39 @@ impl PartitionHealth {
     pub fn is_example(&self) -> bool {
         self.at.is_none()
     }
+
+    /// This state and the [others](Self::other_states), any of which may be the current one.
+    pub(crate) fn states(&self) -> impl Iterator<Item = &PartitionHealth> {
+        [self].into_iter().chain(&self.other_states)
+    }
+
+    /// The brokers that hold a replica in any state, ascending.
+    pub(crate) fn hosts(&self) -> BTreeSet<u32> {
+        let replicas = self.states().flat_map(|state| &state.partition.replicas);
+        replicas.copied().collect()
+    }
+}
+
+/// Leaves one finding for each partition that has several states: the worst, and of equally bad ones the last.
+pub(crate) fn merge_states(findings: Vec<PartitionHealth>) -> Vec<PartitionHealth> {
+    let mut merged: Vec<PartitionHealth> = Vec::with_capacity(findings.len());
+    let mut indexes = BTreeMap::new();
+    for mut finding in findings {
+        let key = (finding.partition.topic.clone(), finding.partition.number);
+        let index = *indexes.entry(key).or_insert(merged.len());
+        // Partitions without a topic's name may belong to different topics.
+        match merged.get_mut(index) {
+            Some(known) if !finding.partition.topic.is_empty() => {
+                if finding.status <= known.status {
+                    finding.other_states = take(&mut known.other_states);
+                    swap(known, &mut finding);
+                }
+                known.other_states.push(finding);
+            }
+            _ => merged.push(finding),
+        }
+    }
+    merged
 }
 
 /// The real partitions, without invented examples, each with its index in `findings`.

@@ -16,27 +16,41 @@ pub fn impacts<'a>(
 ) -> Vec<OutageImpact> {
     let mut groups: BTreeMap<OutageEffect, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings {
-        let replicas = finding.partition.replicas.iter().copied();
-        let brokers = Vec::from_iter(replicas.filter(|id| brokers.binary_search(id).is_ok()));
-        let shrinks_isr = brokers
-            .iter()
-            .any(|broker| finding.partition.role(*broker) <= ReplicaRole::InSync);
-        let effect = match finding.status {
-            Status::Offline => OutageEffect::Unchanged,
-            Status::NotSimulated => OutageEffect::NotSimulated,
-            _ if !shrinks_isr => OutageEffect::Unchanged,
-            _ => {
-                let effects = simulator.run(finding.profile, &finding.partition, outage, &brokers);
-                let risks = effects.iter().map(|effect| effect.is_risk());
-                simulator
-                    .record_and_merge_results(finding.profile, risks)
-                    .map_or(OutageEffect::Unknown, |_| effects[0])
-            }
-        };
-        groups.entry(effect).or_default().push(index);
+        let states = finding.states();
+        if let Some(worst) = states
+            .map(|it| effect(it, simulator, outage, brokers))
+            .min()
+        {
+            groups.entry(worst).or_default().push(index);
+        }
     }
     groups
         .into_iter()
         .map(|(effect, partitions)| OutageImpact { effect, partitions })
         .collect()
+}
+
+fn effect(
+    finding: &PartitionHealth,
+    simulator: &mut Simulator,
+    outage: Outage,
+    brokers: &[u32],
+) -> OutageEffect {
+    let replicas = finding.partition.replicas.iter().copied();
+    let brokers = Vec::from_iter(replicas.filter(|id| brokers.binary_search(id).is_ok()));
+    let shrinks_isr = brokers
+        .iter()
+        .any(|broker| finding.partition.role(*broker) <= ReplicaRole::InSync);
+    match finding.status {
+        Status::Offline => OutageEffect::Unchanged,
+        Status::NotSimulated => OutageEffect::NotSimulated,
+        _ if !shrinks_isr => OutageEffect::Unchanged,
+        _ => {
+            let effects = simulator.run(finding.profile, &finding.partition, outage, &brokers);
+            let risks = effects.iter().map(|effect| effect.is_risk());
+            simulator
+                .record_and_merge_results(finding.profile, risks)
+                .map_or(OutageEffect::Unknown, |_| effects[0])
+        }
+    }
 }

@@ -28,6 +28,13 @@ pub enum NodeTrouble {
     OutOfSync,
 }
 
+impl NodeTrouble {
+    /// Whether the node is behind the controller quorum's leader.
+    pub(crate) fn is_lag(self) -> bool {
+        matches!(self, NodeTrouble::Silent(_) | NodeTrouble::Lagging)
+    }
+}
+
 /// The evidence about nodes that the readers collect.
 #[derive(Default)]
 pub struct NodeSigns {
@@ -42,6 +49,10 @@ impl NodeSigns {
     pub fn add(&mut self, node: u32, trouble: NodeTrouble) {
         let known = self.troubles.entry(node).or_insert(trouble);
         *known = trouble.min(*known);
+    }
+
+    pub fn has_lagged(&self, node: u32) -> bool {
+        self.troubles.get(&node).is_some_and(|it| it.is_lag())
     }
 
     pub fn add_roster(&mut self, at: Location, nodes: BTreeSet<u32>) {

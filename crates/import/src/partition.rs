@@ -115,6 +115,12 @@ impl Partition {
             && BTreeSet::from_iter(&self.isr) == BTreeSet::from_iter(&other.isr)
     }
 
+    /// Whether it has a leader or an ISR member that was missing in the `earlier` state.
+    pub(crate) fn has_recovered_from(&self, earlier: &Partition) -> bool {
+        let was_missing = |id| earlier.replicas.contains(id) && !earlier.isr.contains(id);
+        self.isr.iter().any(was_missing) || (self.leader.is_some() && earlier.leader.is_none())
+    }
+
     /// Whether Kafka can be in this state.
     pub(crate) fn is_consistent(&self) -> bool {
         let is_unique = |ids: &[u32]| {

@@ -66,6 +66,8 @@ pub struct Quorum {
     pub down: Vec<u32>,
     /// The voters that are not known to be down but may be, because they have some other [`NodeTrouble`].
     pub behind: Vec<u32>,
+    /// The part of `behind` whose sign is not a lag in the quorum, but for example a shrunk ISR.
+    pub(crate) without_lag: Vec<u32>,
     /// The followers of a leader that reports lag without naming the lagging voter. At least one of them is behind.
     pub suspects: Vec<u32>,
     /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters. Without it, their lag is unknown.
@@ -107,7 +109,10 @@ impl Quorum {
         for id in voters {
             match troubles.get(&id) {
                 Some(NodeTrouble::Down) => quorum.down.push(id),
-                Some(_) => quorum.behind.push(id),
+                Some(trouble) => {
+                    quorum.behind.push(id);
+                    quorum.without_lag.extend((!trouble.is_lag()).then_some(id));
+                }
                 None if quorum.suspects == [id] => quorum.behind.push(id),
                 None => {}
             }

@@ -377,6 +377,7 @@ impl Reading {
                 known.reassigning |= partition.reassigning;
                 return;
             }
+            self.transcript.shows_recovery |= partition.has_recovered_from(known);
             self.nodes.add_isr_difference(known, &partition);
             self.warn(at, Problem::RepeatedPartition(partition.name()));
         }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::answer::Reason;
+use crate::answer::{ImportAnswer, Reason};
 use crate::assessment::ShutdownReport;
 use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
@@ -19,6 +19,8 @@ const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 /// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommonCause {
+    /// An earlier output shows trouble that a later one does not.
+    EarlierOutput,
     /// A broker that counts as down, the reason, and the number of ISRs that still list it.
     StillListed(u32, NodeTrouble, usize),
     /// A broker that is down, and the number of partitions in which it is offline or outside the ISR.
@@ -72,6 +74,10 @@ impl ImportSummary {
                 causes.extend(has_unclean_election(report).then(|| unclean_election_cause(report)));
             }
             None => {}
+        }
+        let assessment = stop.map_or(&report.assessment, |stop| &stop.assessment);
+        if report.cluster.shows_recovery && assessment.answer() != ImportAnswer::Safe {
+            causes.insert(0, CommonCause::EarlierOutput);
         }
         ImportSummary {
             causes,

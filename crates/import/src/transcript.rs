@@ -83,6 +83,8 @@ pub struct Transcript {
     pub unnamed_outage: Option<Location>,
     /// A list of the running nodes that has no broker with a replica.
     pub roster_without_brokers: Option<Location>,
+    /// Whether some output shows trouble that later output of the same kind does not.
+    pub shows_recovery: bool,
 }
 
 impl Transcript {

@@ -56,8 +56,11 @@ pub(crate) fn simulate_zone_losses(
         return Vec::new();
     }
     for (index, finding) in described_partitions(findings) {
-        let racks = finding.partition.replicas.iter();
-        for rack in racks.filter_map(|id| cluster.racks.get(id)) {
+        for rack in finding
+            .hosts()
+            .iter()
+            .filter_map(|id| cluster.racks.get(id))
+        {
             let (_, hosted) = zones.entry(rack).or_default();
             if hosted.last() != Some(&index) {
                 hosted.push(index);

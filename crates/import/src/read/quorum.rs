@@ -171,7 +171,12 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
                 NodeTrouble::Silent(ms.unsigned_abs() / 1_000)
             }
             _ if role != "Leader" && is_follower_behind(lag, delay) => NodeTrouble::Lagging,
-            _ => continue,
+            _ => {
+                // A voter's row is not replaced by that of the same node as an observer, which has no vote.
+                let is_stand_in = role == "Observer" && voters.contains(&id);
+                reading.transcript.shows_recovery |= reading.nodes.has_lagged(id) && !is_stand_in;
+                continue;
+            }
         };
         reading.nodes.add(id, trouble);
         reading.quorum.names_lagging_voter |= role == "Follower";

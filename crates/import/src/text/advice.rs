@@ -52,6 +52,7 @@ pub fn collect_advice(
 
 fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
     Some(match cause {
+        CommonCause::EarlierOutput => say!(text, ImportNextLastOutput),
         CommonCause::StillListed(broker, ..) => say!(text, ImportNextRecheck, broker),
         CommonCause::Down(broker, _) => say!(text, ImportNextStart, broker),
         CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),

@@ -17,9 +17,12 @@ pub(super) fn to_broker_ids(ids: &[u32]) -> Vec<BrokerId> {
 /// Names the voters that are or may be down, in sentences such as "Voter 2 is down."
 fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
     let some = |ids: &[u32]| (!ids.is_empty()).then(|| to_broker_ids(ids));
+    let mut lagging = quorum.behind.clone();
+    lagging.retain(|id| !quorum.without_lag.contains(id));
     let sentences = [
         some(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
-        some(&quorum.behind).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
+        some(&lagging).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
+        some(&quorum.without_lag).map(|ids| say!(text, ImportVotersMayBeDown, brokers = ids)),
         some(&quorum.suspects)
             .filter(|ids| ids.len() > 1)
             .map(|ids| say!(text, ImportVotersSuspect, brokers = ids)),

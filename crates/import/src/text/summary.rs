@@ -50,6 +50,7 @@ pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
 
 pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
     match cause {
+        CommonCause::EarlierOutput => say!(text, ImportCauseEarlierOutput),
         CommonCause::StillListed(broker, trouble, n) => text.sentences([
             describe_trouble(text, *broker, *trouble),
             say!(text, ImportCauseStillListed, n),

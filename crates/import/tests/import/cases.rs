@@ -3,8 +3,11 @@
 use std::fs;
 
 use highwater_i18n::Text;
-use highwater_import::text::describe_assumed_settings;
-use highwater_import::{Edit, ImportReport, Source, Target, assess_zone_shutdown, import_ignoring};
+use highwater_import::text::{self as words, describe_assumed_settings};
+use highwater_import::{
+    Edit, ImportReport, ImportSummary, Source, Target, assess_shutdown, assess_zone_shutdown,
+    import_ignoring,
+};
 
 use crate::support::import;
 
@@ -150,4 +153,36 @@ fn a_producer_inferred_from_a_log_is_a_stated_premise() {
         premises.contains("client release in the log (line 9): acks=all"),
         "{premises}"
     );
+}
+
+/// The reasons, causes and advice for the stop of broker 2.
+fn explain_stop(input: &str) -> String {
+    let (text, report) = (&Text::english(), &import(input));
+    let stop = assess_shutdown(report, &[2]);
+    let causes = ImportSummary::new(report, Some(&stop)).causes;
+    let reasons = stop.assessment.reasons.iter();
+    let reasons = reasons.map(|reason| words::describe_reason(text, report, reason));
+    let notes = causes.iter().map(|it| words::describe_cause(text, it));
+    let advice = words::collect_advice(text, report, &causes, &stop.assessment, |_| None);
+    text.sentences(reasons.chain(notes).chain(advice))
+}
+
+#[test]
+fn a_paste_with_two_states_names_the_earlier_output() {
+    let states = read("two-states.txt");
+    assert_eq!(import(&states).findings.len(), 3);
+    let said = explain_stop(&states);
+    for sentence in [
+        "Voter 1 may be down",
+        "An earlier output",
+        "only the last output",
+    ] {
+        assert!(said.contains(sentence), "{said}");
+    }
+    let (killed, healthy) = (
+        read("kafka43-killed-7s-ago.txt"),
+        read("kafka43-before-kill.txt"),
+    );
+    assert!(explain_stop(&format!("{killed}{healthy}")).contains("An earlier output"));
+    assert!(!explain_stop(&format!("{healthy}{killed}")).contains("An earlier output"));
 }
