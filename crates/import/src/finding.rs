@@ -91,6 +91,12 @@ impl PartitionHealth {
         self.at.is_none()
     }
 
+    /// Whether the status is in doubt, because it rests on a broker that only counts as down, or a later state is better.
+    pub(crate) fn is_presumed(&self) -> bool {
+        self.partition.stale_members().next().is_some()
+            || self.other_states.iter().any(|other| other.at > self.at)
+    }
+
     /// This state and the [others](Self::other_states), any of which may be the current one.
     pub(crate) fn states(&self) -> impl Iterator<Item = &PartitionHealth> {
         [self].into_iter().chain(&self.other_states)

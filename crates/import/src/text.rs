@@ -103,6 +103,7 @@ pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) ->
         _ => None,
     };
     let now = match finding.status {
+        _ if finding.is_presumed() => None,
         Status::Offline => Some(say!(text, HealthOfflineHelp)),
         Status::BelowMinIsr => Some(say!(text, ImportRejectsNow)),
         _ => None,

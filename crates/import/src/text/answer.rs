@@ -65,21 +65,14 @@ pub fn question_for_setting(text: &Text, name: &str) -> String {
 /// One reason why the answer is not "safe".
 pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
     let total = described_partitions(&report.findings).count();
-    let names = |status| {
-        let findings = Vec::from_iter(report.described_partitions_with_status(status));
-        some_names(text, findings.iter().map(|it| it.partition.name()))
-    };
     let place = |at: &Location| format_location(text, report, *at);
     match reason {
         Reason::StopHarms(n) => say!(text, ImportStopHarms, n),
         Reason::Quorum(trigger, majority) => {
             quorum::describe_majority(text, &report.cluster.quorum, *trigger, *majority)
         }
-        Reason::Partitions(status @ Status::Offline, n) => {
-            say!(text, ImportHeadOffline, names = names(*status), n, total)
-        }
-        Reason::Partitions(status @ Status::BelowMinIsr, n) => {
-            say!(text, ImportHeadBelow, names = names(*status), n, total)
+        Reason::Partitions(status @ (Status::Offline | Status::BelowMinIsr), _) => {
+            describe_unavailable(text, report, *status, total)
         }
         Reason::Partitions(_, n) => say!(text, ImportHeadAway, n, total),
         Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n),
@@ -113,6 +106,28 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         Reason::UnknownSetting(name) => describe_unknown_setting(text, name),
         Reason::NotSimulated(name, n) => say!(text, ImportNotSimulated, name, n),
     }
+}
+
+/// Names the partitions that are offline or below min ISR now, and then those that may be.
+fn describe_unavailable(
+    text: &Text,
+    report: &ImportReport,
+    status: Status,
+    total: usize,
+) -> String {
+    let sentence = |is_presumed: bool| {
+        let findings = report.described_partitions_with_status(status);
+        let findings = Vec::from_iter(findings.filter(|it| it.is_presumed() == is_presumed));
+        let n = findings.len();
+        let names = some_names(text, findings.iter().map(|it| it.partition.name()));
+        (n > 0).then(|| match (status, is_presumed) {
+            (Status::Offline, false) => say!(text, ImportHeadOffline, names, n, total),
+            (Status::Offline, true) => say!(text, ImportHeadMayBeOffline, names, n, total),
+            (_, false) => say!(text, ImportHeadBelow, names, n, total),
+            (_, true) => say!(text, ImportHeadMayBeBelow, names, n, total),
+        })
+    };
+    text.sentences([false, true].into_iter().filter_map(sentence))
 }
 
 /// Where the user can look up an unknown setting.

@@ -186,3 +186,12 @@ fn a_paste_with_two_states_names_the_earlier_output() {
     assert!(explain_stop(&format!("{killed}{healthy}")).contains("An earlier output"));
     assert!(!explain_stop(&format!("{healthy}{killed}")).contains("An earlier output"));
 }
+
+#[test]
+fn a_partition_whose_brokers_only_lag_may_be_offline() {
+    let headline = words::headline(&Text::english(), &import(&read("all-behind.txt")));
+    assert_eq!(
+        headline,
+        "orders-0, orders-1, orders-2 may be offline (3 of 3 partitions)."
+    );
+}
