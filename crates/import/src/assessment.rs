@@ -197,7 +197,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
         assessment.add(no_partitions_reason(report));
     }
     assessment.add_unknown_settings(simulator.deciding_settings());
-    // A controlled shutdown loses no write, whatever the producer's acks.
+    // After a controlled shutdown, the producer's acks only decide a note about records in flight.
     let matters = |name: &&str| {
         [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
             || (*name == ACKS && report.cluster.stops_abruptly)

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::answer::{ImportAnswer, Reason};
 use crate::assessment::ShutdownReport;
 use crate::finding::{OutageEffect, PartitionHealth, Status};
-use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
+use crate::keys::{ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::nodes::NodeTrouble;
 use crate::partition::Partition;
 use crate::report::ImportReport;
@@ -38,6 +38,8 @@ pub enum CommonCause {
     /// The number of at-risk partitions in which the shutdown stops two or more in-sync replicas.
     StoppedTogether(usize),
     NoControlledShutdown,
+    /// A producer has this `acks`, 0 or 1. Given only for a stop that harms no partition.
+    WeakAcks(String),
     UncleanElection,
     /// Unclean election is on by a managed service's default, as on Amazon MSK.
     UncleanByDefault,
@@ -69,6 +71,9 @@ impl ImportSummary {
                     _ => false,
                 };
                 causes.sort_by_key(|cause| !explains_most(cause));
+                let is_harmless = stop.assessment.answer() != ImportAnswer::Risk;
+                let acks = weak_acks(report).filter(|_| is_harmless);
+                causes.extend(acks.map(|value| CommonCause::WeakAcks(value.to_owned())));
             }
             None if report.assessment.reasons.contains(&Reason::LosesRecord) => {
                 causes.extend(has_unclean_election(report).then(|| unclean_election_cause(report)));
@@ -84,6 +89,12 @@ impl ImportSummary {
             examples: example_indexes(report, &affected),
         }
     }
+}
+
+/// The value of `acks`, if it is known to be 0 or 1.
+pub(crate) fn weak_acks(report: &ImportReport) -> Option<&str> {
+    let row = report.settings.iter().find(|row| row.name == ACKS)?;
+    row.known_value().filter(|value| ["0", "1"].contains(value))
 }
 
 pub(crate) fn has_unclean_election(report: &ImportReport) -> bool {

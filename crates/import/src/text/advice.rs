@@ -6,14 +6,13 @@ use highwater_i18n::{Text, say};
 
 use super::answer::how_to_find;
 use super::quorum;
-use super::summary::weak_acks;
 use crate::answer::{Assessment, Reason};
 use crate::finding::PartitionHealth;
 use crate::keys::{self, ACKS, DEFAULT_REPLICATION_FACTOR, MIN_ISR, UNCLEAN};
 use crate::problem::{Problem, UncertainConfig};
 use crate::reading::Format;
 use crate::report::ImportReport;
-use crate::summary::{CommonCause, has_unclean_election};
+use crate::summary::{CommonCause, has_unclean_election, weak_acks};
 
 pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
@@ -62,7 +61,7 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
             let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
             return replication_advice(text, report, weak);
         }
-        CommonCause::Observers(_) => return None,
+        CommonCause::Observers(_) | CommonCause::WeakAcks(_) => return None,
         CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
         CommonCause::NoControlledShutdown => say!(text, ImportNextControlled),
         CommonCause::UncleanElection | CommonCause::UncleanByDefault => {

@@ -4,7 +4,7 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::format_location;
 use super::problem::problem;
-use super::summary::{describe_reason_with_location, format_truncated_ids, weak_acks};
+use super::summary::{describe_reason_with_location, format_truncated_ids};
 use super::{quorum, some_names};
 use crate::answer::{ImportAnswer, Reason};
 use crate::finding::{Status, described_partitions};
@@ -16,7 +16,7 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::report::ImportReport;
 use crate::setting::Origin;
-use crate::summary::has_unclean_election;
+use crate::summary::{has_unclean_election, weak_acks};
 
 /// A label such as "At risk". `None` for `Safe` if the input has no partitions, because config files cannot prove safety.
 pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {

@@ -10,7 +10,7 @@ use super::quorum::to_broker_ids;
 use super::{describe_effect, describe_quorum, describe_reason, problem, some_names};
 use crate::answer::{Assessment, ImportAnswer, Reason};
 use crate::finding::Status;
-use crate::keys::{ACKS, VOTERS};
+use crate::keys::VOTERS;
 use crate::location::Location;
 use crate::nodes::NodeTrouble;
 use crate::problem::Problem;
@@ -73,6 +73,7 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
         }
         CommonCause::StoppedTogether(n) => say!(text, ImportCauseTogether, n),
         CommonCause::NoControlledShutdown => say!(text, ImportCauseAbrupt),
+        CommonCause::WeakAcks(value) => say!(text, ImportStopLosesInFlight, value),
         CommonCause::UncleanElection => say!(text, ImportCauseUnclean),
         CommonCause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),
     }
@@ -88,12 +89,6 @@ fn describe_trouble(text: &Text, broker: u32, trouble: NodeTrouble) -> String {
         NodeTrouble::Unlisted => say!(text, ImportNodeUnlisted, broker),
         NodeTrouble::OutOfSync => say!(text, ImportNodeOutOfSync, broker),
     }
-}
-
-/// The value of `acks`, if it is known to be 0 or 1.
-pub(super) fn weak_acks(report: &ImportReport) -> Option<&str> {
-    let row = report.settings.iter().find(|row| row.name == ACKS)?;
-    row.known_value().filter(|value| ["0", "1"].contains(value))
 }
 
 /// The report's warnings, except those that `assessment` already gives as reasons.

@@ -195,3 +195,13 @@ fn a_partition_whose_brokers_only_lag_may_be_offline() {
         "orders-0, orders-1, orders-2 may be offline (3 of 3 partitions)."
     );
 }
+
+#[test]
+fn a_safe_stop_notes_the_records_in_flight_of_a_weak_producer() {
+    let with = |acks| explain_stop(&format!("{}acks={acks}\n", read("healthy-describe.txt")));
+    assert_eq!(
+        with("1"),
+        "With acks=1, stopping a leader can still lose that producer's records in flight."
+    );
+    assert_eq!(with("all"), "");
+}
