@@ -112,11 +112,12 @@ impl Terminal {
         let after_mark = self
             .prompt
             .and_then(|mark| text.strip_prefix(mark)?.strip_prefix(' '));
+        let word = text.trim_start_matches('(');
         let starts_with_word =
-            text.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
+            word.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
         let after_angle =
             (self.has_angle_prompt && line.is_quoted && starts_with_word).then_some(text);
-        shell::strip_prompt(text).or(after_mark).or(after_angle)
+        after_mark.or(shell::strip_prompt(text)).or(after_angle)
     }
 
     fn starts_command(&self, line: &Line) -> bool {
