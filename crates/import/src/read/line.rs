@@ -111,7 +111,12 @@ fn starts_section(line: &str) -> bool {
 fn without_prefix(mut line: &str) -> &str {
     // After a `>` that is a prompt, `reboot | tee log` is a pipeline.
     let may_be_typed = line.starts_with('>');
-    let is_program = |rest: &str| may_be_typed && rest.trim_start().starts_with(char::is_lowercase);
+    let is_program = |rest: &str| {
+        may_be_typed
+            && rest
+                .trim_start()
+                .starts_with(|c: char| c.is_lowercase() || "|./(".contains(c))
+    };
     while let Some(quoted) = line.strip_prefix('>') {
         line = quoted.strip_prefix(' ').unwrap_or(quoted);
     }

@@ -163,7 +163,10 @@ impl<'a> Statement<'a> {
             Some(Subject::Nodes)
         } else if self.has("-L") && (self.has("-b") || self.mentions(&["kcat", "kafkacat"])) {
             Some(Subject::Partitions)
-        } else if self.mentions(&["-features"]) && self.mentions(&["describe"]) {
+        } else if self.mentions(&["kafka-features"])
+            && self.mentions(&["describe"])
+            && !self.has("--topic")
+        {
             Some(Subject::Features)
         } else if !self.has("--describe") {
             None
