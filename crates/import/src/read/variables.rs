@@ -42,7 +42,7 @@ impl Overrides {
 
     fn read(&mut self, text: &str) {
         // The number of open braces in the current closed block.
-        let mut depth = 0;
+        let mut depth = 0_usize;
         for line in text.lines().map(str::trim) {
             if line.starts_with('#') || line.starts_with("//") {
                 continue;
