@@ -11,7 +11,7 @@ use crate::keys::VERSION;
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
-use crate::transcript::{CommandFacts, Subject, Transcript};
+use crate::transcript::{Change, CommandFacts, Subject, Transcript};
 
 /// Text that shows which state a line of output belongs to.
 const OUTPUT_MARKERS: [(&str, Subject); 17] = [
@@ -167,7 +167,7 @@ impl Terminal {
     /// The text that separates `next` from `previous`, if it continues a command in a Unix shell, PowerShell or `cmd`.
     fn gap_before(&self, next: &Line, previous: &Line, has_prompt: bool) -> Option<&'static str> {
         let (before, after) = (previous.text.trim_end(), next.text.trim());
-        let is_open = ["\\", "|", "&&", " `", " ^", " --bootstrap-server"]
+        let is_open = ["\\", "|", "&&", " `", " ^", "--bootstrap-server"]
             .iter()
             .any(|end| before.ends_with(end));
         let has_arguments = after.contains(" --") || after.contains(" | ");
@@ -269,6 +269,10 @@ fn read_statement(
             transcript.add_fresh_output(at, Subject::QuorumStatus, statement.text(), is_complete);
         }
     } else if command.is_typed {
+        // Without its output or a server's address, nothing shows that an alias is one of Kafka's tools.
+        if !statement.names_cluster() {
+            transcript.add_change(at, Change::Unknown);
+        }
         if statement.is_redirected() {
             transcript.add_redirected_output(at, subject, statement.text());
         } else {

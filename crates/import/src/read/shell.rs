@@ -209,6 +209,10 @@ impl<'a> Statement<'a> {
         self.words.iter().any(is_target) || self.stages().any(is_sink)
     }
 
+    pub fn names_cluster(&self) -> bool {
+        self.mentions(&["--bootstrap", "--zookeeper", "kcat", "kafkacat"])
+    }
+
     /// Whether it may print saved output, as `cat` does.
     pub fn reads_file(&self) -> bool {
         keeps_every_line(self.text) || FILTER_PROGRAMS.contains(&program::name(self.text))
