@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::line::trailing_comment;
+use super::line::{clean, trailing_comment};
 use crate::source::Source;
 
 /// The blocks whose attributes cannot set a variable.
@@ -29,7 +29,9 @@ impl Overrides {
         let names = declarations.filter_map(|rest| Some(rest.split_once('"')?.0.to_owned()));
         let mut overrides = Overrides(names.map(|name| (name, BTreeSet::new())).collect());
         if !overrides.0.is_empty() {
-            sources.iter().for_each(|it| overrides.read(&it.text));
+            sources
+                .iter()
+                .for_each(|it| overrides.read(&clean(&it.text)));
         }
         overrides
     }
