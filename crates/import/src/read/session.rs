@@ -11,7 +11,7 @@ use crate::keys::VERSION;
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
-use crate::transcript::{Change, CommandFacts, Subject, Transcript};
+use crate::transcript::{Change, CommandFacts, Filter, Subject, Transcript};
 
 /// Text that shows which state a line of output belongs to.
 const OUTPUT_MARKERS: [(&str, Subject); 17] = [
@@ -269,8 +269,8 @@ fn read_statement(
             transcript.add_fresh_output(at, Subject::QuorumStatus, statement.text(), is_complete);
         }
     } else if command.is_typed {
-        // Without its output or a server's address, nothing shows that an alias is one of Kafka's tools.
-        if !statement.names_cluster() {
+        // An alias that prints nothing and names no server may not be one of Kafka's tools, unless a filter explains that.
+        if !statement.names_cluster() && filter != Some(Filter::Lines) {
             transcript.add_change(at, Change::Unknown);
         }
         if statement.is_redirected() {
