@@ -237,7 +237,7 @@ pub fn RunCharts(
         <div class="tl-chart">
             <p class="tl-values">
                 <b>{move || charts.read().name(side).to_owned()}</b>
-                <span hidden=move || size.get().plots == PlotSize::Minimal>{values}</span>
+                <span hidden={move || size.get().plots >= PlotSize::Tight}>{values}</span>
             </p>
             <div class="tl-folded" hidden=move || drawing.read().folded_incidents == 0>
                 <button type="button" class="link" style=move || format!("top:{}px", drawing.read().fold_top) on:click=move |_| on_unfold.run(())>

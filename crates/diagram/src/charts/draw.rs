@@ -29,7 +29,7 @@ const PLOT_HEIGHTS: [i32; 2] = [88, 54];
 /// The least distance between the labels of a y axis at which they do not overlap.
 const MIN_Y_TICK_SPACING: i32 = 15;
 const MAX_Y_INTERVALS: i32 = 4;
-/// The heights that a run's plots divide equally at [`PlotSize::Compact`] and [`PlotSize::Minimal`].
+/// The heights that a run's plots divide equally at [`PlotSize::Compact`] and below it.
 const COMPACT_TOTAL_PLOT_HEIGHT: i32 = 90;
 const MINIMAL_TOTAL_PLOT_HEIGHT: i32 = 45;
 /// The smaller limit that compact plots use instead of [`MAX_SENDS_DRAWN_AS_BARS`].
@@ -89,7 +89,7 @@ impl Charts {
         };
         let max_rows = match size.plots {
             PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
-            PlotSize::Compact => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
+            PlotSize::Compact | PlotSize::Tight => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
             PlotSize::Minimal => 1,
         };
         let mut all_charts = self.sides.iter().flat_map(|side| &side.charts);
@@ -272,7 +272,7 @@ impl ChartWriter<'_> {
         let height = match self.plot_size {
             PlotSize::Full => PLOT_HEIGHTS[usize::from(peers.len() > 1)],
             PlotSize::Compact => COMPACT_TOTAL_PLOT_HEIGHT / chart_count,
-            PlotSize::Minimal => MINIMAL_TOTAL_PLOT_HEIGHT / chart_count,
+            PlotSize::Tight | PlotSize::Minimal => MINIMAL_TOTAL_PLOT_HEIGHT / chart_count,
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;

@@ -17,11 +17,14 @@ pub struct ChartSize {
 }
 
 /// The height of the plots. Below `Full`, only the bottom chart labels its time axis.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd)]
 pub enum PlotSize {
     #[default]
     Full,
     Compact,
+    /// The flattest plots, or thinner bars.
+    Tight,
+    /// The flattest plots, also in place of bars.
     Minimal,
 }
 
@@ -84,7 +87,8 @@ impl Charts {
                     ..size
                 })
             }
-            PlotSize::Compact => Some(PlotSize::Minimal.into()),
+            PlotSize::Compact => Some(PlotSize::Tight.into()),
+            PlotSize::Tight => Some(PlotSize::Minimal.into()),
             PlotSize::Minimal => None,
         }
     }

@@ -4,12 +4,14 @@ use std::fmt::Write;
 use std::ops::Range;
 
 use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, text_width};
-use crate::charts::ChartSize;
 use crate::charts::incidents::LabelledBar;
 use crate::charts::series::Chart;
+use crate::charts::{ChartSize, PlotSize};
 
-/// The height of a bar that has its label inside or beside it.
-const THICK_BAR: i32 = 18;
+/// The height of a chart's row at [`PlotSize::Tight`].
+const TIGHT_ROW_HEIGHT: i32 = 17;
+/// The distance between the bars of two rows.
+const ROW_GAP: i32 = 3;
 /// The height of a bar that has its label above it.
 const THIN_BAR: i32 = 4;
 /// The least width of a row's bar, which keeps a very short wait visible.
@@ -75,16 +77,21 @@ impl ChartWriter<'_> {
     pub(super) fn draw_as_bars(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
         let top = self.draw_heading(chart, peers, false, top);
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
-        let bottom = top + count as i32 * ROW_HEIGHT + 6;
+        let row_height = match self.plot_size {
+            PlotSize::Tight => TIGHT_ROW_HEIGHT,
+            _ => ROW_HEIGHT,
+        };
+        let bottom = top + count as i32 * row_height + 6;
         self.register_and_shade_plot(&chart.stops, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
-            self.draw_row(row, top + 4 + index * ROW_HEIGHT);
+            self.draw_row(row, top + 4 + index * row_height, row_height - ROW_GAP);
         }
         self.draw_time_axis(bottom);
         bottom + self.time_axis_height()
     }
 
-    fn draw_row(&mut self, row: &LabelledBar, top: i32) {
+    /// Draws a bar with its label inside or beside it or, without room there, a thin bar under its label.
+    fn draw_row(&mut self, row: &LabelledBar, top: i32, height: i32) {
         let pieces = Vec::from_iter(row.intervals.iter().map(|&(from, to)| {
             let left = self.x(from);
             left..self.x(to).max(left + MIN_BAR_WIDTH)
@@ -93,23 +100,22 @@ impl ChartWriter<'_> {
         let axis_start = self.drawing.axis.start;
         let own = (pieces.get(row.labelled).cloned()).unwrap_or(axis_start..axis_start);
         let Some(x) = self.place_label(&pieces, &own, width) else {
-            let path =
-                self.rectangles_path(&row.intervals, top + THICK_BAR - THIN_BAR + 1, THIN_BAR);
+            let path = self.rectangles_path(&row.intervals, top + height - THIN_BAR + 1, THIN_BAR);
             self.write_path("chart-bar", row.class, &path);
             let x = own.start.min(self.width - width).max(0);
-            return self.write_text(TextKind::Row, x, top + 11, &row.label);
+            return self.write_text(TextKind::Row, x, top + height - 7, &row.label);
         };
         let (mut solid, mut outlined) = (String::new(), String::new());
         for piece in pieces {
             let (left, width) = (piece.start, piece.end - piece.start);
             let _ = if width <= POINT_WIDTH {
-                write!(solid, "M{left} {top}h{width}v{THICK_BAR}h-{width}z")
+                write!(solid, "M{left} {top}h{width}v{height}h-{width}z")
             } else if row.is_open {
-                let (side, half) = (width - POINT_WIDTH, THICK_BAR / 2);
+                let (side, half) = (width - POINT_WIDTH, height / 2);
                 let point = format!("l{POINT_WIDTH} {half}l-{POINT_WIDTH} {half}");
                 write!(outlined, "M{left} {top}h{side}{point}h-{side}z")
             } else {
-                write!(outlined, "M{left} {top}h{width}v{THICK_BAR}h-{width}z")
+                write!(outlined, "M{left} {top}h{width}v{height}h-{width}z")
             };
         }
         for (base_class, path) in [("chart-bar chart-outlined", outlined), ("chart-bar", solid)] {
@@ -117,7 +123,7 @@ impl ChartWriter<'_> {
                 self.write_path(base_class, row.class, &path);
             }
         }
-        self.write_text(TextKind::Row, x, top + 13, &row.label);
+        self.write_text(TextKind::Row, x, top + height / 2 + 4, &row.label);
     }
 
     /// Finds the x of a label that is `width` wide: inside the piece that it describes (`own`), or else as close as possible
