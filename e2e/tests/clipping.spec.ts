@@ -82,8 +82,18 @@ test("on a short screen Charts folds its fault bars and keeps the three timeline
   }
   const bar = timelines(page).getByText(/^ISR shrinks/);
   await expect(bar).toHaveCount(0);
+  await expect(timelines(page).getByText(/^Broker 1: crashed/).first()).toBeInViewport();
   await button(page, /^Faults: \d+ more$/).first().click();
   await expect(bar).toHaveCount(2);
+});
+
+test("on a short screen the playback bar leaves the controller and the legend in view", async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, `?${LOSS}&view=charts&at=50000&v=1`);
+  const cluster = page.locator(".lab-cluster");
+  await expect(cluster.getByRole("list", { name: "Legend" })).toBeInViewport({ ratio: 0.99 });
+  const [left, bar] = [await box(cluster), await box(page.locator(".lab-playback"))];
+  expect(left.x + left.width).toBeLessThanOrEqual(bar.x);
 });
 
 test("on a short screen Story opens at the row that decides the result", async ({ page }) => {

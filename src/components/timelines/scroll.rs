@@ -24,6 +24,14 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
     });
 }
 
+/// Like [`reveal`], but makes the match the last row in view. That leaves the most room for the rows that lead up to it.
+pub fn reveal_as_last(scroller: NodeRef<Div>, selector: &'static str) {
+    scroll_by(scroller, selector, |view, target| {
+        let below_headings = target.top() - view.top() - HEADINGS_HEIGHT;
+        (target.bottom() - view.bottom()).ceil().min(below_headings)
+    });
+}
+
 /// Scrolls the page down until the first match of a selector is above the playback bar, or its top reaches the top of the
 /// window. Call it after [`reveal`].
 ///

@@ -167,7 +167,7 @@ fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
         state.story.track();
         let followed = (state.current.get_untracked()).or(state.opened.get_untracked());
         if is_wide.get() && followed.is_none() {
-            scroll::reveal(scroller, "[data-deciding]");
+            scroll::reveal_as_last(scroller, "[data-deciding]");
         }
     });
 }
