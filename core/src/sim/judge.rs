@@ -482,7 +482,7 @@ fn electable(cluster: &Cluster) -> BrokerSet {
         unclean_leader_election,
         ..
     } = cluster.controller.config;
-    if unclean_leader_election {
+    if unclean_leader_election && cluster.settings.rules.reads_unclean_config() {
         return partition.replicas.iter().copied().collect();
     }
     let clean = partition.isr.union(&partition.elr);

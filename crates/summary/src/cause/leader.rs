@@ -109,7 +109,8 @@ pub fn explain_no_candidate(
     };
     let replicas = controller.partition.replicas.iter().copied();
     let active: BrokerSet = replicas.filter(is_active).collect();
-    let is_unclean = controller.config.unclean_leader_election;
+    let is_unclean =
+        controller.config.unclean_leader_election && settings.rules.reads_unclean_config();
     let timer_elects =
         is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
     // The timer did not decide the length of a wait that something else ended first.
