@@ -59,11 +59,14 @@ impl Toggle {
         prevention::setting_label(text, self.name(), &self.value(settings))
     }
 
-    /// Whether the scenario's Kafka release has this setting.
+    /// Whether the scenario's Kafka release and controller read this setting.
     pub fn exists_in(self, settings: &Settings) -> bool {
         match self {
             Toggle::Acks | Toggle::MinIsr => true,
-            Toggle::Unclean => settings.rules.unclean_election_config,
+            // An old follower also reads it, to choose between truncating and exiting.
+            Toggle::Unclean => {
+                settings.rules.reads_unclean_config() || settings.rules.exits_rather_than_truncate
+            }
             Toggle::Elr => settings.rules.elr_available,
         }
     }
@@ -109,5 +112,59 @@ pub fn value_label(text: &Text, value: &str) -> String {
         "false" | "off" => say!(text, SettingOff),
         "true" | "on" => say!(text, SettingOn),
         other => other.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use highwater_core::check::random;
+    use highwater_core::scenario::{Scenario, parse};
+    use highwater_core::sim;
+    use highwater_summary::Analysis;
+
+    use super::*;
+
+    /// Whether some value of `toggle` gives another answer than the scenario's own.
+    fn changes_answer(toggle: Toggle, scenario: &Scenario) -> bool {
+        let answer = |scenario: &Scenario| {
+            let run = sim::run_watched(scenario, 3_000, &mut |_, _| {});
+            Analysis::of(&run).summary.answer
+        };
+        let own = answer(scenario);
+        toggle.values(&scenario.settings).iter().any(|value| {
+            let mut changed = scenario.clone();
+            names::set(&mut changed.settings, toggle.name(), value).unwrap();
+            // The event limit cuts a run off at a time that any extra event moves.
+            !own.cut_off && answer(&changed) != own
+        })
+    }
+
+    #[test]
+    fn a_toggle_that_changes_the_answer_is_shown() {
+        let mut scenarios = Vec::from_iter((0..200).map(random::scenario));
+        for version in ["2.8", "3.0", "3.6", "3.8", "3.9"] {
+            let script = format!(
+                "set version={version} rule.controller=zookeeper unclean=true\nthen stop 2,3\n\
+                 then produce acks=1\nthen kill 1\nthen await-fenced 1\nthen start 2"
+            );
+            let scenario = parse(&script).unwrap();
+            assert!(changes_answer(Toggle::Unclean, &scenario), "{version}");
+            scenarios.push(scenario);
+        }
+        // This controller ignores the setting, so no stopped broker's copy of m1 can come back.
+        let ignored = "set version=3.6 acks=1\nat 0 pause-fetch 2,3\nat 1s produce\nat 1.1s kill 1\n\
+            at 12s kill 3\nat 30s kill 2\nat 60s check";
+        scenarios.push(parse(ignored).unwrap());
+        let (mut hidden, mut missing) = (0, Vec::new());
+        for (index, scenario) in scenarios.iter().enumerate() {
+            for toggle in Toggle::ALL {
+                if !toggle.exists_in(&scenario.settings) {
+                    missing.extend(changes_answer(toggle, scenario).then_some((index, toggle)));
+                    hidden += 1;
+                }
+            }
+        }
+        assert_eq!(missing, []);
+        assert!(hidden > 50, "{hidden}");
     }
 }
