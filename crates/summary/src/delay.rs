@@ -131,9 +131,9 @@ fn explain_delivery_delay(
     outages: &[ServiceOutage],
     interval: &Interval,
 ) -> Option<WaitCause> {
-    let outage = outages.iter().find(|outage| {
-        (outage.period.start..outage.period.end_or_forever()).contains(&interval.middle())
-    });
+    let outage = outages
+        .iter()
+        .find(|outage| outage.period.contains(interval.middle()));
     match outage {
         Some(outage) => outage.causes.first().cloned(),
         None => explain_consumer_fetch_wait(facts, interval),

@@ -30,6 +30,10 @@ impl Period {
         self.end.unwrap_or(FOREVER)
     }
 
+    pub(crate) fn contains(self, at: Millis) -> bool {
+        (self.start..self.end_or_forever()).contains(&at)
+    }
+
     pub(crate) fn overlap(self, other: Period) -> Millis {
         (self.end_or_forever().min(other.end_or_forever())).since(self.start.max(other.start))
     }

@@ -36,10 +36,9 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let faults = stalled_follower_intervals(facts);
     let outage = |gap: &Gap| {
         let period = gap.period();
-        let has_send = sends.iter().any(|send| {
-            period.overlap(*send) > Millis(0)
-                || (period.start..period.end_or_forever()).contains(&send.start)
-        });
+        let has_send = sends
+            .iter()
+            .any(|send| period.overlap(*send) > Millis(0) || period.contains(send.start));
         ServiceOutage {
             hypothetical: (!has_send).then(|| hypothetical_send(facts, gap, &faults)),
             ..ServiceOutage::new(facts, Service::Writes, gap, explain)
@@ -183,8 +182,7 @@ fn hypothetical_send(facts: Facts<'_>, gap: &Gap, faults: &[Interval]) -> Hypoth
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let end = gap.period().end_or_forever();
     let status = facts.index.at(end);
-    let has_stalled_follower =
-        (faults.iter()).any(|fault| (fault.start..fault.end_or_forever()).contains(&end));
+    let has_stalled_follower = (faults.iter()).any(|fault| fault.period().contains(end));
     // Require `replaced` too, to leave out a broker that has restarted since and claims to lead from outdated metadata.
     let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
     // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
