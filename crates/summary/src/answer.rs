@@ -30,8 +30,8 @@ use copies::WeakestAck;
 use service::ServiceDelays;
 
 use crate::cause::WaitReason;
-use crate::facts::Facts;
-use crate::finding::{Finding, LONG_WAIT, Severity};
+use crate::facts::{Facts, LONG_WAIT};
+use crate::finding::{Finding, Severity};
 use crate::outages::{ServiceOutage, ServiceOutages};
 use crate::{Analysis, NOTICEABLE, SendFailure};
 

@@ -13,8 +13,7 @@ use highwater_core::sim::impact::Blocker;
 pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
 pub(crate) use transaction::HangingTransaction;
 
-use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::LONG_WAIT;
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, Period};
 use crate::limit::Limit;
 

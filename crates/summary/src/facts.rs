@@ -23,6 +23,10 @@ pub const NOTICEABLE: Millis = Millis(100);
 /// back-off, because even a planned leader change can cost a client one back-off.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
+/// An outage or a record's wait of at least this length is serious: it gets a warning or worse, and can be reported even if
+/// it is not the run's longest.
+pub const LONG_WAIT: Millis = Millis(1_000);
+
 /// A run with its analyses: the cluster status (`index`), each record's fate (`verdict`) and the clients' waits (`impact`).
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {

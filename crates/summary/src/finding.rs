@@ -18,10 +18,6 @@ use crate::outages::HypotheticalSend;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// An outage or a record's wait of at least this length is serious: it gets [`Severity::Warning`] or worse, and can be
-/// reported even if it is not the run's longest.
-pub const LONG_WAIT: Millis = Millis(1_000);
-
 /// How serious the outcome is for one [`Part`] (data, copies, writes or reads). Decides its colour. Ordered up to `Loss`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {

@@ -12,8 +12,7 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
 use crate::cause::{WaitCause, causes_of};
-use crate::facts::Facts;
-use crate::finding::LONG_WAIT;
+use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::{Gap, Interval, Period};
 
 /// A run's outages of writes and of reads, each in order of time.

@@ -9,8 +9,8 @@ use super::service::ServiceDelays;
 use super::{Data, Part, notes};
 use crate::cause::WaitReason;
 use crate::delay::longest_wait_outside_outages;
-use crate::facts::Facts;
-use crate::finding::{Finding, LONG_WAIT};
+use crate::facts::{Facts, LONG_WAIT};
+use crate::finding::Finding;
 use crate::outages::ServiceOutage;
 
 /// The limit applies to writes and to reads separately. The longest outages are listed.

@@ -11,8 +11,8 @@ use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, ServiceDelays};
 use crate::cause::{WaitCause, WaitReason};
-use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::{Finding, LONG_WAIT};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::finding::Finding;
 use crate::interval::Period;
 use crate::limit::Limit;
 

@@ -10,8 +10,7 @@ use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::{HypotheticalSend, Service, ServiceOutage};
 use crate::cause::explain;
-use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
-use crate::finding::LONG_WAIT;
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
     FOREVER, Gap, Interval, Period, intervals_of_waits, merge_preferring_first, remove_overlaps,
