@@ -17,6 +17,15 @@ use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, Period};
 use crate::limit::Limit;
 
+/// A wait's only cause counts as the cause of the whole wait if it took at least this many twentieths of it.
+const WHOLE_WAIT_TWENTIETHS: u64 = 19;
+
+/// A client's timeout explains a wait alone if the two differ by at most the wait divided by this.
+const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
+
+/// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
+const MAJOR_SHARE_DIVISOR: u64 = 4;
+
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WaitReason {
@@ -282,12 +291,13 @@ pub(crate) fn causes_of(
         None => Reverse(share(found)),
     });
     if let [only] = &mut causes[..] {
-        only.share.take_if(|share| share.0 >= total.0 / 20 * 19);
+        only.share
+            .take_if(|share| share.0 >= total.0 / 20 * WHOLE_WAIT_TWENTIETHS);
     }
     if let Some(first) = causes.first_mut()
         && first
             .client_timeout()
-            .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / 4)
+            .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR)
     {
         first.share = None;
         causes.truncate(1);
@@ -297,7 +307,7 @@ pub(crate) fn causes_of(
 
 /// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of the `total` wait.
 pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
-    time >= LONG_WAIT.min(Millis(total.0 / 4))
+    time >= LONG_WAIT.min(Millis(total.0 / MAJOR_SHARE_DIVISOR))
 }
 
 /// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
