@@ -515,3 +515,40 @@ fn a_leader_is_new_only_if_it_replaced_another_broker() {
     let alone = format!("set replication.factor=1 min.insync.replicas=1 / {restart}");
     assert_answer(&alone, "", "Data: nothing lost | ");
 }
+
+#[test]
+fn a_failed_send_names_the_limit_that_ran_out() {
+    const SMALL_ISR: &str = "at 1s stop 2,3 / at 2s produce";
+    for (script, settings, phrases) in [
+        (
+            "no-retries-left",
+            "",
+            "m2 failed with NOT_LEADER_FOR_PARTITION … m2 (retries=0)",
+        ),
+        ("acks-0-to-all", "acks=all", "was dead … m2 (retries=0)"),
+        (SMALL_ISR, "retries=3", "1 send … rejected … m1 (retries=3)"),
+        (
+            SMALL_ISR,
+            "retries=1000",
+            "1 send failed … (delivery.timeout.ms)",
+        ),
+        (
+            "at 1s kill 1,2,3 / at 2s produce",
+            "",
+            "1 send … not delivered … (delivery.timeout.ms)",
+        ),
+    ] {
+        assert_answer(script, settings, phrases);
+    }
+    // No setting would have made the producer retry these.
+    for script in [
+        &format!("set producer.metadata=fresh / {SMALL_ISR}"),
+        "then produce producer=x seq=0 / then produce producer=x seq=5",
+    ] {
+        let answer = words(script, "");
+        assert!(
+            answer.contains("rejected") && !answer.contains("retries"),
+            "{answer}"
+        );
+    }
+}

@@ -163,8 +163,10 @@ pub enum Finding {
     },
     /// The producer retried after this error, so the application received a timeout instead.
     OnlyRetried(KafkaError),
-    /// The producer used an outdated leader and had no retries left.
-    StaleMetadata { retries: u32 },
+    /// The producer sent its last attempt to an outdated leader.
+    StaleMetadata,
+    /// The producer would have retried these records, but had used up its `retries`.
+    NoRetriesLeft { records: Records, retries: u32 },
 
     /// A reassignment to these replicas completed.
     Reassigned(Vec<BrokerId>),

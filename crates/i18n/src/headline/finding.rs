@@ -216,7 +216,13 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             setting
         ),
         Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
-        Finding::StaleMetadata { retries } => say!(text, SendStaleMetadata, n = retries),
+        Finding::StaleMetadata => say!(text, SendToOldLeader),
+        Finding::NoRetriesLeft { records, retries } => say!(
+            text,
+            SendNoRetriesLeft,
+            records = names(records),
+            n = retries
+        ),
 
         Finding::Reassigned(replicas) => say!(text, MoveCompleted, replicas = assignment(replicas)),
         Finding::ReassignmentCancelled(replicas) => {

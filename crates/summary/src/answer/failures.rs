@@ -72,18 +72,21 @@ fn explain_failure(
         }
         Delivery::Failed(outcome) => {
             findings.push(Finding::Failed {
-                records,
+                records: records.clone(),
                 outcome,
                 is_rejected,
             });
-            let call = facts.calls().get(write.send.0 as usize)?;
-            if was_misdirected(first)
-                && call.to.is_none()
-                && settings.producer_metadata != ProducerMetadata::Fresh
-            {
-                findings.push(Finding::StaleMetadata {
-                    retries: settings.retries,
-                });
+            // The raw producer has no cached metadata, and ignores `retries`.
+            if settings.producer_metadata != ProducerMetadata::Fresh {
+                let call = facts.calls().get(write.send.0 as usize)?;
+                if was_misdirected(first) && call.to.is_none() {
+                    findings.push(Finding::StaleMetadata);
+                }
+                let is_fatal = matches!(outcome, Outcome::Refused(error) if !error.retriable());
+                if call.retries_left == 0 && !is_fatal {
+                    let retries = settings.retries;
+                    findings.push(Finding::NoRetriesLeft { records, retries });
+                }
             }
         }
         Delivery::TimedOut => {

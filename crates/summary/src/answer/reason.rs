@@ -1,5 +1,7 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
 
+use std::mem::discriminant;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 
@@ -19,14 +21,29 @@ use crate::limit::Limit;
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Explains the most serious thing in the run, then what is unfinished at its end and what will happen afterwards.
+/// Explains the most serious thing in the run and the limits that made sends fail, then what is unfinished at its end and what
+/// will happen afterwards.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     services: &[ServiceDelays<'_>; 2],
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
-    let mut reasons = explain_worst(facts, problem, services, weakest);
+    let failures = failed_send_findings(facts, services[0].outages).concat();
+    let mut reasons = explain_worst(facts, problem, services);
+    if reasons.is_empty() {
+        reasons.extend((failures.first().cloned()).or_else(|| fallback_reason(facts, weakest)));
+    }
+    for failure in failures {
+        let is_limit = matches!(
+            failure,
+            Finding::NoRetriesLeft { .. } | Finding::TimedOut { .. }
+        );
+        let is_named = |reason| discriminant(reason) == discriminant(&failure);
+        if is_limit && !reasons.iter().any(is_named) {
+            reasons.push(failure);
+        }
+    }
     let unwritten = (facts.run.rejected_markers()).find(|marker| marker.is_pending);
     reasons.extend(unwritten.map(Finding::MarkerRejected));
     reasons.extend(outlook_finding(facts, services));
@@ -60,7 +77,6 @@ fn explain_worst(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     services: &[ServiceDelays<'_>; 2],
-    weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
     let of_problem = problem.iter().flat_map(|problem| &problem.causes);
     let mut reasons: Vec<Finding> = of_problem.take(MAX_CAUSES).cloned().collect();
@@ -79,9 +95,6 @@ fn explain_worst(
     match services.iter().find_map(explain_ongoing_outage) {
         Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
         _ => reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len())),
-    }
-    if reasons.is_empty() {
-        reasons.extend(fallback_reason(facts, &services[0], weakest));
     }
     reasons
 }
@@ -162,17 +175,10 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
     causes.chain(rest).collect()
 }
 
-/// Chooses the most informative finding when no loss, outage or delay has supplied a reason.
-fn fallback_reason(
-    facts: Facts<'_>,
-    writes: &ServiceDelays<'_>,
-    weakest: Option<WeakestAck>,
-) -> Option<Finding> {
-    let failures = failed_send_findings(facts, writes.outages);
-    let failure = failures.into_iter().flatten().next();
-    let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
-    failure
-        .or_else(|| risk().map(|ack| explain_weakest_ack(facts, ack)))
+/// Chooses the most informative finding when no loss, outage, delay or failed send has supplied a reason.
+fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
+    let risk = weakest.filter(|ack| ack.copies.is_at_risk());
+    risk.map(|ack| explain_weakest_ack(facts, ack))
         .or_else(|| notes::stuck_reassignment_finding(facts))
         .or_else(|| notes::aborted_records_finding(facts))
         .or_else(|| handover_finding(facts))
