@@ -150,28 +150,37 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
         Data::Lost {
             records,
             initial,
-            acknowledged,
+            unacknowledged,
             kept_by,
             kept,
         } => {
-            let value = match (*initial, acknowledged) {
-                (1.., _) => say!(
-                    text,
-                    AnswerLostCount,
-                    n = initial.saturating_add(records.len() as u64)
-                ),
-                (_, true) => say!(text, AnswerLostAcked, records = names(records)),
-                (_, false) => say!(text, AnswerLost, records = names(records)),
+            let mut notes = Vec::new();
+            let is_never_acked = *initial == 0 && unacknowledged == records;
+            let value = if *initial > 0 {
+                let n = initial.saturating_add(records.len() as u64);
+                say!(text, AnswerLostCount, n)
+            } else if unacknowledged.is_empty() {
+                say!(text, AnswerLostAcked, records = names(records))
+            } else if is_never_acked {
+                say!(text, AnswerLostNeverAcked, records = names(records))
+            } else {
+                say!(text, AnswerLost, records = names(records))
             };
+            if !is_never_acked && !unacknowledged.is_empty() {
+                notes.push(say!(
+                    text,
+                    AnswerNeverAcked,
+                    records = names(unacknowledged)
+                ));
+            }
             let brokers = broker_list(kept_by);
-            let note = (!brokers.is_empty()).then(|| {
-                if kept == records || kept.is_empty() {
-                    say!(text, AnswerKept, brokers)
-                } else {
-                    say!(text, AnswerKeptSome, records = names(kept), brokers)
-                }
-            });
-            (value, note)
+            if !brokers.is_empty() {
+                notes.push(match kept == records || kept.is_empty() {
+                    true => say!(text, AnswerKept, brokers),
+                    false => say!(text, AnswerKeptSome, records = names(kept), brokers),
+                });
+            }
+            return (value, notes);
         }
         &Data::MarkerLost {
             transaction,

@@ -552,3 +552,13 @@ fn a_failed_send_names_the_limit_that_ran_out() {
         );
     }
 }
+
+#[test]
+fn data_says_which_lost_records_were_never_acknowledged() {
+    assert_answer("acks-0-to-all", "", "Data: m2 lost, never acked |");
+    assert_answer(
+        "at 0 pause-fetch 2,3 / at 1s produce acks=1 / at 2s produce acks=0 / at 3s kill 1 / at 20s check",
+        "",
+        "Data: m1 … m2 lost (m2 was never acked",
+    );
+}

@@ -16,8 +16,8 @@ pub enum Data {
         records: Records,
         /// The number of lost records that were already committed in the script's initial state.
         initial: u64,
-        /// Whether all of `records` had been acknowledged.
-        acknowledged: bool,
+        /// Those of `records` that the producer never got an ack for.
+        unacknowledged: Records,
         /// The best brokers to recover lost records from: those whose final logs hold the largest number of `records` or,
         /// failing that, the first lost record of the initial state.
         kept_by: BrokerSet,
@@ -68,11 +68,7 @@ impl Data {
     }
 
     /// Describes the loss of `records`, together with any lost records that were committed in the script's initial state.
-    pub(super) fn from_lost_records(
-        facts: Facts<'_>,
-        records: Records,
-        acknowledged: bool,
-    ) -> Data {
+    pub(super) fn from_lost_records(facts: Facts<'_>, records: Records) -> Data {
         let initial = facts.verdict.lost_initial_count();
         let first_initial = facts.verdict.lost_initial.first().map(|range| range.start);
         let has_initial = |log: &Log| {
@@ -88,8 +84,11 @@ impl Data {
                 kept_by.insert(broker.id);
             }
         }
+        let unacknowledged = facts.records(&|record| {
+            record.acknowledged.is_none() && records.binary_search(&record.record).is_ok()
+        });
         Data::Lost {
-            acknowledged,
+            unacknowledged: unacknowledged.unwrap_or_default(),
             records,
             initial,
             kept_by,

@@ -56,7 +56,7 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
         return None;
     }
     records.sort();
-    let data = Data::from_lost_records(facts, records, readable.is_none() && vanished.is_none());
+    let data = Data::from_lost_records(facts, records);
     let causes = loss::explain_losses(facts, vanished.as_deref().unwrap_or_default());
     let statements = [
         acknowledged.map(Finding::Lost),
