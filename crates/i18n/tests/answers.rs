@@ -562,3 +562,14 @@ fn data_says_which_lost_records_were_never_acknowledged() {
         "Data: m1 … m2 lost (m2 was never acked",
     );
 }
+
+#[test]
+fn a_reset_is_the_cause_of_the_records_that_it_skips() {
+    let verdict = |settings| {
+        let answer = Answer::of(&run("consumer-reset", settings));
+        headline(&Text::english(), &answer).details.join(" ")
+    };
+    let (latest, earliest) = (verdict(""), verdict("auto.offset.reset=earliest"));
+    assert!(latest.contains("reset to the end, offset 7"), "{latest}");
+    assert!(!earliest.contains("reset"), "{earliest}");
+}

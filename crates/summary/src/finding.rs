@@ -11,6 +11,7 @@ use highwater_core::sim::verdict::CutOff;
 
 use crate::answer::{Data, Part};
 use crate::cause::WaitCause;
+use crate::consumer_reset::ConsumerReset;
 use crate::interval::Period;
 use crate::limit::Limit;
 use crate::outages::HypotheticalSend;
@@ -90,6 +91,8 @@ pub enum Finding {
     TimedOutAndRetried { copies: usize, timeout: Millis },
     /// This many records were skipped because the consumer's position was already past their offsets.
     PositionPassed(usize),
+    /// A reset to the end of the log (`auto.offset.reset=latest`) made the consumer skip records.
+    ResetToLatest(ConsumerReset),
     /// Retention deleted these records.
     Deleted(Records),
     /// These records belong to an aborted transaction.

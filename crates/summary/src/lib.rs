@@ -5,6 +5,7 @@
 
 pub mod answer;
 mod cause;
+mod consumer_reset;
 mod delay;
 mod facts;
 mod finding;
@@ -24,6 +25,7 @@ use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
 pub use cause::{FollowerFault, WaitCause, WaitReason};
+pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{Finding, Records, Severity};

@@ -1,11 +1,13 @@
 //! Builds the producer and consumer cells of a Story row, with labels such as "✓ m1 acked" and "reads m1".
 
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, Text, say};
-use highwater_summary::Service;
+use highwater_summary::{ConsumerReset, Service};
 
 use super::context::SceneContext;
 use super::{ClientCell, outages};
@@ -158,6 +160,7 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let is_read = read.records == readable.records;
     let has_own_label = read.records.is_empty() || (!is_read && !delay.is_empty());
     let labels = [
+        describe_forced_move(context).map(|words| strong_label(Tone::Warning, words)),
         read.to_label(
             text,
             Tone::Hw,
@@ -177,6 +180,17 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
             _ => None,
         });
     labels.into_iter().flatten().chain(unnamed).collect()
+}
+
+/// Describes the scene's last reset of the consumer's position, or its return to the offset at which the log was truncated.
+fn describe_forced_move(context: &SceneContext<'_>) -> Option<String> {
+    let text = context.text;
+    (context.events().iter().rev()).find_map(|event| match event.kind {
+        EventKind::ConsumerMoved { to, .. } if event.cause.rule == Rule::ConsumerValidation => {
+            Some(say!(text, StoryRewinds, offset = to))
+        }
+        _ => ConsumerReset::of(event).map(|reset| say!(text, StoryResets, offset = reset.to)),
+    })
 }
 
 /// Names the records in the log that consumers cannot read yet at the scene's end, and says what blocks the earliest one.

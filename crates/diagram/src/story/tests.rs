@@ -605,6 +605,18 @@ fn a_rejected_retry_after_a_timeout_leaves_the_result_unknown() {
 }
 
 #[test]
+fn the_consumer_cell_shows_a_reset_and_a_return_after_truncation() {
+    let script = include_str!("../../../i18n/tests/reports/consumer-reset.hw");
+    for (from, to, label) in [
+        ("=latest", "=latest", "resets to offset 7"),
+        ("=latest", "=earliest", "resets to offset 0"),
+        ("consumer 8", "consumer 8 epoch=0", "goes back to offset 5"),
+    ] {
+        assert_tells(&[&run(&script.replace(from, to))], label);
+    }
+}
+
+#[test]
 fn a_send_that_never_left_the_producer_is_not_delivered() {
     for (script, label) in [
         (

@@ -105,6 +105,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             min
         ),
         Finding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n),
+        Finding::ResetToLatest(reset) => say!(text, SkippedByReset, offset = reset.to),
         Finding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
         Finding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
         Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),

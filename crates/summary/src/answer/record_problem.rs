@@ -1,11 +1,13 @@
 //! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and `Answer::full`.
 
+use highwater_core::kafka::settings::OffsetReset;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
 
 use super::{Data, loss};
 
 use crate::cause::HangingTransaction;
+use crate::consumer_reset::ConsumerReset;
 use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
 
@@ -124,8 +126,16 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.skipped)?;
     let by_retention = facts.records(&|r| r.skipped && r.deleted.is_some());
     let deleted = by_retention.and_then(|_| facts.records(&|r| r.deleted.is_some()));
-    let cause = deleted.map_or(Finding::PositionPassed(records.len()), Finding::Deleted);
-    Some(RecordProblem::new(Data::Skipped(records), [cause]))
+    let first_kept = (facts.verdict.records.iter()).find(|r| r.skipped && r.deleted.is_none());
+    let reset = first_kept
+        .filter(|_| facts.settings().auto_offset_reset == OffsetReset::Latest)
+        .and_then(|record| ConsumerReset::that_skipped(facts.run, record));
+    let mut causes = Vec::from_iter(deleted.map(Finding::Deleted));
+    causes.extend(reset.map(Finding::ResetToLatest));
+    if causes.is_empty() {
+        causes.push(Finding::PositionPassed(records.len()));
+    }
+    Some(RecordProblem::new(Data::Skipped(records), causes))
 }
 
 /// Finds the records for which the producer cannot tell whether the write succeeded, ignoring `acks=0`. Gives no cause, because

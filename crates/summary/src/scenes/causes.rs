@@ -32,6 +32,11 @@ pub fn assign_roles(
             mark(*event, Role::Cause);
         }
     }
+    for finding in answer.full.title.iter().chain(&answer.full.details) {
+        if let Finding::ResetToLatest(reset) = finding {
+            mark(reset.event, Role::Cause);
+        }
+    }
     for (event, _) in &summary.unnamed_losses {
         mark(*event, Role::Loss);
     }
