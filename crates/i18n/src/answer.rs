@@ -1,13 +1,14 @@
 //! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as translated text.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_summary::answer::{Availability, Data};
+use highwater_summary::answer::{Availability, Data, Period};
 pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
 use highwater_summary::{HypotheticalSend, SendFailure, ServiceOutage};
 
 use crate::arg::{Arg, broker_list, record_range};
 use crate::headline::{cause_clause, sentence};
 use crate::impact::{blocker, duration};
+use crate::keys::slot;
 use crate::{Key, Text, say};
 
 /// One line of a run's summary (Data, Copies, Writes or Reads) as translated text.
@@ -17,14 +18,14 @@ pub struct PartText {
     pub name: String,
     /// The result, such as "stopped for 10.1 s".
     pub value: String,
-    /// A qualification of the result, such as "1 send rejected". May be empty.
+    /// A qualification of the result, such as "1 send was rejected". May be empty.
     pub note: String,
     /// The severity, which decides the result's colour.
     pub severity: Severity,
 }
 
 impl PartText {
-    /// For example, "stopped for 10.1 s (1 send rejected)".
+    /// For example, "stopped for 10.1 s (1 send was rejected)".
     pub fn value_with_note(&self, text: &Text) -> String {
         match self.note.as_str() {
             "" => self.value.clone(),
@@ -32,7 +33,7 @@ impl PartText {
         }
     }
 
-    /// The part on one line, such as "Writes: stopped for 10.1 s (1 send rejected)".
+    /// The part on one line, such as "Writes: stopped for 10.1 s (1 send was rejected)".
     pub fn line(&self, text: &Text) -> String {
         let value = self.value_with_note(text);
         say!(text, AnswerLine, name = self.name, value)
@@ -48,7 +49,10 @@ pub fn format_part(text: &Text, answer: &Answer, part: Part) -> PartText {
             describe_writes(text, answer),
         ),
         Part::Writes => (say!(text, AnswerWrites), describe_writes(text, answer)),
-        Part::Reads => (say!(text, AnswerReads), describe_reads(text, answer)),
+        Part::Reads => (
+            say!(text, AnswerReads),
+            describe_availability(text, answer, answer.reads, &READ_WAIT),
+        ),
     };
     PartText {
         name,
@@ -59,7 +63,7 @@ pub fn format_part(text: &Text, answer: &Answer, part: Part) -> PartText {
 }
 
 fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
-    text.join(Key::AnswerNotes, &mut notes.into_iter())
+    text.join(Key::AnswerClauses, &mut notes.into_iter())
 }
 
 fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
@@ -141,7 +145,7 @@ pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     lines
 }
 
-/// A result such as "stopped for 10.1 s", and its notes, such as "1 send rejected".
+/// A result such as "stopped for 10.1 s", and its notes, such as "1 send was rejected".
 type ValueAndNotes = (String, Vec<String>);
 
 fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
@@ -202,8 +206,8 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
         Data::Unknown(records, found) => (
             say!(text, AnswerUnknown, records = names(records)),
             Some(match *found {
-                0 => say!(text, AnswerUnknownAbsent),
-                all if all == records.len() => say!(text, AnswerUnknownPresent),
+                0 => say!(text, AnswerUnknownAbsent, n = records.len()),
+                n if n == records.len() => say!(text, AnswerUnknownPresent, n),
                 _ => say!(text, AnswerUnknownMixed),
             }),
         ),
@@ -243,16 +247,12 @@ fn has_failures_without_delay(answer: &Answer) -> bool {
 }
 
 fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let delay = answer
-        .writes
-        .wait_longer_than_outage()
-        .map(|wait| match wait.duration() {
-            Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
-            None => say!(text, AnswerAcksPending),
-        });
-    let (value, mut notes) = describe_availability(text, answer, answer.writes, delay);
+    let (value, mut notes) = describe_availability(text, answer, answer.writes, &ACK_WAIT);
     match describe_failed_sends(text, answer) {
-        Some(failed) if has_failures_without_delay(answer) => (failed, vec![value]),
+        Some(failed) if has_failures_without_delay(answer) => {
+            let note = (!answer.cut_off).then(|| say!(text, AnswerButNoStop));
+            (failed, Vec::from_iter(note))
+        }
         failed => {
             notes.extend(failed);
             (value, notes)
@@ -260,70 +260,84 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     }
 }
 
-fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let delay = answer
-        .reads
-        .wait_longer_than_outage()
-        .map(|wait| match wait.duration() {
-            Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
-            None => say!(text, AnswerStillHidden),
-        });
-    describe_availability(text, answer, answer.reads, delay)
+/// The messages for a record that waited longer than any outage lasted.
+struct WaitMessages {
+    /// For a wait that outlasts the run.
+    pending: Key,
+    /// For a wait that ended, as the result.
+    late: Key,
+    /// The same, as a note below an outage.
+    late_note: Key,
 }
 
-/// Describes the outages of writes or of reads. `delay` describes a record that waited longer than any outage, such as
-/// "acks took up to 30 s".
+const ACK_WAIT: WaitMessages = WaitMessages {
+    pending: Key::AnswerAcksPending,
+    late: Key::AnswerAcksLate,
+    late_note: Key::AnswerAcksLate,
+};
+
+const READ_WAIT: WaitMessages = WaitMessages {
+    pending: Key::AnswerStillHidden,
+    late: Key::AnswerReadsLate,
+    late_note: Key::AnswerReadsLateNote,
+};
+
+/// Describes the outages of writes or of reads, and a record that waited longer than any of them.
 fn describe_availability(
     text: &Text,
     answer: &Answer,
     of: Availability,
-    delay: Option<String>,
+    messages: &WaitMessages,
 ) -> ValueAndNotes {
-    let wait_ends = (of.ends_by_itself).then(|| say!(text, AnswerWaitEndsByItself));
-    let Some(outage) = of.longest_outage else {
-        let value = match delay {
-            Some(delay) => return (delay, Vec::from_iter(wait_ends)),
-            None if answer.cut_off => say!(text, AnswerNotStoppedYet),
-            None => say!(text, AnswerNeverStopped),
-        };
+    if of.has_ongoing_outage() {
+        let note = describe_outlook(text, of);
+        return (say!(text, AnswerStillStopped), Vec::from_iter(note));
+    }
+    let n = of.count;
+    let outage = of.longest_outage.map(Period::length);
+    let wait = of.wait_longer_than_outage();
+    // A wait that outlasts the run matters more than an outage that has ended, so it is the result.
+    if wait.is_some_and(|wait| wait.end.is_none()) {
+        let ends = (of.ends_by_itself).then(|| say!(text, AnswerWaitEndsByItself));
+        let earlier = outage.map(|time| match of.hypothetical {
+            Some(send) => describe_hypothetical_send(text, send, time),
+            None if n > 1 => say!(text, AnswerAlsoStops, n, time = duration(time)),
+            None => say!(text, AnswerAlsoStop, time = duration(time)),
+        });
+        let notes = ends.into_iter().chain(earlier).collect();
+        return (text.fill(messages.pending, &[]), notes);
+    }
+    let late = |key| Some(text.fill(key, &[(slot::time, Arg::from(&duration(wait?.length())))]));
+    let Some(time) = outage else {
+        let value = late(messages.late).unwrap_or_else(|| match answer.cut_off {
+            true => say!(text, AnswerNotStoppedYet),
+            false => say!(text, AnswerNeverStopped),
+        });
         return (value, Vec::new());
     };
-    let other_outages = |n| (n > 0).then(|| say!(text, AnswerOtherStops, n));
-    let Some(time) = outage.duration() else {
-        let since = match outage.start.0 {
-            0 => say!(text, AnswerSinceStart),
-            _ => say!(text, AnswerSince, at = duration(outage.start)),
-        };
-        let until = (of.endless.then(|| say!(text, AnswerUntilRepaired)))
-            .or_else(|| of.ends_by_itself.then(|| say!(text, AnswerEndsByItself)));
-        let notes = [Some(since), until, other_outages(of.count - 1)];
-        return (
-            say!(text, AnswerStillStopped),
-            notes.into_iter().flatten().collect(),
-        );
+    let value = match (of.hypothetical, n) {
+        (Some(send), _) => describe_hypothetical_send(text, send, time),
+        (None, ..2) => say!(text, AnswerStopped, time = duration(time)),
+        (None, 2) => say!(text, AnswerStoppedTwice, time = duration(time)),
+        (None, _) => say!(text, AnswerStoppedOften, n, time = duration(time)),
     };
-    let (value, others) = match (of.hypothetical, of.count) {
-        (Some(send), n) => (
-            describe_hypothetical_send(text, send, time),
-            other_outages(n.saturating_sub(1)),
-        ),
-        (None, ..2) => (say!(text, AnswerStopped, time = duration(time)), None),
-        (None, 2) => (say!(text, AnswerStoppedTwice, time = duration(time)), None),
-        (None, n) => (
-            say!(text, AnswerStoppedOften, n, time = duration(time)),
-            None,
-        ),
-    };
-    let mut words: Vec<String> = [Some(value), others, delay].into_iter().flatten().collect();
-    // A delay that outlasts the run matters more than an outage that has ended, so it goes first.
-    if of
-        .wait_longer_than_outage()
-        .is_some_and(|wait| wait.end.is_none())
-    {
-        words.rotate_right(1);
-        words.splice(1..1, wait_ends);
-    }
-    (words.remove(0), words)
+    let others = (of.hypothetical.is_some() && n > 1).then(|| say!(text, AnswerLongestStop, n));
+    (
+        value,
+        others.into_iter().chain(late(messages.late_note)).collect(),
+    )
+}
+
+/// Says whether an outage that outlasts the run will end, and whether there were others before it.
+fn describe_outlook(text: &Text, of: Availability) -> Option<String> {
+    Some(match of.count {
+        ..2 if of.endless => say!(text, AnswerUntilRepaired),
+        ..2 if of.ends_by_itself => say!(text, AnswerEndsByItself),
+        ..2 => return None,
+        n if of.endless => say!(text, AnswerLatestUntilRepaired, n),
+        n if of.ends_by_itself => say!(text, AnswerLatestEndsByItself, n),
+        n => say!(text, AnswerLatestStop, n),
+    })
 }
 
 /// Describes what would have happened to a send during a write outage in which the script sent nothing.

@@ -73,7 +73,7 @@ fn durations_are_those_of_the_application() {
             "rolling-restart-traffic",
             "Writes: never stopped | Reads: never stopped",
         ),
-        ("state-e", "Writes: still stopped (since 600 ms"),
+        ("state-e", "Writes: still stopped"),
         (
             "produce / after 1s kill 2 / then await-fenced 2",
             "Writes: a send would have waited up to 9.1 s | Reads: never",
@@ -111,7 +111,7 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         ),
         (
             "endless-stop",
-            "Writes: still stopped (since 1.3 s, until repaired … while the controller was down",
+            "Writes: still stopped (it lasts until repaired … while the controller was down",
         ),
         (
             "set client=java / at 1s cut producer 1 / at 2s produce / at 10m heal-link producer 1",
@@ -135,12 +135,12 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped … 1 other stop … With acks=1 … Writes are still stopped: the controller",
+            "m1 lost … still stopped (the latest of 2 stops … With acks=1 … Writes are still stopped: the controller",
         ),
         // The consumer's next metadata refresh would end this one.
         (
             "at 1s isolate 1 / at 20s check",
-            "Reads: still stopped (since 10.1 s, ends by itself) … metadata.max.age.ms, by default 300 s",
+            "Reads: still stopped (it ends by itself) … metadata.max.age.ms, by default 300 s",
         ),
     ] {
         assert_answer(script, "", phrases);
@@ -157,7 +157,7 @@ fn a_stop_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it() {
             "endless-stop-not-told",
             "",
             true,
-            "Writes: still stopped (since 804 ms, until repaired) … Reads: still stopped (since 804 ms, until repaired)",
+            "Writes: still stopped (it lasts until repaired) … Reads: still stopped (it lasts until repaired)",
         ),
         (
             rack,
@@ -350,7 +350,7 @@ fn data_and_copies_name_what_happened() {
         (
             "four-toggles",
             "min.insync.replicas=3",
-            "nothing lost … still stopped (since 8 ms",
+            "nothing lost … still stopped (it lasts until repaired",
         ),
         (
             "state-c",
@@ -365,20 +365,24 @@ fn data_and_copies_name_what_happened() {
         (
             "timeout-duplicates",
             "",
-            "up to 4 times … Writes: stopped … request.timeout.ms (1 s)",
+            "up to 4 copies … Writes: stopped … request.timeout.ms (1 s)",
         ),
         (
             "wiped-last-isr",
             "version=0.11",
-            "m1–m8 lost … m1–m5 still on broker 2",
+            "m1–m8 lost … m1–m5 remain on broker 2",
         ),
         (
             "first-back-leads",
             "",
             "m3–m6 lost … made broker 3 the leader",
         ),
-        ("state-d", "", "m2: outcome unknown (in the partition"),
-        ("wait 1s", "", "nothing sent … no ack … never stopped"),
+        ("state-d", "", "producer unsure of m2 (it is in the log"),
+        (
+            "wait 1s",
+            "",
+            "nothing sent … nothing was acked … never stopped",
+        ),
     ] {
         assert_answer(script, settings, phrases);
     }
@@ -397,7 +401,7 @@ fn featured_answers_fit_their_titles() {
         ),
         (
             "input-lost-response",
-            "m1 duplicated … Writes: 1 send failed (never stopped)",
+            "m1 duplicated … Writes: 1 send failed (but writes never stopped)",
         ),
         (
             "state-a",
@@ -487,12 +491,12 @@ fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected
     assert_answer(
         "at 1s kill 2,3 / at 2s produce",
         settings,
-        "in the partition … 1 send failed",
+        "it is in the log … 1 send failed",
     );
     assert_answer(
         "at 1s kill 2,3 / at 20s produce",
         settings,
-        "1 send rejected",
+        "1 send was rejected",
     );
     let both = Answer::of(&run(
         "at 1s kill 2,3 / at 2s produce / at 20s produce",
@@ -572,4 +576,31 @@ fn a_reset_is_the_cause_of_the_records_that_it_skips() {
     let (latest, earliest) = (verdict(""), verdict("auto.offset.reset=earliest"));
     assert!(latest.contains("reset to the end, offset 7"), "{latest}");
     assert!(!earliest.contains("reset"), "{earliest}");
+}
+
+#[test]
+fn an_outage_that_outlasts_the_run_has_its_start_in_the_full_verdict() {
+    for (script, settings, start) in [
+        ("state-e", "", "600 ms"),
+        ("endless-stop", "", "1.3 s"),
+        ("endless-stop-not-told", "", "804 ms"),
+        ("at 1s isolate 1 / at 20s check", "", "10.1 s"),
+        ("four-toggles", "min.insync.replicas=3", "8 ms"),
+    ] {
+        let full = headline(&Text::english(), &Answer::of(&run(script, settings)));
+        let full = [full.title, full.details.join(" ")].concat();
+        assert!(
+            full.contains(&format!("stopped since {start}.")),
+            "{script}: {full}"
+        );
+    }
+}
+
+#[test]
+fn a_stop_below_hidden_records_is_told_apart_from_them() {
+    assert_answer(
+        "set acks=1 / at 1s kill 1 / at 15s stop 3 / at 20s produce",
+        "",
+        "Reads: records still hidden (there was also a stop of",
+    );
 }

@@ -200,7 +200,7 @@ fn a_wrong_command_line_is_refused() {
 fn a_table_has_its_title_and_rows_and_names_an_invalid_one() {
     let link = "?scenario=state-c&heading=<Mine>&rows=Lax:+min.insync.replicas=1|acks=all&v=1";
     let svg = String::from_utf8(drawn(link, "table.svg", &[])).expect("UTF-8");
-    for words in ["&lt;Mine&gt;", "Lax", "1 of 3", "no ack"] {
+    for words in ["&lt;Mine&gt;", "Lax", "1 of 3", "nothing was acked"] {
         assert!(svg.contains(&format!(">{words}</tspan>")), "{words}");
     }
     let error = refused(&["?rows=acks=1|acks=2&v=1"]);

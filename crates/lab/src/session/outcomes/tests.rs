@@ -137,7 +137,7 @@ fn a_table_has_the_isr_and_only_the_columns_that_differ() {
         lines(&table(rows, "")),
         [
             "Fewest copies at an ack | Writes",
-            "min.insync.replicas=2, ELR off, ISR {1} | no ack | rejected; NOT_ENOUGH_REPLICAS",
+            "min.insync.replicas=2, ELR off, ISR {1} | nothing was acked | rejected; NOT_ENOUGH_REPLICAS",
             "Two stop, min.insync.replicas=1 · ELR on, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them",
             "Every run – Data: nothing lost; Reads: never stopped."
         ]
