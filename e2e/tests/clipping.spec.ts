@@ -64,7 +64,7 @@ test("the check notices a control over a name", async ({ page }) => {
 
 test("sentences that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  await open(page, `?${LOSS}&b.acks=all&v=1`);
+  await open(page, `?${LOSS.replace("~", "~set_enable.idempotence=true~")}&b.acks=all&v=1`);
   await expectWhole(page, "folded");
   const hidden = page.locator(".clamp [data-folded]");
   await expect(hidden.first()).toBeAttached();

@@ -2,24 +2,28 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Produce, Scenario};
+use highwater_core::sim::{self, Run};
 
 use super::Text;
 use crate::say;
 
 /// One note for each setting that is ignored or capped.
-pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
+pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
+    let scenario = &run.scenario;
     let settings = &scenario.settings;
     let mut sentences = Vec::new();
     if every_call_has_acks(scenario) {
         sentences.push(say!(text, NoteAcks));
     }
     if settings.idempotence && settings.rules.idempotence && !settings.idempotence_in_force() {
-        sentences.push(if settings.acks == Acks::All && settings.retries > 0 {
+        let has_duplicate = || sim::verdict(run).records.iter().any(|r| r.duplicated);
+        if settings.acks == Acks::All && settings.retries > 0 {
             let limit = settings.idempotent_in_flight_limit();
-            say!(text, NoteIdempotenceInFlight, limit)
-        } else {
-            say!(text, NoteIdempotence)
-        });
+            sentences.push(say!(text, NoteIdempotenceInFlight, limit));
+        } else if !settings.idempotence_by_default || has_duplicate() {
+            // A user who tries acks=1 needs to hear of this default only if its absence did harm.
+            sentences.push(say!(text, NoteIdempotence));
+        }
     }
     if settings.elr && !settings.elr_enabled() {
         sentences.push(say!(text, NoteElr, version = settings.release_name()));
@@ -57,7 +61,7 @@ mod tests {
         let said = |pairs: &[(&str, &str)]| {
             let mut scenario = Scenario::default();
             names::set_all(&mut scenario.settings, pairs).expect("settings");
-            not_in_force(&text, &scenario)
+            not_in_force(&text, &sim::run(&scenario))
         };
         assert_eq!(said(&[("acks", "all")]), Vec::<String>::new());
         let with = |retries| {
@@ -75,11 +79,26 @@ mod tests {
             "{old:?}"
         );
     }
+
+    #[test]
+    fn idempotence_that_is_only_a_default_gets_a_note_only_after_a_duplicate() {
+        let notes = |send: &str| {
+            let scenario = parse(&format!("set client=java acks=1\nat 1s {send}\n"));
+            not_in_force(
+                &Text::english(),
+                &sim::run(&scenario.expect("a good script")),
+            )
+            .concat()
+        };
+        assert_eq!(notes("produce"), "");
+        assert!(notes("produce lose=response").starts_with("enable.idempotence"));
+    }
+
     #[test]
     fn acks_that_every_produce_step_names_itself_are_said_to_have_no_effect() {
         let said = |script: &str| {
             let scenario = parse(script).expect("a good script");
-            not_in_force(&Text::english(), &scenario).join(" ")
+            not_in_force(&Text::english(), &sim::run(&scenario)).join(" ")
         };
         let own = "at 0 produce acks=1 id=a\nat 5 produce retry-of=a\n";
         assert!(said(own).starts_with("acks has no effect"), "{}", said(own));

@@ -87,7 +87,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .eq(scenario)
         .then(|| say!(text, NoteEmptyScript))
         .into_iter()
-        .chain(not_in_force(text, scenario))
+        .chain(not_in_force(text, run))
         .chain(release_notes(text, &scenario.settings));
     let with = |severity| move |text| Warning { severity, text };
     severe
