@@ -119,7 +119,10 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
 fn a_stall_that_ends_below_min_isr_is_one_outage() {
     let script =
         read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
-    assert_verdict(&script, "stopped for 14.1 s … replica.lag.time.max.ms");
+    assert_verdict(
+        &script,
+        "stopped for 14.1 s … until it was removed. … below min.insync.replicas=3",
+    );
 }
 
 #[test]

@@ -262,8 +262,14 @@ pub(crate) fn causes_of(
     let Some(total) = wait.duration() else {
         return Vec::from_iter(intervals.last().and_then(|last| explain(facts, last)));
     };
+    let below_min_isr =
+        (intervals.iter()).filter(|part| matches!(part.by, Blocker::BelowMinIsr { .. }));
+    let leads_below_min_isr = |span: &Interval| {
+        let soon = span.end_or_forever()..span.end_or_forever().plus(NOTICEABLE);
+        below_min_isr.clone().any(|next| soon.contains(&next.start))
+    };
     let mut intervals = attribute_to_deciding_blockers(facts, intervals);
-    let mut causes = Vec::new();
+    let mut causes: Vec<WaitCause> = Vec::new();
     while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
         let (by, mut time) = (span.by.clone(), Millis(0));
         for part in intervals.extract_if(.., |part| part.by == by) {
@@ -275,9 +281,15 @@ pub(crate) fn causes_of(
                 span.end = part.end;
             }
         }
-        if causes.is_empty() || is_major_share(time, total) {
-            let share = Some(time);
-            causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
+        if (causes.is_empty() || is_major_share(time, total))
+            && let Some(mut found) = explain(facts, &span)
+        {
+            // The timeout that removed a follower decided nothing if the wait then went on, for lack of that replica.
+            if matches!(found.cause, WaitReason::Followers { .. }) && leads_below_min_isr(&span) {
+                found.limit = None;
+            }
+            found.share = Some(time);
+            causes.push(found);
         }
     }
     // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum of both durations.

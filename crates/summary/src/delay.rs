@@ -1,13 +1,14 @@
 //! Finds the records that waited longest, for their ack and for the consumer.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
 use crate::cause::{
     WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, is_major_share,
 };
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::interval::{Interval, Period};
+use crate::interval::{Interval, Period, merge_preferring_first};
 use crate::outages::ServiceOutage;
 
 /// One record's wait for its ack, or for the consumer to receive it.
@@ -87,12 +88,23 @@ pub fn longest_wait_outside_outages<'a>(
 impl RecordWait<'_> {
     /// The causes of a wait for an ack, the most important first.
     pub fn ack_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
-        self.causes(facts, explain)
+        let (queued, mut intervals): (Vec<_>, Vec<_>) =
+            (self.intervals().into_iter()).partition(|part| part.by == Blocker::ProducerQueue);
+        // A back-off delays nothing while an earlier attempt still waits for followers, because no retry can overtake it.
+        for lower in [self.replication_waits(facts), queued] {
+            intervals = merge_preferring_first(intervals, &lower);
+        }
+        causes_of(facts, &intervals, self.period, explain)
     }
 
     /// The causes of a wait for the consumer, the most important first. `outages` are those of reads.
     pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
-        let mut causes = self.causes(facts, explain_unreadable_record);
+        let mut causes = causes_of(
+            facts,
+            &self.intervals(),
+            self.period,
+            explain_unreadable_record,
+        );
         let total = self.period.length();
         let delivery = self.wait.end.map(|start| Interval {
             start,
@@ -115,13 +127,24 @@ impl RecordWait<'_> {
         causes
     }
 
-    fn causes(
-        &self,
-        facts: Facts<'_>,
-        explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
-    ) -> Vec<WaitCause> {
-        let intervals: Vec<Interval> = self.wait.holds.iter().map(Interval::from).collect();
-        causes_of(facts, &intervals, self.period, explain)
+    fn intervals(&self) -> Vec<Interval> {
+        self.wait.holds.iter().map(Interval::from).collect()
+    }
+
+    /// The parts of this wait in which the record of an `acks=all` send was appended and waited for followers.
+    fn replication_waits(&self, facts: Facts<'_>) -> Vec<Interval> {
+        let write = (facts.impact.record(self.record))
+            .filter(|write| facts.calls()[write.send.0 as usize].acks == Acks::All);
+        let holds = write
+            .iter()
+            .flat_map(|write| &write.hidden)
+            .flat_map(|wait| &wait.holds);
+        holds
+            .filter(|hold| matches!(hold.by, Blocker::Followers(_)))
+            .filter_map(|hold| {
+                Interval::from(hold).clipped(self.period.start, self.period.end_or_forever())
+            })
+            .collect()
     }
 }
 

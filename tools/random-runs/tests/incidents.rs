@@ -2,11 +2,12 @@
 
 use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim;
-use highwater_summary::Answer;
+use highwater_summary::{Answer, WaitReason};
 use random_runs::claims::{
     check_hypothetical_waits, check_recovery_claims, check_settings_named_as_cause,
 };
 use random_runs::prevention::check_prevention_advice;
+use random_runs::{Tally, run_seed};
 
 /// Parses a script with " / " between its lines.
 fn script(text: &str) -> Scenario {
@@ -66,8 +67,8 @@ fn a_cause_names_only_a_setting_that_decided_the_wait() {
         ),
         // The old leader returns before the periodic unclean election.
         (
-            "set replicas=2,1 unclean.leader.election.enable=true / then wipe 1 / then await-fenced 1 / then stop 2 \
-             / then start 1 / after 5s start 2",
+            "set replicas=2,1 min.insync.replicas=1 unclean.leader.election.enable=true / then wipe 1 / then await-fenced 1 \
+             / then stop 2 / then start 1 / after 5s start 2",
             "unclean.leader.election.interval.ms",
         ),
     ] {
@@ -98,4 +99,31 @@ fn a_remedy_for_a_missing_leader_hides_no_records_before_3_7() {
     let text = "set kafka.version=1.0 rf=2 / at 1s stop 1 / then stop 2 / then start 1";
     let checked = check_prevention_advice(&script(text));
     assert!(checked.as_ref().is_ok_and(|n| *n > 0), "{checked:?}");
+}
+
+#[test]
+fn a_timer_that_ran_beside_the_real_obstacle_is_not_named() {
+    for text in [
+        // The producer backs off while its first attempt waits for the slow follower.
+        "set enable.idempotence=true retries=9 retry.backoff.max.ms=100 / then produce timeout=271ms / after 0ms slow-fetch 2 1.48s",
+        // The HW stays frozen after the follower's removal, until the follower is back.
+        "set client=java acks=0 min.insync.replicas=3 / at 15s pause-fetch 3 / at 195s produce / at 211s resume-fetch 3",
+    ] {
+        let reasons = Answer::of(&sim::run(&script(text))).reasons;
+        let cause = reasons[0].wait_cause().map(|found| &found.cause);
+        assert!(
+            matches!(cause, Some(WaitReason::Followers { .. })),
+            "{text}: {reasons:?}"
+        );
+        assert_eq!(settings_named_as_cause(&script(text)), [""; 0], "{text}");
+    }
+}
+
+#[test]
+fn seeds_that_once_refuted_a_claim_pass() {
+    let mut tally = Tally::default();
+    for seed in [945_340, 946_105] {
+        run_seed(seed, &mut tally);
+    }
+    assert!(tally.failed.is_empty(), "{:?}", tally.failed);
 }
