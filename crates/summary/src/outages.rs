@@ -82,7 +82,13 @@ impl Service {
     /// What becomes of an outage of this service that outlasts the run. It looks ahead, so call it only if there is one.
     pub(crate) fn recovery(self, facts: Facts<'_>) -> Recovery {
         match self {
-            Service::Writes => facts.run.outlook().writes,
+            Service::Writes => match facts.run.outlook().writes {
+                // The look ahead waits longer for an ack than the run's producer does.
+                Recovery::ByItself if writes::too_slow_followers(facts).next().is_some() => {
+                    Recovery::Unknown
+                }
+                recovery => recovery,
+            },
             Service::Reads => facts.run.outlook().reads,
         }
     }

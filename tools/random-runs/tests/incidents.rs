@@ -120,9 +120,34 @@ fn a_timer_that_ran_beside_the_real_obstacle_is_not_named() {
 }
 
 #[test]
+fn writes_stay_stopped_while_a_follower_is_slower_than_the_producer_waits() {
+    const SLOW: &str = "then slow-fetch 2 11s / then produce";
+    for (settings, repair, is_stopped) in [
+        ("delivery.timeout.ms=3s", "", true),
+        ("request.timeout.ms=3s", "", true),
+        (
+            "delivery.timeout.ms=3s",
+            " / after 30s slow-fetch 2 0ms",
+            false,
+        ),
+        ("delivery.timeout.ms=60s", "", false),
+    ] {
+        let scenario = script(&format!("set {settings} / {SLOW}{repair}"));
+        let writes = Answer::of(&sim::run(&scenario)).writes;
+        assert_eq!(
+            writes.has_ongoing_outage(),
+            is_stopped,
+            "{settings}{repair}"
+        );
+        let checked = check_recovery_claims(&scenario);
+        assert!(checked.is_ok(), "{settings}{repair}: {checked:?}");
+    }
+}
+
+#[test]
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
-    for seed in [945_340, 946_105] {
+    for seed in [945_340, 946_105, 417_469] {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);

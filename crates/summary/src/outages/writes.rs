@@ -3,9 +3,9 @@
 //! A partition outage is only one cause. A follower can block every ack while the partition has a leader, and a
 //! producer can wait for an unresponsive broker long after it was replaced as leader.
 
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::kafka::settings::{Acks, FetchMode};
+use highwater_core::kafka::settings::{Acks, FetchMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::{HypotheticalSend, Service, ServiceOutage};
@@ -125,7 +125,36 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
         .filter(|w| w.delivery != Delivery::Acknowledged);
     let mut held = intervals_of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
+    // The record's commit ends nothing if the follower that it waited for is too slow for every later send as well.
+    let acked = writes
+        .iter()
+        .filter(|w| w.delivery == Delivery::Acknowledged);
+    let last_ack = acked.filter_map(|write| write.ack.as_ref()?.end).max();
+    if let Some(last) = held.last_mut()
+        && let Blocker::Followers(brokers) = &last.by
+        && last_ack < last.end
+        && too_slow_followers(facts).any(|id| brokers.contains(id))
+    {
+        last.end = None;
+    }
     held
+}
+
+/// The followers in the final ISR that pause between fetches for longer than the producer waits for an `acks=all` send.
+pub(super) fn too_slow_followers(facts: Facts<'_>) -> impl Iterator<Item = BrokerId> {
+    let (settings, status) = (facts.settings(), facts.index.last());
+    let is_raw = settings.producer_metadata == ProducerMetadata::Fresh;
+    let timeouts = [
+        (!is_raw && settings.rules.delivery_timeout).then_some(settings.delivery_timeout),
+        (is_raw || settings.retries == 0).then_some(settings.request_timeout),
+    ];
+    let patience = (timeouts.into_iter().flatten().min()).filter(|_| waits_for_followers(facts));
+    let followers = facts.final_cluster().brokers.iter().filter(move |broker| {
+        status.leader_isr.contains(broker.id) && status.partition.leader != Some(broker.id)
+    });
+    followers
+        .filter(move |broker| patience.is_some_and(|patience| broker.fetch_delay >= patience))
+        .map(|broker| broker.id)
 }
 
 /// Whether the run uses `acks=all` and followers fetch automatically. With manual fetching, the script decides when a
