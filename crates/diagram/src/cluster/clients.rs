@@ -149,16 +149,25 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
     (latest, has_earlier_sends)
 }
 
-/// The broker that the producer is using: that of its last request, while the request is open or that broker still acts as
-/// the leader. Otherwise its next write ends up at the controller's leader.
-pub(super) fn producer_target(cluster: &Cluster, events: &[Event]) -> Option<BrokerId> {
-    let last_request = events.iter().rev().find_map(|event| match event.kind {
-        EventKind::ProduceSent { send, attempt, to } => {
-            let later = &events[event.id.0 as usize..];
-            Some((to, attempt_outcome(later, send, attempt).is_none()))
-        }
-        _ => None,
-    });
+/// The broker that the producer is using: that of its last request, while the request travels or awaits its response, or
+/// while that broker still acts as the leader. Otherwise its next write ends up at the controller's leader.
+pub(super) fn producer_target(run: &Run, cluster: &Cluster, events: &[Event]) -> Option<BrokerId> {
+    let last_request = history::messages(run, events)
+        .iter()
+        .rev()
+        .find_map(|record| {
+            let (Body::ProduceRequest(request), Node::Broker(to)) =
+                (&record.message.body, record.message.to)
+            else {
+                return None;
+            };
+            let later = &events[record.sent_event.0 as usize..];
+            let is_awaited = attempt_outcome(later, request.send, request.attempt).is_none();
+            let travels = record
+                .end_event
+                .is_some_and(|end| end.0 as usize >= events.len());
+            Some((to, is_awaited || (travels && record.arrived_at.is_some())))
+        });
     let leads = |id| cluster.broker(id).and_then(Broker::leader).is_some();
     match last_request {
         Some((broker, is_open)) if is_open || leads(broker) => Some(broker),

@@ -274,7 +274,10 @@ impl ClusterSnapshot {
             .filter_map(|broker| Some((Node::Broker(broker.id), broker.follower()?.leader)));
         let links = followers
             .chain([
-                (Node::Producer, clients::producer_target(cluster, events)),
+                (
+                    Node::Producer,
+                    clients::producer_target(run, cluster, events),
+                ),
                 (Node::Consumer, consumer.source),
             ])
             .filter_map(|(from, to)| Some(Link::new(simulation, &slow, from, Node::Broker(to?))));

@@ -1,6 +1,5 @@
 //! The labels for a node's roles and current state.
 
-use std::mem::discriminant;
 use std::ops::Range;
 
 use highwater_core::kafka::broker::Process;
@@ -170,7 +169,8 @@ pub fn send_labels(
         labels.push(Tone::Quiet.label("…"));
     }
     let can_merge = |a: &Sent, b: &Sent| {
-        discriminant(&a.state) == discriminant(&b.state)
+        let is_acked = |sent: &Sent| matches!(sent.state, SendState::Acknowledged(_));
+        (a.state == b.state || (is_acked(a) && is_acked(b)))
             && a.records.first.map(|first| first + a.records.count) == b.records.first
             && detail(a) == detail(b)
     };

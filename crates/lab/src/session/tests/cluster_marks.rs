@@ -1,11 +1,11 @@
 //! The arrows, bands and fault labels of the cluster view against the run.
 
 use highwater_core::check::random;
-use highwater_core::kafka::ids::{BrokerId, MessageId, Millis, Offset};
-use highwater_core::kafka::message::Node;
+use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
+use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::record::Payload;
 use highwater_core::scenario::{Script, parse};
-use highwater_core::sim::{Instant, Run, run, verdict};
+use highwater_core::sim::{Instant, MessageRecord, Run, run, verdict};
 use highwater_diagram::cluster::{
     COLUMNS, ClusterSnapshot, FlightState, LinkState, Wire, draw_cluster, labels, wires,
 };
@@ -73,11 +73,17 @@ fn an_arrow_points_at_the_broker_of_the_clients_open_request() {
             let cluster = state.cluster();
             let mut sent = run.messages.iter().rev();
             let write = sent.find(|record| {
-                record.message.from == Node::Producer && run.after(record.sent_event) <= instant
+                matches!(record.message.body, Body::ProduceRequest(_))
+                    && run.after(record.sent_event) <= instant
             });
-            let is_open = |id: &MessageId| state.simulation.network.is_outstanding(*id);
+            let is_open = |record: &&MessageRecord| {
+                let call = &cluster.producer.calls[record.message.body.send().unwrap().0 as usize];
+                let is_awaited =
+                    call.is_open() && state.simulation.network.is_outstanding(record.id);
+                is_awaited || record.arrived_at > Some(instant.at)
+            };
             let requests = [
-                write.map(|record| record.id).filter(is_open),
+                write.filter(is_open).map(|record| record.id),
                 cluster.consumer.in_flight,
             ];
             for (index, request) in requests.into_iter().enumerate() {
@@ -88,7 +94,7 @@ fn an_arrow_points_at_the_broker_of_the_clients_open_request() {
                     assert_eq!(
                         target(&snapshot, request.from),
                         Some(request.to),
-                        "{} at {instant:?}",
+                        "{request:?} at {instant:?} of {}",
                         run.scenario.title
                     );
                     past_the_leader[index] += usize::from(
@@ -262,6 +268,16 @@ fn the_producer_lists_its_whole_queue() {
         Some(3_000),
     );
     assert_eq!(status(&snapshot, Node::Producer), ["…", "m2–m13 waiting…"]);
+}
+
+#[test]
+fn sends_that_failed_differently_keep_their_own_labels() {
+    let script = "set replica.lag.time.max.ms=3s\nat 0ms pause-fetch 2\nat 0ms pause-fetch 3\n\
+        at 2s produce timeout=9s\nat 12s produce";
+    assert_eq!(
+        status(&at(script, None), Node::Producer),
+        ["? m1 unknown", "m2 rejected"]
+    );
 }
 
 #[test]
