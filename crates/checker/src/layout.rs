@@ -6,6 +6,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
 
+use crate::ids::format_ids;
 use crate::query::Query;
 
 /// The name of the setting that assigns brokers to zones.
@@ -28,10 +29,6 @@ fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
 
 fn format_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
     Vec::from_iter(racks.iter().map(|(id, zone)| format!("{id}:{zone}"))).join(",")
-}
-
-pub(crate) fn format_ids(brokers: &[BrokerId]) -> String {
-    Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
 }
 
 /// The zones that hold a broker.

@@ -7,6 +7,7 @@
 mod failure;
 mod fix;
 mod guidance;
+mod ids;
 mod ladder;
 pub mod layout;
 mod query;

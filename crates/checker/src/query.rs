@@ -7,7 +7,7 @@ use highwater_core::scenario::{Expected, Script, SettingError, Voter, names, tim
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
 use serde::{Deserialize, Serialize};
 
-use crate::layout;
+use crate::ids::format_ids;
 
 /// The parameters of a custom search, with their defaults. All other parameters are settings.
 const SEARCH_PARAMETERS: [(&str, &str); 4] = [
@@ -164,7 +164,7 @@ impl Query {
     fn cluster_with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
-            let pair = Query::from_iter([("brokers", layout::format_ids(&brokers))]);
+            let pair = Query::from_iter([("brokers", format_ids(&brokers))]);
             let (cluster, error) = pair.with(self).cluster_from_valid_settings();
             let is_named = |broker: &BrokerId| {
                 let placement = cluster.placement();

@@ -11,7 +11,7 @@ use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter, time};
 
 use super::incident::Incident;
-use crate::layout::format_ids;
+use crate::ids::format_ids;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_DOWNTIME: Millis = Millis(10_000);
