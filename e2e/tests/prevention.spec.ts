@@ -15,12 +15,20 @@ test("a click applies a change, and Undo takes it back @phone", async ({ page })
   await expectAccessible(page);
   await button(line(page), "ELR on").click();
   await expect(toggle(page, "ELR", "on")).toBeChecked();
-  await expect(verdict(page)).toContainText("m2 is no longer lost. In this run it costs nothing.");
+  await expect(verdict(page)).toContainText("m2 is no longer lost. Undo");
   await expect(line(page)).toBeHidden();
   await expect(button(verdict(page), "Undo")).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(toggle(page, "ELR", "off")).toBeChecked();
   await expect(button(line(page), "ELR on")).toBeVisible();
+});
+
+test("a click also edits the config step that would undo the change", async ({ page }) => {
+  const script = "set version=3.2 rf=1 min.isr=1\nthen config min.insync.replicas=2\nthen produce";
+  await open(page, `?${new URLSearchParams({ script, v: "1" })}`);
+  await button(line(page), "min.insync.replicas=1, also in the script's config steps").click();
+  await expect(verdict(page)).toContainText("Writes no longer stay stopped.");
+  await expect(line(page)).toBeHidden();
 });
 
 test("it gives away neither the front page's puzzle nor a question", async ({ page, site }) => {
@@ -57,7 +65,6 @@ test("a widget shows its first remedy even if that needs a third line @mobile", 
   await site.visit(site.lab("", "?scenario=input-lost-response&v=1"), COLUMN);
   await fits(page);
   await expect(button(line(widget(page)), "enable.idempotence=true + retries≥1")).toBeInViewport({ ratio: 0.99 });
-  await expect(line(widget(page)).getByText("no cost in this run")).toBeInViewport({ ratio: 0.99 });
   expect(await height(page)).toBe(640);
 });
 

@@ -70,7 +70,7 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
         Some(search) => search.step(),
         None => {
             let result = lab.run.get_untracked();
-            *search = PreventionSearch::new(&result.script, &result.verdict, result.answer());
+            *search = PreventionSearch::new(result.analyzed());
         }
     };
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
@@ -99,7 +99,11 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
         settings = kafka_names::settings(text, change.pairs())
     );
     let apply = move |_| {
-        lab.dispatch(Command::ChangeSettings(change.clone()));
+        lab.dispatch(if remedy.edits_config_steps {
+            Command::ChangeSettingsAndSteps(change.clone())
+        } else {
+            Command::ChangeSettings(change.clone())
+        });
         focus::after_render(UNDO_BUTTON_ID);
     };
     view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{costs}</span>" " }

@@ -15,6 +15,7 @@ use highwater_i18n::warnings::{WarningSeverity, script_warnings, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
 use highwater_summary::Analysis;
 use highwater_summary::prevention::{Prevention, PreventionJson};
+use highwater_summary::trial::AnalyzedRun;
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};
@@ -109,14 +110,15 @@ impl Args {
         if !title.is_empty() {
             out.push_str(&format!("{title}\n\n"));
         }
+        let analysis = Analysis::of(run);
         let Analysis {
             verdict,
             impact,
             summary,
-        } = Analysis::of(run);
+        } = &analysis;
         if self.story {
             out.push_str(&story::format_scenes(
-                &text, script, run, &verdict, &impact, &summary,
+                &text, script, run, verdict, impact, summary,
             ));
         } else {
             let detail = if self.all {
@@ -130,13 +132,12 @@ impl Args {
                 verdict_text(&text, run)
             ));
         }
-        let answer = summary.answer;
         out.push_str(&format!(
             "\n{}\n",
-            answer::format_lines(&text, &answer).join("\n")
+            answer::format_lines(&text, &summary.answer).join("\n")
         ));
         if self.story
-            && let Some(found) = Prevention::of(script, &verdict, &answer)
+            && let Some(found) = Prevention::of(AnalyzedRun::new(script, &analysis))
         {
             out.push_str(&format!(
                 "{}\n",
@@ -186,12 +187,12 @@ impl Args {
 /// `object` is a serialized JSON object whose last character must be `}`.
 fn add_answer_to_json(mut object: String, script: &Script, run: &sim::Run) -> String {
     object.pop();
-    let Analysis {
-        verdict, summary, ..
-    } = Analysis::of(run);
-    let answer = summary.answer;
-    let prevention = Prevention::of(script, &verdict, &answer);
-    let answer = json!(PreventionJson::new(&answer, prevention.as_ref()));
+    let analysis = Analysis::of(run);
+    let prevention = Prevention::of(AnalyzedRun::new(script, &analysis));
+    let answer = json!(PreventionJson::new(
+        &analysis.summary.answer,
+        prevention.as_ref()
+    ));
     format!("{object},\"answer\":{answer}}}\n")
 }
 

@@ -1,10 +1,10 @@
 //! Converts a script's setting names to Kafka's. Some, such as `voters`, exist only in scripts.
 
 use highwater_core::clients::Client;
+use highwater_summary::setting_names::ELR;
 
 use crate::{Text, say};
 
-const ELR: &str = "eligible.leader.replicas";
 /// Prefixes of script settings that Kafka does not have. `consumer.request.timeout.ms` is real, so [`name`] handles it first.
 const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",

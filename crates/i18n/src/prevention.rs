@@ -3,6 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{ChangeCost, Harm, Prevention, Remedy, Slowdown, Traffic};
+use highwater_summary::setting_names::{ELR, RETRIES, UNCLEAN};
 use highwater_summary::trial::RecordChange;
 
 use crate::arg::{Arg, list, record_range};
@@ -12,8 +13,8 @@ use crate::{Key, Text, kafka_names, say};
 /// Formats a setting as the lab's controls label it, such as `acks=1` or "ELR on". `name` must not be an alias.
 pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
     let switch = match name {
-        "eligible.leader.replicas" => "ELR".to_owned(),
-        "unclean.leader.election.enable" => say!(text, SettingUnclean),
+        ELR => "ELR".to_owned(),
+        UNCLEAN => say!(text, SettingUnclean),
         _ => return kafka_names::setting(text, name, value),
     };
     match value {
@@ -25,25 +26,32 @@ pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
 pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
         // Write "retries≥1", because idempotence needs at least one retry and "retries=1" would read as advice to lower it.
-        "retries" => format!("retries≥{value}"),
+        RETRIES => format!("retries≥{value}"),
         _ => setting_label(text, name, value),
     };
-    Vec::from_iter(remedy.change.pairs().map(each)).join(" + ")
+    let settings = Vec::from_iter(remedy.change.pairs().map(each)).join(" + ");
+    if remedy.edits_config_steps {
+        say!(text, PreventionInConfigSteps, settings)
+    } else {
+        settings
+    }
 }
 
-/// Formats a remedy's side effects, or a note that it has none, in brackets. Append it to [`describe_remedy_settings`].
+/// Formats a remedy's side effects in brackets, to follow [`describe_remedy_settings`]. Empty if none was found.
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let costs = remedy
         .costs
         .iter()
         .map(|each| describe_side_effect(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
-    let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
-    say!(text, AnswerWithNote, value = "", note)
+    costs.map_or_else(String::new, |note| {
+        say!(text, AnswerWithNote, value = "", note)
+    })
 }
 
 /// A heading, such as "Loss prevented by", with its remedies.
 pub struct RemedyLine<'a> {
+    /// Empty if `note` is a sentence of its own.
     pub heading: String,
     pub remedies: &'a [Remedy],
     /// A note that the search found no safeguard, or stopped at its event limit.
@@ -62,20 +70,34 @@ pub fn safeguards_heading(text: &Text, harm: &Harm) -> String {
     say!(text, PreventedBy, harm, list = "")
 }
 
+fn describe_lack_of_safeguards(text: &Text, harm: &Harm) -> String {
+    match harm {
+        Harm::Loss(_) | Harm::LostMarker => say!(text, NoSafeguardForLoss),
+        Harm::Duplicate(_) => say!(text, NoSafeguardForDuplicate),
+        Harm::Skip(_) => say!(text, NoSafeguardForSkip),
+        Harm::Stall { .. } if harm.is_stop() => say!(text, NoSafeguardForStop),
+        Harm::Stall { .. } => say!(text, NoSafeguardForHidden),
+    }
+}
+
 /// The line of the safeguards, followed by that of the trades if there are any.
 pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLine<'a>> {
     let first_trade = prevention
         .remedies
         .partition_point(|remedy| !remedy.is_trade);
     let (safeguards, trades) = prevention.remedies.split_at(first_trade);
-    let note = match (safeguards.is_empty(), prevention.is_complete) {
-        (true, true) => Some(say!(text, PreventionNone)),
-        (true, false) => Some(say!(text, PreventionUnknown)),
-        (false, true) => None,
-        (false, false) => Some(say!(text, PreventionPartial)),
+    let heading = safeguards_heading(text, &prevention.harm);
+    let (heading, note) = match (safeguards.is_empty(), prevention.is_complete) {
+        (true, true) => (
+            String::new(),
+            Some(describe_lack_of_safeguards(text, &prevention.harm)),
+        ),
+        (true, false) => (heading, Some(say!(text, PreventionUnknown))),
+        (false, true) => (heading, None),
+        (false, false) => (heading, Some(say!(text, PreventionPartial))),
     };
     let mut lines = vec![RemedyLine {
-        heading: safeguards_heading(text, &prevention.harm),
+        heading,
         remedies: safeguards,
         note,
     }];
@@ -109,23 +131,22 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
         .collect()
 }
 
-/// Describes what a change of settings gained and cost, such as "m3 is no longer lost. In this run it costs nothing." A
-/// previously lost record that is now rejected or unacknowledged does not count as saved.
+/// Describes what a change of settings gained and cost, such as "m3 is no longer lost. The cost: 1 more send fails."
+/// A previously lost record that is now rejected or unacknowledged does not count as saved.
 pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
     for each in costs {
-        let (numbers, records) = match (harm, each) {
-            (Harm::Loss(_), ChangeCost::Refused(numbers) | ChangeCost::Unacknowledged(numbers)) => {
-                (numbers, Arg::RecordList(numbers))
-            }
-            _ => {
-                others.push(describe_side_effect(text, each));
-                continue;
-            }
-        };
-        saved.retain(|record| numbers.binary_search(record).is_err());
+        let failed = each.failed_records();
+        if failed.is_empty() || !matches!(harm, Harm::Loss(_)) {
+            others.push(describe_side_effect(text, each));
+            continue;
+        }
+        saved.retain(|record| failed.binary_search(record).is_err());
+        let records = Arg::RecordList(failed);
         withheld.push(match each {
             ChangeCost::Refused(_) => say!(text, RemarkRefused, records),
+            ChangeCost::FailureReported(_) => say!(text, RemarkFailureReported, records),
+            ChangeCost::LostUnacknowledged(_) => say!(text, RemarkLostUnacknowledged, records),
             _ => say!(text, RemarkUnacknowledged, records),
         });
     }
@@ -141,10 +162,7 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
         Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
         Harm::Stall { .. } => Some(say!(text, RemarkNotHidden)),
     };
-    let costs = match others.is_empty() {
-        true => costs.is_empty().then(|| say!(text, RemarkFree)),
-        false => Some(say!(text, RemarkCosts, list = list(text, others))),
-    };
+    let costs = (!others.is_empty()).then(|| say!(text, RemarkCosts, list = list(text, others)));
     text.sentences(gain.into_iter().chain(withheld).chain(costs))
 }
 
@@ -174,22 +192,28 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::Unacknowledged(records) => {
             say!(text, CostUnacknowledged, records = names(records))
         }
-        ChangeCost::Data(Data::Duplicated(records, _)) => {
+        ChangeCost::FailureReported(records) => {
+            say!(text, CostFailureReported, records = names(records))
+        }
+        ChangeCost::LostUnacknowledged(records) => {
+            say!(text, CostLostUnacknowledged, records = names(records))
+        }
+        ChangeCost::Duplicated(records) => {
             say!(text, CostDuplicated, records = names(records))
         }
-        ChangeCost::Data(Data::Reordered(records)) => {
+        ChangeCost::Reordered(records) => {
             say!(text, CostReordered, records = names(records))
         }
-        ChangeCost::Data(Data::Skipped(records)) => {
+        ChangeCost::Skipped(records) => {
             say!(text, CostSkipped, records = names(records))
         }
-        ChangeCost::Data(Data::Lost {
+        ChangeCost::Lost(Data::Lost {
             records,
             initial: 0,
             ..
         }) => say!(text, CostLost, records = names(records)),
-        ChangeCost::Data(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
-        ChangeCost::Data(_) => say!(text, CostLostCommitted),
+        ChangeCost::Lost(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
+        ChangeCost::Lost(_) => say!(text, CostLostCommitted),
         ChangeCost::Slower(traffic, how) => describe_slowdown(text, *traffic, *how),
         ChangeCost::NewRecordsHidden => say!(text, CostNewHidden),
         ChangeCost::MayHaveCopies(1) => say!(text, CostMayHaveOneCopy),
@@ -199,6 +223,7 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::UnreadableRecords => say!(text, CostHidden),
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),
         ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
+        ChangeCost::MoreBrokers(count) => say!(text, CostBrokers, n = *count),
     }
 }
 
@@ -212,6 +237,24 @@ fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Slowdown::Endless => say!(text, CostEndless, traffic),
         Slowdown::Unfinished => say!(text, CostUnfinished, traffic),
         Slowdown::Late(time) => say!(text, CostLate, traffic, time = duration(time)),
+        Slowdown::EarlierOutages(time) => {
+            say!(text, CostEarlierStops, traffic, time = duration(time))
+        }
+        Slowdown::MoreOutages { count, total: None } => say!(text, CostStops, traffic, n = count),
+        Slowdown::MoreOutages {
+            count,
+            total: Some(total),
+        } => say!(
+            text,
+            CostStopsInAll,
+            traffic,
+            n = count,
+            time = duration(total)
+        ),
+        Slowdown::Total { before, after } => {
+            let [before, time] = [before, after].map(duration);
+            say!(text, CostTotal, traffic, time, before)
+        }
         Slowdown::Outage { before, after } => {
             let time = match before.0 {
                 0 => duration(after),

@@ -4,8 +4,9 @@
 use highwater_core::scenario::Script;
 use highwater_core::sim;
 use highwater_i18n::{Text, every_language, prevention};
-use highwater_summary::Answer;
+use highwater_summary::Analysis;
 use highwater_summary::prevention::Prevention;
+use highwater_summary::trial::AnalyzedRun;
 
 /// Before 0.11, two brokers die in turn, and the first to return truncates to its stale HW.
 const FULL_DISKS: &str = "set version=0.10 defaults=kafka rf=2 brokers=1,2,3 / then produce 3 / then kill 2 / \
@@ -23,7 +24,7 @@ fn search(script: &str) -> Option<Prevention> {
     let text = text.unwrap_or(script.replace(" / ", "\n"));
     let script = Script::parse(&text).unwrap();
     let run = sim::run(script.scenario());
-    Prevention::of(&script, &sim::verdict(&run), &Answer::of(&run))
+    Prevention::of(AnalyzedRun::new(&script, &Analysis::of(&run)))
 }
 
 /// Compares each script's lines, joined by " / ".
@@ -48,13 +49,10 @@ fn safeguards_are_listed_cheapest_first_with_their_costs() {
     assert_lines(&[
         (
             "four-toggles",
-            "Loss prevented by: ELR on (no cost in this run) · Unclean election off (writes and reads stay stopped) · \
+            "Loss prevented by: ELR on · Unclean election off (writes and reads stay stopped) · \
              min.insync.replicas=3 (m2 is refused instead, writes stay stopped)",
         ),
-        (
-            "empty-disk",
-            "Loss prevented by: ELR on (no cost in this run)",
-        ),
+        ("empty-disk", "Loss prevented by: ELR on"),
         (
             "acknowledged-by-one",
             "Loss prevented by: acks=all (m3 is then not acknowledged)",
@@ -65,7 +63,45 @@ fn safeguards_are_listed_cheapest_first_with_their_costs() {
         ),
         (
             "input-lost-response",
-            "Duplicate prevented by: enable.idempotence=true + retries≥1 (no cost in this run)",
+            "Duplicate prevented by: enable.idempotence=true + retries≥1",
+        ),
+    ]);
+}
+
+#[test]
+fn costs_cover_every_stop_of_the_run() {
+    let two_isolations = "set unclean=true client=java / at 0ms produce / at 1.4s pause-fetch 3 / at 2.3s produce 3 / \
+                          at 46.3s isolate 1 / at 56s isolate 2";
+    assert_lines(&[
+        ("second-stop-is-a-cost", "?1"),
+        (
+            &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),
+            "?2",
+        ),
+        (two_isolations, "?3"),
+    ]);
+}
+
+#[test]
+fn a_loss_that_becomes_a_reported_failure_says_so() {
+    assert_lines(&[("acks-0-to-all", "?4")]);
+}
+
+#[test]
+fn a_release_is_not_offered_for_ignoring_or_capping_a_setting() {
+    assert_lines(&[
+        ("release-ignores-the-setting", "?5"),
+        ("set version=3.2 / then reassign 1 / then produce", "?6"),
+    ]);
+}
+
+#[test]
+fn remedies_start_from_the_values_of_config_steps() {
+    assert_lines(&[
+        ("min-isr-set-by-a-step", "?7"),
+        (
+            "set elr=off min.isr=1 / then config unclean.leader.election.enable=true / then stop 2,3 / then produce / then stop 1 / then start 2",
+            "?8",
         ),
     ]);
 }
@@ -81,21 +117,15 @@ fn nothing_weaker_is_a_remedy_for_a_loss() {
 #[test]
 fn a_release_is_not_offered_for_its_defaults_or_for_what_it_lacks() {
     assert_lines(&[
-        (
-            "explicit-default-dropped",
-            "Loss prevented by: acks=all (no cost in this run)",
-        ),
-        (
-            "upgrade-changes-the-client",
-            "Loss prevented by: acks=all (no cost in this run)",
-        ),
+        ("explicit-default-dropped", "Loss prevented by: acks=all"),
+        ("upgrade-changes-the-client", "Loss prevented by: acks=all"),
         (
             "set version=2.8 defaults=kafka / then isolate 1 / then produce / then kill 1",
-            "Loss prevented by: acks=all (no cost in this run)",
+            "Loss prevented by: acks=all",
         ),
         (
             "upgrade-to-a-missing-feature",
-            "Loss prevented by: Unclean election off (no cost in this run) · \
+            "Loss prevented by: Unclean election off · \
              min.insync.replicas=2 (m1 is refused instead, writes stop for 2.4 s instead of 802 ms)",
         ),
     ]);
@@ -111,7 +141,7 @@ fn a_release_is_offered_for_a_fix_or_a_feature() {
         ),
         (
             "zookeeper-kept-on-4",
-            "Loss prevented by: ELR on + KRaft + Kafka 4.0 (no cost in this run)",
+            "Loss prevented by: ELR on + KRaft + Kafka 4.1",
         ),
     ]);
 }
@@ -131,12 +161,12 @@ fn idempotence_comes_with_its_prerequisites() {
         (
             &format!("set version=0.10 / {retry}"),
             "Duplicate prevented by: enable.idempotence=true + retries≥1 + max.in.flight.requests.per.connection=1 + \
-             Kafka 0.11 (no cost in this run)",
+             Kafka 0.11",
         ),
         (
             &format!("set acks=1 max.in.flight=8 / {retry}"),
             "Duplicate prevented by: enable.idempotence=true + acks=all + retries≥1 + \
-             max.in.flight.requests.per.connection=5 (no cost in this run)",
+             max.in.flight.requests.per.connection=5",
         ),
     ]);
 }
@@ -148,14 +178,14 @@ fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "third-replica-not-offered",
             &format!(
-                "Stop prevented by: replication factor 3 (no cost in this run) / \
+                "Stop prevented by: replication factor 3 / \
                  {TRADES} (records stay hidden, a record may then have one copy)"
             ),
         ),
         (
             "acks-1-hides-records",
             &format!(
-                "Stop prevented by: replication factor 4 (no cost in this run) / \
+                "Stop prevented by: replication factor 4 / \
                  {TRADES} (new records stay hidden, a record may then have one copy)"
             ),
         ),
@@ -163,7 +193,7 @@ fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "set version=3.6 broker.rack=1:a,2:b,3:b / then produce / then stop zone:b",
             &format!(
-                "Stop prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (no cost in this run) / \
+                "Stop prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a / \
                  {TRADES} (a record may then have one copy)"
             ),
         ),
@@ -175,7 +205,7 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
     let script = |send| {
         format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
     };
-    let safeguard = "Stop prevented by: replication factor 4 (no cost in this run)";
+    let safeguard = "Stop prevented by: replication factor 4";
     assert_lines(&[
         (&script("produce"), safeguard),
         (
@@ -213,7 +243,7 @@ fn it_says_when_nothing_helps_and_when_it_does_not_know() {
     assert_lines(&[
         (
             &format!("set rf=1 / then produce / {wiped}"),
-            "Loss prevented by: none of the safeguards that Highwater tries",
+            "Highwater found no safeguard that prevents this loss.",
         ),
         (
             &format!(

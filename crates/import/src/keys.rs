@@ -5,16 +5,11 @@ use highwater_core::kafka::release::Version;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::time::LONGEST;
 use highwater_core::scenario::{Expected, SettingError, names};
+pub use highwater_summary::setting_names::{
+    ACKS, CONTROLLER, ELR, IDEMPOTENCE, MIN_ISR, RACK, REPLICATION_FACTOR, UNCLEAN, VERSION,
+};
 
-pub const VERSION: &str = "kafka.version";
-pub const CONTROLLER: &str = "rule.controller";
-pub const ELR: &str = "eligible.leader.replicas";
-pub const REPLICATION_FACTOR: &str = "replication.factor";
 pub const DEFAULT_REPLICATION_FACTOR: &str = "default.replication.factor";
-pub const MIN_ISR: &str = "min.insync.replicas";
-pub const UNCLEAN: &str = "unclean.leader.election.enable";
-pub const ACKS: &str = "acks";
-pub const IDEMPOTENCE: &str = "enable.idempotence";
 pub const CLIENT: &str = names::CLIENT;
 pub const CONTROLLED_SHUTDOWN: &str = "controlled.shutdown.enable";
 pub const VOTERS: &str = "controller.quorum.voters";
@@ -25,7 +20,6 @@ const SHARE_TOPIC_FACTOR: &str = "share.coordinator.state.topic.replication.fact
 const SHARE_TOPIC_MIN_ISR: &str = "share.coordinator.state.topic.min.isr";
 
 pub const CONTROLLER_BOOTSTRAP_SERVERS: &str = "controller.quorum.bootstrap.servers";
-pub const RACK: &str = "broker.rack";
 
 /// The settings for new topics that a KRaft controller takes from its own config. Both default to 1.
 pub const NEW_TOPIC_DEFAULT_KEYS: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];

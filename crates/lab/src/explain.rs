@@ -35,15 +35,10 @@ pub struct NoEffect {
 /// the run `after` proves it: a run that was cut off, or that damages its data in a worse way, does not count.
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<ChangeRemark> {
     let harm = Harm::of(before.answer(), &before.verdict)?;
-    if !harm.is_absent_from(after.answer(), &after.verdict) {
-        return None;
-    }
-    let both = [before, after];
-    let costs = harm.prevention_costs(
-        both.map(|result| result.script.settings()),
-        both.map(RunResult::answer),
-        both.map(|result| &result.verdict),
-    );
+    let runs = [before, after].map(RunResult::analyzed);
+    let costs = harm
+        .is_prevented(runs)
+        .then(|| harm.prevention_costs(runs))?;
     Some(ChangeRemark::Prevented(harm, costs))
 }
 

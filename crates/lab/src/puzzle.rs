@@ -54,11 +54,7 @@ impl Puzzle {
         {
             return PuzzleState::StillLost;
         }
-        let verdicts = both.map(|result| &result.verdict);
-        match self
-            .loss
-            .prevention_costs(settings, both.map(RunResult::answer), verdicts)
-        {
+        match self.loss.prevention_costs(both.map(RunResult::analyzed)) {
             costs if costs.is_empty() => PuzzleState::Solved,
             costs => PuzzleState::SolvedWithDrawbacks(costs),
         }

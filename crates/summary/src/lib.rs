@@ -18,6 +18,7 @@ pub mod prevention;
 mod prominence;
 pub mod scenes;
 mod send_failure;
+pub mod setting_names;
 pub mod trial;
 
 use highwater_core::kafka::ids::EventId;

@@ -4,22 +4,27 @@ mod candidates;
 mod cost;
 mod harm;
 mod json;
+mod placement;
 mod release;
 mod safeguards;
+mod slowdown;
 
 use std::collections::VecDeque;
 
 use highwater_core::scenario::Script;
-use highwater_core::scenario::notices::invalid_configs;
-use highwater_core::sim::{self, Verdict};
+use highwater_core::sim;
 
-pub use cost::{ChangeCost, Slowdown, Traffic};
+pub use candidates::against_any_loss;
+pub use cost::ChangeCost;
 pub use harm::Harm;
 pub use json::PreventionJson;
+pub use placement::reassignment;
+pub use safeguards::{Safeguard, required_for_startup};
+pub use slowdown::{Slowdown, Traffic};
 
-use crate::trial::SettingsChange;
+use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 use crate::{Analysis, Answer, Severity};
-use candidates::{Candidate, candidates};
+use candidates::Candidate;
 
 /// The event limit for one run in the search for remedies. It is low because a run blocks the browser page.
 const MAX_RUN_EVENTS: u32 = 60_000;
@@ -42,6 +47,8 @@ pub struct Prevention {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub change: SettingsChange,
+    /// Whether the new values must also replace those of the script's `config` steps. See [`config_steps::rewrite`].
+    pub edits_config_steps: bool,
     /// Whether the change ends a stop by weakening a safeguard. `costs` then includes the risk.
     pub is_trade: bool,
     /// The outcome of the rerun with the changed settings.
@@ -50,10 +57,17 @@ pub struct Remedy {
     pub costs: Vec<ChangeCost>,
 }
 
+impl Remedy {
+    /// Whether the rerun still loses a record, though one that was never acknowledged.
+    fn leaves_loss(&self) -> bool {
+        self.answer.data.severity() == Severity::Loss
+    }
+}
+
 impl Prevention {
-    /// Runs the whole search. `verdict` and `answer` describe the original run of `script`. `None` if it has no [`Harm`].
-    pub fn of(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<Prevention> {
-        let mut search = PreventionSearch::new(script, verdict, answer)?;
+    /// Runs the whole search. `None` if the `original` run has no [`Harm`].
+    pub fn of(original: AnalyzedRun<'_>) -> Option<Prevention> {
+        let mut search = PreventionSearch::new(original)?;
         while search.result().is_none() {
             search.step();
         }
@@ -65,8 +79,7 @@ impl Prevention {
 #[derive(Clone, Debug)]
 pub struct PreventionSearch {
     script: Script,
-    answer: Answer,
-    verdict: Verdict,
+    analysis: Analysis,
     pending: VecDeque<Candidate>,
     events_left: usize,
     found: Prevention,
@@ -74,13 +87,16 @@ pub struct PreventionSearch {
 
 impl PreventionSearch {
     /// Prepares a search without running anything. See [`Prevention::of`].
-    pub fn new(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<PreventionSearch> {
-        let harm = Harm::of(answer, verdict)?;
+    pub fn new(original: AnalyzedRun<'_>) -> Option<PreventionSearch> {
+        let harm = Harm::of(original.answer(), original.verdict)?;
         Some(PreventionSearch {
-            script: script.clone(),
-            answer: answer.clone(),
-            verdict: verdict.clone(),
-            pending: candidates(script, &harm).into(),
+            script: original.script.clone(),
+            analysis: Analysis {
+                verdict: original.verdict.clone(),
+                impact: original.impact.clone(),
+                summary: original.summary.clone(),
+            },
+            pending: candidates::against_harm(original.script, &harm).into(),
             events_left: MAX_SEARCH_EVENTS,
             found: Prevention {
                 harm,
@@ -101,15 +117,7 @@ impl PreventionSearch {
             return;
         };
         if let Some(remedy) = self.try_candidate(&candidate) {
-            self.pending
-                .retain(|next| next.is_alternative_to(&candidate));
-            let remedies = &mut self.found.remedies;
-            if candidate.is_single() && release::is_upgrade(&remedy.change) {
-                // An upgrade that works alone shows that an upgrade for ELR owed nothing to ELR.
-                remedies.retain(|earlier| !release::is_upgrade(&earlier.change));
-            }
-            remedies.push(remedy);
-            remedies.sort_by_key(|remedy| (remedy.is_trade, cost::sort_key(&remedy.costs)));
+            self.add_remedy(&candidate, remedy);
         }
         if self.events_left == 0 && !self.pending.is_empty() {
             self.pending.clear();
@@ -117,54 +125,81 @@ impl PreventionSearch {
         }
     }
 
+    fn add_remedy(&mut self, candidate: &Candidate, remedy: Remedy) {
+        if remedy.leaves_loss() {
+            for next in &mut self.pending {
+                next.must_end_harm |= !next.is_alternative_to(candidate);
+            }
+        } else {
+            self.pending
+                .retain(|next| next.is_alternative_to(candidate));
+        }
+        let remedies = &mut self.found.remedies;
+        if candidate.is_single() && release::is_upgrade(&remedy.change) {
+            // An upgrade that does as well alone shows that an upgrade for ELR owed nothing to ELR.
+            remedies.retain(|earlier| {
+                !release::is_upgrade(&earlier.change)
+                    || (remedy.leaves_loss() && !earlier.leaves_loss())
+            });
+        }
+        remedies.push(remedy);
+        remedies.sort_by_key(|remedy| (remedy.is_trade, cost::sort_key(&remedy.costs)));
+    }
+
     fn try_candidate(&mut self, candidate: &Candidate) -> Option<Remedy> {
-        let Candidate {
-            change, is_trade, ..
-        } = candidate.clone();
-        let script = change.apply(&self.script)?;
-        let settings = [self.script.settings(), script.settings()];
+        let mut base = self.script.clone();
+        if candidate.edits_config_steps {
+            let text = config_steps::rewrite(&base.to_string(), &candidate.change)?;
+            base = Script::parse(&text).ok()?;
+        }
+        let required = required_for_startup(&base, &candidate.change.apply(&base)?)?;
+        let change = candidate.change.with(&required);
+        let script = change.apply(&base)?;
         // A release can weaken a safeguard too: since 3.7, min ISR is capped at the replication factor.
-        if cost::risks(settings).is_empty() == is_trade || self.is_rejected_by_kafka(&script) {
+        let is_weaker = !cost::risks([&self.script, &script]).is_empty();
+        if is_weaker != candidate.is_trade || release::ignores_more(&base, &script) {
             return None;
         }
-        let (answer, verdict) = self.rerun_without_harm(&script)?;
-        for check in release::cross_checks(&self.script, &change) {
-            self.rerun_without_harm(&check.apply(&self.script)?)?;
-        }
-        let costs = self.found.harm.prevention_costs(
-            [self.script.settings(), script.settings()],
-            [&self.answer, &answer],
-            [&self.verdict, &verdict],
-        );
-        Some(Remedy {
+        let analysis = self.rerun_without_harm(&script, !candidate.must_end_harm)?;
+        let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
+        let remedy = Remedy {
+            costs: self.found.harm.prevention_costs(runs),
+            edits_config_steps: candidate.edits_config_steps,
+            is_trade: candidate.is_trade,
+            answer: analysis.summary.answer,
             change,
-            is_trade,
-            answer,
-            costs,
-        })
+        };
+        for check in release::cross_checks(&base, &remedy.change) {
+            self.rerun_without_harm(&check.apply(&base)?, remedy.leaves_loss())?;
+        }
+        Some(remedy)
     }
 
-    /// Whether `changed` has a combination of settings that Kafka rejects and that the original script did not have.
-    fn is_rejected_by_kafka(&self, changed: &Script) -> bool {
-        let known = invalid_configs(self.script.scenario());
-        let found = invalid_configs(changed.scenario());
-        found.iter().any(|config| !known.contains(config))
+    fn original(&self) -> AnalyzedRun<'_> {
+        AnalyzedRun::new(&self.script, &self.analysis)
     }
 
-    /// Runs `script`, and returns its outcome if that proves the harm gone and no record or marker is lost instead.
-    fn rerun_without_harm(&mut self, script: &Script) -> Option<(Answer, Verdict)> {
+    /// Runs `script`, and returns its analysis if that proves the harm gone and no record or marker is lost instead. With
+    /// `accepts_lesser_loss`, records that were never acknowledged may be lost in place of acknowledged ones.
+    fn rerun_without_harm(
+        &mut self,
+        script: &Script,
+        accepts_lesser_loss: bool,
+    ) -> Option<Analysis> {
         let run = sim::run_watched(script.scenario(), MAX_RUN_EVENTS, &mut |_, _| {});
         self.events_left = self.events_left.saturating_sub(run.events.len());
         if run.cut_off {
             self.found.is_complete = false;
             return None;
         }
-        let Analysis {
-            verdict, summary, ..
-        } = Analysis::of(&run);
-        let answer = summary.answer;
-        let is_harmless = answer.data.severity() < Severity::Loss
-            && self.found.harm.is_absent_from(&answer, &verdict);
-        is_harmless.then_some((answer, verdict))
+        let analysis = Analysis::of(&run);
+        let rerun = AnalyzedRun::new(script, &analysis);
+        let is_harmless = rerun.answer().data.severity() < Severity::Loss
+            && self
+                .found
+                .harm
+                .is_absent_from(rerun.answer(), rerun.verdict);
+        let is_lesser = accepts_lesser_loss && harm::is_lesser_loss([self.original(), rerun]);
+        (is_harmless || is_lesser).then_some(analysis)
     }
 }

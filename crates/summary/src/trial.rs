@@ -1,16 +1,44 @@
 //! Reruns a script with changed settings, and compares the outcomes ([`Answer`]s) of the two runs.
 
 mod change;
+pub mod config_steps;
 mod records;
 
 use std::cmp::{Ordering, Reverse};
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::Script;
+use highwater_core::sim::{Impact, Verdict};
 
 pub use change::{InvalidSetting, SettingsChange};
 pub use records::RecordChange;
 
 use crate::answer::{Answer, Availability, Data, Part, Period};
+use crate::{Analysis, Summary};
+
+/// A script and the [`Analysis`] of its run: one side of a comparison.
+#[derive(Clone, Copy, Debug)]
+pub struct AnalyzedRun<'a> {
+    pub script: &'a Script,
+    pub verdict: &'a Verdict,
+    pub impact: &'a Impact,
+    pub summary: &'a Summary,
+}
+
+impl<'a> AnalyzedRun<'a> {
+    pub fn new(script: &'a Script, analysis: &'a Analysis) -> AnalyzedRun<'a> {
+        AnalyzedRun {
+            script,
+            verdict: &analysis.verdict,
+            impact: &analysis.impact,
+            summary: &analysis.summary,
+        }
+    }
+
+    pub fn answer(self) -> &'a Answer {
+        &self.summary.answer
+    }
+}
 
 /// How one result of a run, such as a delay, compares with the same result of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,6 +5,7 @@ use highwater_core::check::{Bounds, Fault, Property};
 use highwater_core::kafka::release::Release;
 use highwater_i18n::{kafka_names, say};
 use highwater_lab::toggle::{Toggle, value_label};
+use highwater_summary::setting_names::{IDEMPOTENCE, VERSION};
 use leptos::prelude::*;
 
 use super::placement::{self, PlacementControls};
@@ -13,8 +14,6 @@ use crate::components::term::Term;
 use crate::i18n::use_text;
 
 const COUNTS: &[&str] = &["1", "2", "3", "4", "5"];
-const VERSION: &str = "kafka.version";
-const IDEMPOTENCE: &str = "enable.idempotence";
 
 /// Each setting with its glossary term and values.
 const SETTINGS: [(&str, &str, &[&str]); 5] = [

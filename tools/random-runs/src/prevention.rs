@@ -2,13 +2,16 @@
 //!
 //! Whether a problem remains is decided from the run's records and final state, not from the summary under test.
 
-use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::scenario::{Scenario, Script, names, parse, print};
+mod costs;
+
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::{Action, ConfigChange, Scenario, Script, names, parse, print};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::AnswerJson;
 use highwater_summary::prevention::{ChangeCost, Harm, Prevention, PreventionJson};
+use highwater_summary::trial::AnalyzedRun;
 use serde_json::json;
 
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -18,7 +21,7 @@ use crate::{MOST_EVENTS, SummarizedRun};
 /// # Errors
 ///
 /// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem, loses a record, weakens a
-/// safeguard without saying so, or has a different outcome than the advice predicts.
+/// safeguard or has another cost without saying so, or has a different outcome than the advice predicts.
 pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
@@ -27,7 +30,12 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     }
     let before = SummarizedRun::new(run);
     let answer = &before.summary.answer;
-    let prevention = Prevention::of(&script, &before.verdict, answer);
+    let prevention = Prevention::of(AnalyzedRun {
+        script: &script,
+        verdict: &before.verdict,
+        impact: &before.impact,
+        summary: &before.summary,
+    });
     let harm = prevention.as_ref().map(|found| &found.harm);
     let is_ranked_right = match harm {
         Some(Harm::Loss(_)) => before.has_lost_record(),
@@ -39,38 +47,50 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
         return Err(format!("the worst harm is not {harm:?}"));
     }
     let printed = json!(PreventionJson::new(answer, prevention.as_ref()));
-    let remedies = printed["prevented_by"].as_array();
-    let remedies = remedies.ok_or("the answer has no list of changes")?;
-    for remedy in remedies {
-        let set = remedy["set"].as_array().into_iter().flatten();
-        let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
-        let changed = with_typed_settings(&script, &pairs)?;
-        let is_weaker = weakens_a_safeguard(script.settings(), changed.settings());
-        if remedy["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_stop)) {
-            return Err(format!(
-                "a weaker setting is not a trade against a stop: {pairs:?}, {harm:?}"
-            ));
-        }
-        let after = SummarizedRun::new(sim::run(changed.scenario()));
-        if after.run.cut_off
-            || after.has_lost_record()
-            || harm.is_none_or(|harm| after.has_problem(harm))
-        {
-            return Err(format!(
-                "a listed change leaves the harm: {pairs:?}, {harm:?}"
-            ));
-        }
-        if json!(AnswerJson::from(&after.summary.answer)) != remedy["answer"] {
-            return Err(format!("a listed change has another answer: {pairs:?}"));
+    let mut checked = 0;
+    for (key, edits_steps) in [("prevented_by", false), ("prevented_by_config", true)] {
+        let listed = printed[key]
+            .as_array()
+            .ok_or("the answer has no list of changes")?;
+        let remedies = prevention.iter().flat_map(|found| &found.remedies);
+        let remedies = remedies.filter(|remedy| remedy.edits_config_steps == edits_steps);
+        for (json, remedy) in listed.iter().zip(remedies) {
+            let set = json["set"].as_array().into_iter().flatten();
+            let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
+            let changed = with_typed_settings(&script, &pairs, edits_steps)?;
+            let is_weaker = weakens_a_safeguard(&script, &changed);
+            if json["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_stop)) {
+                return Err(format!(
+                    "a weaker setting is not a trade against a stop: {pairs:?}, {harm:?}"
+                ));
+            }
+            let after = SummarizedRun::new(sim::run(changed.scenario()));
+            let leaves_harm = if after.has_lost_record() {
+                !before.has_silent_loss() || after.has_silent_loss()
+            } else {
+                harm.is_none_or(|harm| after.has_problem(harm))
+            };
+            if after.run.cut_off || leaves_harm {
+                return Err(format!(
+                    "a listed change leaves the harm: {pairs:?}, {harm:?}"
+                ));
+            }
+            if json!(AnswerJson::from(&after.summary.answer)) != json["answer"] {
+                return Err(format!("a listed change has another answer: {pairs:?}"));
+            }
+            if let Some(missing) = costs::find_unstated([&before, &after], &remedy.costs) {
+                return Err(format!(
+                    "{pairs:?} does not state {missing}: {:?}",
+                    remedy.costs
+                ));
+            }
+            if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
+                check_new_record_stays_hidden(&changed)?;
+            }
+            checked += 1;
         }
     }
-    for remedy in prevention.iter().flat_map(|found| &found.remedies) {
-        if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
-            let pairs: Vec<_> = remedy.change.pairs().collect();
-            check_new_record_stays_hidden(&with_typed_settings(&script, &pairs)?)?;
-        }
-    }
-    Ok(remedies.len() as u64)
+    Ok(checked)
 }
 
 /// Sends one more record at the end of the run, and fails if it becomes readable.
@@ -86,7 +106,11 @@ fn check_new_record_stays_hidden(script: &Script) -> Result<(), String> {
 }
 
 /// Edits the script's text as a user would, without the code that applies a change of settings.
-fn with_typed_settings(script: &Script, pairs: &[(&str, &str)]) -> Result<Script, String> {
+fn with_typed_settings(
+    script: &Script,
+    pairs: &[(&str, &str)],
+    edits_steps: bool,
+) -> Result<Script, String> {
     let is_replaced = |line: &str| {
         let name = line
             .strip_prefix("set ")
@@ -99,6 +123,14 @@ fn with_typed_settings(script: &Script, pairs: &[(&str, &str)]) -> Result<Script
     };
     let mut lines: Vec<String> = script.to_string().lines().map(str::to_owned).collect();
     lines.retain(|line| !is_replaced(line));
+    for (name, value) in pairs.iter().filter(|_| edits_steps) {
+        let step = format!(" config {name}=");
+        for line in &mut lines {
+            if let Some((when, _)) = line.split_once(&step) {
+                *line = format!("{when}{step}{value}");
+            }
+        }
+    }
     let typed = pairs
         .iter()
         .map(|(name, value)| format!("set {name}={value}"));
@@ -106,11 +138,32 @@ fn with_typed_settings(script: &Script, pairs: &[(&str, &str)]) -> Result<Script
     Script::parse(&text).map_err(|errors| format!("the script rejects {pairs:?}: {errors:?}"))
 }
 
-fn weakens_a_safeguard(before: &Settings, after: &Settings) -> bool {
+/// The effective min ISR and unclean election of a script, at its start and after each step.
+fn topic_settings_in_force(script: &Script) -> Vec<(u32, bool)> {
+    let settings = script.settings();
+    let (mut min_isr, mut unclean) = (
+        settings.min_insync_replicas,
+        settings.unclean_leader_election,
+    );
+    let mut all = vec![(min_isr, unclean)];
+    for step in &script.scenario().steps {
+        match step.action {
+            Action::SetConfig(ConfigChange::MinInsyncReplicas(min)) => min_isr = min,
+            Action::SetConfig(ConfigChange::UncleanLeaderElection(on)) => unclean = on,
+            _ => {}
+        }
+        all.push((min_isr, unclean));
+    }
+    let is_read = settings.rules.reads_unclean_config();
+    let effective = |(min, on)| (settings.effective_min_isr(min), on && is_read);
+    all.into_iter().map(effective).collect()
+}
+
+fn weakens_a_safeguard(before: &Script, after: &Script) -> bool {
+    let [old, new] = [before, after].map(topic_settings_in_force);
+    let (before, after) = (before.settings(), after.settings());
     after.acks < before.acks
-        || after.effective_min_isr(after.min_insync_replicas)
-            < before.effective_min_isr(before.min_insync_replicas)
-        || (after.unclean_leader_election && !before.unclean_leader_election)
+        || (old.iter().zip(new)).any(|(old, new)| new.0 < old.0 || (new.1 && !old.1))
         || (before.elr_enabled() && !after.elr_enabled())
 }
 
@@ -135,13 +188,24 @@ impl SummarizedRun {
     }
 
     fn has_lost_record(&self) -> bool {
-        let has_vanished = |record: &RecordVerdict| {
+        self.has_silent_loss()
+            || self
+                .verdict
+                .records
+                .iter()
+                .any(|record| record.lost.is_some())
+    }
+
+    /// Whether a record is lost that was acknowledged, was sent with `acks=0`, or predates the script.
+    fn has_silent_loss(&self) -> bool {
+        let is_lost = |record: &RecordVerdict| {
             let delivery = (self.impact.record(record.record)).map(|write| write.delivery);
-            delivery == Some(Delivery::Unconfirmed)
-                && !record.in_final_log
-                && record.deleted.is_none()
+            if delivery == Some(Delivery::Unconfirmed) {
+                !record.in_final_log && record.deleted.is_none()
+            } else {
+                record.lost.is_some() && record.acknowledged.is_some()
+            }
         };
-        let is_lost = |record: &RecordVerdict| record.lost.is_some() || has_vanished(record);
         self.verdict.lost_initial_count() > 0 || self.verdict.records.iter().any(is_lost)
     }
 

@@ -149,7 +149,7 @@ fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, widt
     let warnings = text.sentences(warnings.map(|warning| warning.text));
     // Omit "Prevented by" in a comparison, where run B already shows the effect of other settings.
     let prevented_by = (session.compared().is_none())
-        .then(|| Prevention::of(&result.script, &result.verdict, result.answer()))
+        .then(|| Prevention::of(result.analyzed()))
         .flatten()
         .map_or_else(Vec::new, |found| {
             prevention::format_remedy_lines(text, &found)

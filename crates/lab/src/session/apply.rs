@@ -31,6 +31,7 @@ impl Session {
                 self.change_settings(&SettingsChange::of(&name, value))
             }
             Command::ChangeSettings(change) => self.change_settings(&change),
+            Command::ChangeSettingsAndSteps(change) => self.change_settings_and_steps(&change),
             Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
             Command::New => self.new_cluster(),

@@ -39,6 +39,8 @@ pub enum Command {
     },
     /// Changes several settings as a single undo step.
     ChangeSettings(SettingsChange),
+    /// Like [`Command::ChangeSettings`], but also writes the new values into the script's `config` steps.
+    ChangeSettingsAndSteps(SettingsChange),
     /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
     /// Replaces the script's text. While the text is invalid, the views keep showing the last valid script's run.

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use highwater_core::clients::Client;
 use highwater_core::scenario::{Script, names};
 use highwater_core::sim::Instant;
-use highwater_summary::trial::{InvalidSetting, SettingsChange};
+use highwater_summary::trial::{InvalidSetting, SettingsChange, config_steps};
 
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
@@ -58,6 +58,20 @@ impl Session {
             return self.run_valid_lines();
         };
         self.load_changed_settings(script, text, Toggle::changed_by(change));
+    }
+
+    pub(super) fn change_settings_and_steps(&mut self, change: &SettingsChange) {
+        let edited = config_steps::rewrite(&self.text, change).and_then(|text| {
+            let wanted = change.apply(&Script::parse(&text).ok()?)?;
+            let text = rewrite::with_settings(&text, &wanted);
+            Some((Script::parse(&text).ok()?, text))
+        });
+        let Some((script, text)) = edited else {
+            self.error = Some(CommandError::InvalidScript);
+            return;
+        };
+        self.begin_edit();
+        self.load_changed_settings(script, text.into(), None);
     }
 
     pub(super) fn reject_settings(&mut self, invalid: Vec<InvalidSetting>) {

@@ -11,6 +11,7 @@ use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::scenes::Scenes;
+use highwater_summary::trial::AnalyzedRun;
 use highwater_summary::{Analysis, Answer, RunIndex, Summary};
 
 use super::editing::insert;
@@ -76,6 +77,16 @@ impl RunResult {
     /// The run's outcome as the application sees it, such as lost records and outages of writes and reads.
     pub fn answer(&self) -> &Answer {
         &self.summary.answer
+    }
+
+    /// The parts that a search for remedies, or a comparison of their costs, reads.
+    pub fn analyzed(&self) -> AnalyzedRun<'_> {
+        AnalyzedRun {
+            script: &self.script,
+            verdict: &self.verdict,
+            impact: &self.impact,
+            summary: &self.summary,
+        }
     }
 
     /// An index for looking up the faults, broker roles and ISR at any point of the run.

@@ -6,6 +6,7 @@ use highwater_core::scenario::names;
 use highwater_core::sim::compare::compare;
 use highwater_i18n::{Locale, Text, say};
 use highwater_lab::session::RunResult;
+use highwater_summary::setting_names::VERSION;
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
@@ -18,8 +19,6 @@ use crate::query::anchor;
 
 /// The author's names for the runs.
 pub type Titles = BTreeMap<String, Translated>;
-
-const VERSION: &str = "kafka.version";
 
 fn same_script([a, b]: [&RunResult; 2]) -> bool {
     let (a, b) = (&a.run.scenario, &b.run.scenario);

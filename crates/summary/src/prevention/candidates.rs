@@ -1,18 +1,30 @@
-//! Orders the changes of settings that the search for remedies tries.
+//! Picks the safeguards to try, and orders them: alone, and then together.
 
-use highwater_core::scenario::Script;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::{Script, names};
 
-use super::Harm;
-use super::release::is_upgrade;
-use super::safeguards::{Measure, safeguards, trades};
-use crate::trial::SettingsChange;
+use super::release::{self, is_upgrade};
+use super::{Harm, Safeguard, reassignment};
+use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
+use crate::trial::{SettingsChange, config_steps};
+
+/// The most replicas that a remedy adds.
+const MAX_ADDED_REPLICAS: usize = 3;
+
+/// One way to prevent a harm, as the changes that put it into effect, nearest to the current settings first. It is empty
+/// if the script already has it.
+type Measure = Vec<SettingsChange>;
 
 /// A change of settings to rerun the script with.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Candidate {
     pub change: SettingsChange,
     /// Whether the change is made of weaker settings instead of safeguards.
     pub is_trade: bool,
+    /// Whether the new values also replace those of the script's `config` steps.
+    pub edits_config_steps: bool,
+    /// Whether the change is of no use unless it ends the whole harm, because a smaller one already lessens it.
+    pub must_end_harm: bool,
     /// The indices of the [`Measure`]s that the change combines.
     measures: Vec<usize>,
 }
@@ -31,19 +43,102 @@ impl Candidate {
     }
 }
 
-/// The safeguards against `harm`, alone and then together, followed by the trades in the same order.
-pub(super) fn candidates(script: &Script, harm: &Harm) -> Vec<Candidate> {
-    let mut all = combinations(&safeguards(script, harm), false);
-    all.extend(combinations(&trades(script.settings(), harm), true));
+/// The safeguards against `harm`, alone and then together, followed by the trades in the same order. If a `config` step would
+/// undo a change, the change is tried a second time with that step edited.
+pub(super) fn against_harm(script: &Script, harm: &Harm) -> Vec<Candidate> {
+    let safeguards = combinations(&safeguards(script, harm), false);
+    let trades = combinations(&trades(script, harm), true);
+    let mut all = Vec::new();
+    for candidate in safeguards.into_iter().chain(trades) {
+        let edited = config_steps::override_any(script, &candidate.change).then(|| Candidate {
+            edits_config_steps: true,
+            ..candidate.clone()
+        });
+        all.push(candidate);
+        all.extend(edited);
+    }
     all
 }
 
+/// The changes to try against a loss that a search has found in `cluster`, smallest first. An upgrade is the last resort.
+pub fn against_any_loss(cluster: &Script) -> Vec<SettingsChange> {
+    let upgrade = release::upgrade_for_elr(cluster).filter(is_upgrade);
+    let mut picked = vec![
+        Safeguard::AcksAll,
+        Safeguard::MinIsr(2),
+        Safeguard::NoUncleanElection,
+        Safeguard::Elr,
+        Safeguard::ReplicationFactor(3),
+    ];
+    picked.retain(|safeguard| *safeguard != Safeguard::Elr || upgrade.is_none());
+    let measures = Vec::from_iter(picked.into_iter().map(|each| measure(cluster, [each])));
+    let combined = combinations(&measures, false).into_iter();
+    let mut all = Vec::from_iter(combined.map(|candidate| candidate.change));
+    // Without a third replica, min.insync.replicas=2 would stop writes at every restart.
+    all.retain(|change| {
+        cluster.settings().replicas.len() >= 3
+            || change.get(MIN_ISR).is_none()
+            || change.get(REPLICATION_FACTOR).is_some()
+    });
+    if let Some((upgrade, elr)) = upgrade.zip(Safeguard::Elr.change(cluster)) {
+        let mut bases = [vec![SettingsChange::default()], all.clone()].concat();
+        // An upgrade that turns unclean election off would make the bases with and without that equal.
+        bases.retain(|base| upgrade.get(UNCLEAN).is_none() || base.get(UNCLEAN).is_some());
+        all.extend(bases.iter().map(|base| base.with(&upgrade).with(&elr)));
+    }
+    all
+}
+
+fn measure(script: &Script, safeguards: impl IntoIterator<Item = Safeguard>) -> Measure {
+    let changes = safeguards.into_iter().map(|each| each.change(script));
+    changes.flatten().collect()
+}
+
+/// Kafka's safeguards against `harm`. A newer release comes last.
+fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
+    let factor = script.settings().replicas.len();
+    if matches!(harm, Harm::Duplicate(_)) {
+        return vec![measure(script, [Safeguard::Idempotence])];
+    }
+    let mut measures = vec![measure(script, [Safeguard::Elr])];
+    if !matches!(harm, Harm::Stall { hidden: false, .. }) {
+        measures.extend([
+            measure(script, [Safeguard::AcksAll]),
+            measure(script, [Safeguard::NoUncleanElection]),
+            measure(script, (1..).take(factor).map(Safeguard::MinIsr)),
+        ]);
+    }
+    if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
+        measures.push(measure(script, [Safeguard::ResetToEarliest]));
+    }
+    if harm.is_stop() {
+        let more = (factor + 1..=names::MAX_REPLICAS).take(MAX_ADDED_REPLICAS);
+        measures.push(more.map(|more| reassignment(script, more, None)).collect());
+    }
+    let newer = release::newer_releases(script.settings());
+    measures.push(newer.map(|to| release::upgrade(script, to)).collect());
+    measures
+}
+
+/// The weaker settings that can end a stop at the risk of a loss. `acks=0` is not one, because it only hides failures.
+fn trades(script: &Script, harm: &Harm) -> Vec<Measure> {
+    if !harm.is_stop() {
+        return Vec::new();
+    }
+    let settings = script.settings();
+    let highest = config_steps::min_isr_values(script).max().unwrap_or(1);
+    let highest = settings.effective_min_isr(highest) as usize;
+    let lower = (1..highest.min(settings.replicas.len() + 1)).rev();
+    let is_ever_clean = config_steps::unclean_values(script).any(|is_on| !is_on);
+    vec![
+        lower.map(|min| SettingsChange::of(MIN_ISR, min)).collect(),
+        Vec::from_iter(is_ever_clean.then(|| SettingsChange::of(UNCLEAN, true))),
+        Vec::from_iter((settings.acks == Acks::All).then(|| SettingsChange::of(ACKS, 1))),
+    ]
+}
+
 fn combinations(measures: &[Measure], is_trade: bool) -> Vec<Candidate> {
-    let mut all = vec![Candidate {
-        change: SettingsChange::default(),
-        is_trade,
-        measures: Vec::new(),
-    }];
+    let mut all = vec![Candidate::default()];
     for (index, measure) in measures.iter().enumerate() {
         let mut extended = Vec::new();
         for base in &all {
@@ -58,6 +153,7 @@ fn combinations(measures: &[Measure], is_trade: bool) -> Vec<Candidate> {
                 change: base.change.with(change),
                 is_trade,
                 measures: [&base.measures[..], &[index]].concat(),
+                ..Candidate::default()
             }));
         }
         all.extend(extended);

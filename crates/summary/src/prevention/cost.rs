@@ -2,13 +2,15 @@
 
 use std::cmp::Reverse;
 
-use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::scenario::Script;
+use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
-use super::harm::{Harm, has_unreadable_records};
-use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
-use crate::trial::{AnswerDiff, RelativeOutcome};
+use super::harm::{Harm, has_unreadable_records, is_lesser_loss};
+use super::slowdown::{Slowdown, Traffic, slowdowns};
+use crate::answer::{Copies, Data};
+use crate::trial::{AnalyzedRun, config_steps};
 use crate::{Records, Severity};
 
 /// A side effect of a change of settings: something that is worse than in the original run.
@@ -16,15 +18,25 @@ use crate::{Records, Severity};
 pub enum ChangeCost {
     /// These records are no longer lost, duplicated or skipped, but only because the brokers reject them.
     Refused(Records),
+    /// These records are still missing, but the producer now gets an error for them.
+    FailureReported(Records),
     /// These records are no longer lost, duplicated or skipped, but the producer gets no ack for them.
     Unacknowledged(Records),
-    /// The change causes a different loss, duplication, reordering or skip. The value is the new [`Answer::data`].
-    Data(Data),
-    /// Writes, reads or both are delayed or stopped for longer.
+    /// These records become readable and are then lost, but the producer gets no ack for them.
+    LostUnacknowledged(Records),
+    /// The change causes a different loss. The value is the new [`Answer::data`](crate::Answer::data).
+    Lost(Data),
+    /// These records are now in the log more than once.
+    Duplicated(Records),
+    /// These records are now in the log after a later one.
+    Reordered(Records),
+    /// The consumer now passes these records without reading them.
+    Skipped(Records),
+    /// Writes, reads or both are delayed, or stopped for longer or more often.
     Slower(Traffic, Slowdown),
     /// A record in the log is still unreadable when the run ends. Not reported if the outage of reads is endless.
     UnreadableRecords,
-    /// The number of additional records whose sends fail. Records in `Refused` and `Unacknowledged` are not counted again.
+    /// The number of additional records whose sends fail. Records that another cost names as failed are not counted again.
     FailedSends(u64),
     /// Records are acknowledged with fewer copies: for example, the worst case drops from three copies to one.
     FewerCopies(Copies),
@@ -36,116 +48,38 @@ pub enum ChangeCost {
     MayElectStaleReplica,
     /// `acks=0` or turning ELR off risks a loss in other failures.
     WeakerDurability,
+    /// The cluster needs this many more brokers.
+    MoreBrokers(usize),
 }
 
-/// The requests that a [`Slowdown`] affects.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Traffic {
-    Writes,
-    Reads,
-    Both,
-}
-
-/// The way in which a change of settings delays writes or reads.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Slowdown {
-    /// Writes or reads stay unavailable until an operator acts.
-    Endless,
-    /// Writes or reads are unavailable when the run ends, but a timer would end the outage later.
-    Unfinished,
-    /// The longest outage of writes or reads grows.
-    Outage {
-        /// The longest outage with the original settings. Zero if there was none.
-        before: Millis,
-        /// The longest outage with the changed settings.
-        after: Millis,
-    },
-    /// The longest wait of a record, for its ack or for the consumer, grows to this duration.
-    Late(Millis),
-}
-
-impl Slowdown {
-    fn of(before: Availability, after: Availability) -> Option<Slowdown> {
-        if RelativeOutcome::compare_availability(before, after) != RelativeOutcome::Worse {
-            return None;
-        }
-        if after.endless {
-            return Some(Slowdown::Endless);
-        }
-        if after.has_ongoing_outage() {
-            return Some(Slowdown::Unfinished);
-        }
-        let is_longer =
-            |old, new| RelativeOutcome::compare_durations(old, new) == RelativeOutcome::Worse;
-        let late = after.wait_longer_than_outage().and_then(Period::duration);
-        if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
-            return Some(Slowdown::Late(late));
-        }
-        let before = before.longest_outage.map_or(Millis(0), Period::length);
-        let after = after.longest_outage?.duration()?;
-        is_longer(before, after).then_some(Slowdown::Outage { before, after })
-    }
-
-    /// Whether two slowdowns are so similar that one phrase can describe both.
-    fn is_similar_to(self, other: Slowdown) -> bool {
-        let is_same = |a, b| RelativeOutcome::compare_durations(a, b) == RelativeOutcome::Same;
-        match (self, other) {
-            (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
-            (
-                Slowdown::Outage { before, after },
-                Slowdown::Outage {
-                    before: b,
-                    after: a,
-                },
-            ) => is_same(before, b) && is_same(after, a),
-            _ => self == other,
+impl ChangeCost {
+    /// The records that this cost names as not acknowledged.
+    pub fn failed_records(&self) -> &[u64] {
+        match self {
+            ChangeCost::Refused(records)
+            | ChangeCost::FailureReported(records)
+            | ChangeCost::Unacknowledged(records)
+            | ChangeCost::LostUnacknowledged(records) => records,
+            _ => &[],
         }
     }
 }
 
 impl Harm {
-    /// Lists the side effects of a change of settings that prevents this damage. Each array has the value before the
-    /// change, then the value after it.
-    pub fn prevention_costs(
-        &self,
-        settings: [&Settings; 2],
-        [before, after]: [&Answer; 2],
-        verdicts: [&Verdict; 2],
-    ) -> Vec<ChangeCost> {
-        let (refused, unacknowledged) =
-            refused_and_unacknowledged_records(self.records(), verdicts);
-        let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
-        let mut costs = Vec::new();
-        if !refused.is_empty() {
-            costs.push(ChangeCost::Refused(refused));
+    /// Lists the side effects of a change of settings that prevents this damage. `runs` are those before and after the change.
+    pub fn prevention_costs(&self, runs: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
+        let [before, after] = runs.map(AnalyzedRun::answer);
+        let settings = runs.map(|run| run.script.settings());
+        let mut costs = self.failed_records(runs);
+        let failed = costs.iter().map(|cost| cost.failed_records().len() as u64);
+        let explained = before.failed + failed.sum::<u64>();
+        let has_loss = after.data.severity() == Severity::Loss;
+        if has_loss && !is_lesser_loss(runs) {
+            costs.push(ChangeCost::Lost(after.data.clone()));
         }
-        if !unacknowledged.is_empty() {
-            costs.push(ChangeCost::Unacknowledged(unacknowledged));
-        }
-        let diff = AnswerDiff::new(before, after);
-        let harms_records = matches!(
-            after.data,
-            Data::Lost { .. }
-                | Data::MarkerLost { .. }
-                | Data::Duplicated(..)
-                | Data::Reordered(_)
-                | Data::Skipped(_)
-        );
-        if harms_records && diff.differs(Part::Data) {
-            costs.push(ChangeCost::Data(after.data.clone()));
-        }
-        match (
-            Slowdown::of(before.writes, after.writes),
-            Slowdown::of(before.reads, after.reads),
-        ) {
-            (Some(writes), Some(reads)) if writes.is_similar_to(reads) => {
-                costs.push(ChangeCost::Slower(Traffic::Both, writes));
-            }
-            (writes, reads) => {
-                costs.extend(writes.map(|how| ChangeCost::Slower(Traffic::Writes, how)));
-                costs.extend(reads.map(|how| ChangeCost::Slower(Traffic::Reads, how)));
-            }
-        }
+        costs.extend(new_record_problems(runs.map(|run| run.verdict)));
+        let slower = slowdowns(runs).into_iter();
+        costs.extend(slower.map(|(traffic, how)| ChangeCost::Slower(traffic, how)));
         if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless
         {
             costs.push(ChangeCost::UnreadableRecords);
@@ -153,10 +87,10 @@ impl Harm {
         if after.failed > explained {
             costs.push(ChangeCost::FailedSends(after.failed - explained));
         }
-        if self.leaves_hw_blocked(settings, verdicts[0]) && !has_unreadable_records(after) {
+        if self.leaves_hw_blocked(settings, runs[0].verdict) && !has_unreadable_records(after) {
             costs.push(ChangeCost::NewRecordsHidden);
         }
-        let risks = risks(settings);
+        let risks = risks(runs.map(|run| run.script));
         // If the original run had no ack, two copies are the baseline, so that an ack with one copy counts as a cost.
         let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
         let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
@@ -164,9 +98,47 @@ impl Harm {
             costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
         }
         // A loss in this run says more than the risk of one.
-        if after.data.severity() < Severity::Loss {
+        if !has_loss {
             costs.extend(risks);
         }
+        let [old_brokers, new_brokers] = settings.map(|settings| settings.brokers.len());
+        if new_brokers > old_brokers {
+            costs.push(ChangeCost::MoreBrokers(new_brokers - old_brokers));
+        }
+        costs
+    }
+
+    /// Sorts the harmed records that a change of settings does not save, but only stops acknowledging. A record that reaches
+    /// the final log and had no ack in the original run either is no worse off, so it is left out.
+    fn failed_records(&self, runs @ [before, after]: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
+        let mut still_lost = Vec::new();
+        if is_lesser_loss(runs) {
+            still_lost = after.answer().data.lost_records().to_vec();
+        }
+        let (mut refused, mut reported, mut unacknowledged) = (Vec::new(), Vec::new(), Vec::new());
+        for &record in self.records() {
+            let was_acked =
+                find_record(before.verdict, record).is_some_and(|old| old.acknowledged.is_some());
+            let has_failed = (after.impact.record(record))
+                .is_some_and(|it| matches!(it.delivery, Delivery::Failed(_) | Delivery::TimedOut));
+            let is_missing = |new: &RecordVerdict| !new.in_final_log && new.deleted.is_none();
+            match find_record(after.verdict, record) {
+                _ if still_lost.binary_search(&record).is_ok() => {}
+                Some(new) if new.is_refused() => refused.push(record),
+                Some(new) if new.acknowledged.is_some() || (!is_missing(new) && !was_acked) => {}
+                Some(new) if matches!(self, Harm::Loss(_)) && has_failed && is_missing(new) => {
+                    reported.push(record)
+                }
+                _ => unacknowledged.push(record),
+            }
+        }
+        let mut costs = vec![
+            ChangeCost::LostUnacknowledged(still_lost),
+            ChangeCost::Refused(refused),
+            ChangeCost::FailureReported(reported),
+            ChangeCost::Unacknowledged(unacknowledged),
+        ];
+        costs.retain(|cost| !cost.failed_records().is_empty());
         costs
     }
 
@@ -181,20 +153,25 @@ impl Harm {
 }
 
 /// The risks of loss that a change of settings adds, whatever the run. Empty unless it weakens a safeguard.
-pub(super) fn risks([before, after]: [&Settings; 2]) -> Vec<ChangeCost> {
-    let min_isr = |settings: &Settings| settings.effective_min_isr(settings.min_insync_replicas);
+pub(super) fn risks(scripts: [&Script; 2]) -> Vec<ChangeCost> {
+    let [before, after] = scripts.map(Script::settings);
+    let [old_min_isr, new_min_isr] = scripts.map(|script| {
+        config_steps::min_isr_values(script).map(|min| script.settings().effective_min_isr(min))
+    });
+    let lowered =
+        (old_min_isr.zip(new_min_isr)).filter_map(|(old, new)| (new < old).then_some(new));
+    let [was_unclean, is_unclean] = scripts.map(|script| {
+        let is_read = script.settings().rules.reads_unclean_config();
+        config_steps::unclean_values(script).map(move |is_on| is_on && is_read)
+    });
     let mut risks = Vec::new();
     if before.acks == Acks::All && after.acks == Acks::Leader {
         risks.push(ChangeCost::MayHaveCopies(1));
-    } else if min_isr(after) < min_isr(before) {
-        let copies = if after.acks == Acks::All {
-            min_isr(after)
-        } else {
-            1
-        };
+    } else if let Some(min_isr) = lowered.min() {
+        let copies = if after.acks == Acks::All { min_isr } else { 1 };
         risks.push(ChangeCost::MayHaveCopies(copies));
     }
-    if after.unclean_leader_election && !before.unclean_leader_election {
+    if was_unclean.zip(is_unclean).any(|(was, is)| is && !was) {
         risks.push(ChangeCost::MayElectStaleReplica);
     }
     let stops_waiting = after.acks == Acks::None && before.acks != Acks::None;
@@ -204,22 +181,26 @@ pub(super) fn risks([before, after]: [&Settings; 2]) -> Vec<ChangeCost> {
     risks
 }
 
-/// Finds the `harmed` records that a change of settings saves only by failing their sends, as `(refused, unacknowledged)`.
-/// A record that reaches the final log and had no ack in the original run either is no worse off, so it is in neither list.
-fn refused_and_unacknowledged_records(
-    harmed: &[u64],
-    [before, after]: [&Verdict; 2],
-) -> (Records, Records) {
-    let (mut refused, mut unacknowledged) = (Vec::new(), Vec::new());
-    for &record in harmed {
-        let was_acked = find_record(before, record).is_some_and(|old| old.acknowledged.is_some());
-        match find_record(after, record) {
-            Some(new) if new.is_refused() => refused.push(record),
-            Some(new) if new.acknowledged.is_some() || (new.in_final_log && !was_acked) => {}
-            _ => unacknowledged.push(record),
-        }
-    }
-    (refused, unacknowledged)
+/// The records that are duplicated, reordered or skipped only after the change.
+fn new_record_problems([before, after]: [&Verdict; 2]) -> impl Iterator<Item = ChangeCost> {
+    let newly = |has_problem: fn(&RecordVerdict) -> bool| {
+        let is_new = |new: &&RecordVerdict| {
+            has_problem(new) && !find_record(before, new.record).is_some_and(has_problem)
+        };
+        let records: Records = after
+            .records
+            .iter()
+            .filter(is_new)
+            .map(|new| new.record)
+            .collect();
+        (!records.is_empty()).then_some(records)
+    };
+    let costs = [
+        newly(|record| record.duplicated).map(ChangeCost::Duplicated),
+        newly(|record| record.reordered).map(ChangeCost::Reordered),
+        newly(|record| record.skipped).map(ChangeCost::Skipped),
+    ];
+    costs.into_iter().flatten()
 }
 
 fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
@@ -230,21 +211,33 @@ fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
 /// Returns a key that sorts remedies by their most serious side effect, then by the next, the mildest remedy first.
 pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
-        ChangeCost::Data(data) => (7, data.lost_records().len() as u64),
+        ChangeCost::Lost(data) => (8, data.lost_records().len() as u64),
+        ChangeCost::LostUnacknowledged(records) => (8, records.len() as u64),
+        ChangeCost::Duplicated(_) | ChangeCost::Reordered(_) | ChangeCost::Skipped(_) => (7, 0),
         ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
         ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (5, 0),
-        ChangeCost::Slower(_, Slowdown::Unfinished) => (1, u64::MAX),
+        ChangeCost::Slower(_, Slowdown::Unfinished | Slowdown::MoreOutages { total: None, .. }) => {
+            (1, u64::MAX)
+        }
         ChangeCost::WeakerDurability => (0, 0),
+        ChangeCost::MoreBrokers(count) => (0, *count as u64),
         ChangeCost::MayHaveCopies(copies) => (2, u64::from(u32::MAX - copies)),
         ChangeCost::MayElectStaleReplica => (3, 0),
-        ChangeCost::Refused(records) | ChangeCost::Unacknowledged(records) => {
-            (4, records.len() as u64)
-        }
+        ChangeCost::Refused(records)
+        | ChangeCost::FailureReported(records)
+        | ChangeCost::Unacknowledged(records) => (4, records.len() as u64),
         ChangeCost::FailedSends(count) => (3, *count),
         ChangeCost::FewerCopies(copies) => (2, (copies.replicas - copies.fewest) as u64),
-        ChangeCost::Slower(_, Slowdown::Outage { after: time, .. } | Slowdown::Late(time)) => {
-            (1, time.0)
-        }
+        ChangeCost::Slower(
+            _,
+            Slowdown::Outage { after: time, .. }
+            | Slowdown::Total { after: time, .. }
+            | Slowdown::MoreOutages {
+                total: Some(time), ..
+            }
+            | Slowdown::EarlierOutages(time)
+            | Slowdown::Late(time),
+        ) => (1, time.0),
     };
     let mut weights = Vec::from_iter(costs.iter().map(weight));
     weights.sort_by_key(|weight| Reverse(*weight));

@@ -1,9 +1,11 @@
 //! Classifies the damage that remains when a run ends.
 
+use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use crate::Records;
 use crate::answer::{Answer, Data};
+use crate::trial::AnalyzedRun;
 
 /// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,9 +64,14 @@ impl Harm {
         }
     }
 
+    /// Whether the rerun `after` is free of this damage of the run `before`, or has only a lesser loss in its place.
+    pub fn is_prevented(&self, [before, after]: [AnalyzedRun<'_>; 2]) -> bool {
+        self.is_absent_from(after.answer(), after.verdict) || is_lesser_loss([before, after])
+    }
+
     /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`] reports only the worst
     /// problem, so a rerun that loses records, for example, does not prove that duplicates are gone.
-    pub fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
+    pub(super) fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
         match (self, &other.data) {
             _ if other.cut_off => false,
             (
@@ -86,6 +93,26 @@ impl Harm {
             _ => true,
         }
     }
+}
+
+/// Whether `before` loses a record that the producer had reason to count as written, and `after` loses only records that were
+/// readable but never acknowledged.
+pub(super) fn is_lesser_loss([before, after]: [AnalyzedRun<'_>; 2]) -> bool {
+    misleads_producer(before)
+        && !misleads_producer(after)
+        && !after.answer().data.lost_records().is_empty()
+        && after.summary.unnamed_losses.is_empty()
+        && !after.answer().cut_off
+}
+
+/// Whether a lost record was acknowledged, was sent with `acks=0`, or predates the script.
+fn misleads_producer(run: AnalyzedRun<'_>) -> bool {
+    let is_unconfirmed = |record: &u64| {
+        (run.impact.record(*record)).is_some_and(|write| write.delivery == Delivery::Unconfirmed)
+    };
+    run.verdict.lost_initial_count() > 0
+        || run.verdict.acknowledged_lost().next().is_some()
+        || run.answer().data.lost_records().iter().any(is_unconfirmed)
 }
 
 /// The skipped records that a setting could have saved. No setting of a client or of replication stops retention.

@@ -11,6 +11,7 @@ pub struct PreventionJson {
     #[serde(flatten)]
     answer: AnswerJson,
     prevented_by: Vec<RemedyJson>,
+    prevented_by_config: Vec<RemedyJson>,
     prevented_by_complete: bool,
 }
 
@@ -32,9 +33,12 @@ impl PreventionJson {
             answer: AnswerJson::from(&remedy.answer),
         };
         let remedies = prevention.into_iter().flat_map(|found| &found.remedies);
+        // A program that passes `set` to `--set` could not reproduce a remedy that edits steps, so those have their own list.
+        let (in_steps, plain): (Vec<_>, Vec<_>) = remedies.partition(|it| it.edits_config_steps);
         PreventionJson {
             answer: AnswerJson::from(answer),
-            prevented_by: remedies.map(remedy).collect(),
+            prevented_by: plain.into_iter().map(remedy).collect(),
+            prevented_by_config: in_steps.into_iter().map(remedy).collect(),
             prevented_by_complete: prevention.is_none_or(|found| found.is_complete),
         }
     }

@@ -1,14 +1,18 @@
-//! Upgrades as remedies. A release is offered for a fix or a feature, never because its defaults differ or it lacks something.
+//! Upgrades as safeguards. A release is offered for a fix or a feature, never because its defaults differ, or because it
+//! ignores or caps a setting.
 
 use highwater_core::kafka::rules::{ControllerKind, Rules, Version};
 use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::notices::missing_features;
 use highwater_core::scenario::{Script, names};
 
+use crate::setting_names::{CONTROLLER, ELR, UNCLEAN, VERSION};
 use crate::trial::SettingsChange;
 
-pub(super) const ELR: &str = "eligible.leader.replicas";
-const VERSION: &str = "kafka.version";
-const CONTROLLER: &str = "rule.controller";
+/// The oldest release for a move to KRaft. Before it, KRaft ignores `unclean.leader.election.enable`.
+const KRAFT_RELEASE: Version = Version::V3_9;
+/// The release for an upgrade to ELR. Kafka 4.0 has ELR too, but may elect a fenced last known leader (KAFKA-19522).
+const ELR_RELEASE: Version = Version::V4_1;
 
 /// The release lines after that of `settings`, oldest first.
 pub(super) fn newer_releases(settings: &Settings) -> impl Iterator<Item = Version> {
@@ -17,21 +21,54 @@ pub(super) fn newer_releases(settings: &Settings) -> impl Iterator<Item = Versio
         .filter(|version| *version > settings.version)
 }
 
-/// Returns the change to `version`. It names KRaft if the upgrade replaces ZooKeeper, which Kafka 4.0 removed.
+/// Returns the change to `version`. It keeps ZooKeeper before [`KRAFT_RELEASE`], and moves to KRaft from then on.
 pub(super) fn upgrade(script: &Script, version: Version) -> SettingsChange {
-    let keeps_controller = version < Version::V4_0
-        && script
-            .named_settings()
-            .iter()
-            .any(|(name, _)| *name == CONTROLLER);
-    let replaces_zookeeper = script.settings().rules.controller == ControllerKind::ZooKeeper
-        && Rules::of(version).controller == ControllerKind::KRaft
-        && !keeps_controller;
-    let controller = replaces_zookeeper.then(|| (CONTROLLER, "kraft".to_owned()));
-    controller
-        .into_iter()
-        .chain([(VERSION, version.to_string())])
-        .collect()
+    let settings = script.settings();
+    let has_zookeeper = settings.rules.controller == ControllerKind::ZooKeeper;
+    let mut change = SettingsChange::default();
+    if version >= KRAFT_RELEASE {
+        // The upgrade would put unclean election into effect where the controller has ignored it so far.
+        if settings.unclean_leader_election && !settings.rules.reads_unclean_config() {
+            change.set(UNCLEAN, false);
+        }
+        if has_zookeeper {
+            change.set(CONTROLLER, "kraft");
+        }
+    }
+    change.set(VERSION, version);
+    let names_controller = (script.named_settings().iter()).any(|(name, _)| *name == CONTROLLER);
+    let defaults_to_kraft = Rules::of(version).controller == ControllerKind::KRaft;
+    if version < KRAFT_RELEASE && has_zookeeper && defaults_to_kraft && !names_controller {
+        change.set(CONTROLLER, "zookeeper");
+    }
+    change
+}
+
+/// The upgrade that ELR needs, which is empty if the script's release has ELR. `None` if no upgrade brings it.
+pub(super) fn upgrade_for_elr(script: &Script) -> Option<SettingsChange> {
+    let settings = script.settings();
+    if settings.rules.elr_available {
+        return Some(SettingsChange::default());
+    }
+    (settings.version < ELR_RELEASE).then(|| upgrade(script, ELR_RELEASE))
+}
+
+/// Like [`upgrade_for_elr`], for idempotence.
+pub(super) fn upgrade_for_idempotence(script: &Script) -> Option<SettingsChange> {
+    let settings = script.settings();
+    if settings.rules.idempotence {
+        return Some(SettingsChange::default());
+    }
+    let first = newer_releases(settings).find(|version| Rules::of(*version).idempotence)?;
+    Some(upgrade(script, first))
+}
+
+/// Whether the release of `after` ignores a setting or a step that the release of `before` honours.
+pub(super) fn ignores_more(before: &Script, after: &Script) -> bool {
+    let known = missing_features(before.scenario());
+    let is_new = |missing| !known.contains(missing);
+    before.settings().version != after.settings().version
+        && missing_features(after.scenario()).iter().any(is_new)
 }
 
 pub(super) fn is_upgrade(change: &SettingsChange) -> bool {
@@ -69,6 +106,10 @@ fn holding_settings(script: &Script, change: &SettingsChange) -> SettingsChange 
     // The lab requests ELR on every release, so an upgrade would turn it on unasked.
     if changed.settings().elr_enabled() && !before.elr_enabled() {
         held.set(ELR, "off");
+    }
+    // A release that caps min ISR at the number of replicas would only lower it.
+    if changed.settings().rules.min_isr_capped_at_rf && !before.rules.min_isr_capped_at_rf {
+        held.set("rule.min.isr.capped.at.rf", "off");
     }
     held.with(change)
 }

@@ -1,199 +1,110 @@
-//! The changes of settings that are tried against each [`Harm`].
+//! The catalogue of Kafka's safeguards. Prevented by, What if and My cluster all pick from it.
 //!
 //! The list is short on purpose: a search over every setting finds changes that help one run by accident.
 
-use highwater_core::kafka::ids::BrokerId;
-use highwater_core::kafka::rules::{ControllerKind, Rules};
-use highwater_core::kafka::settings::{Acks, OffsetReset, Settings};
-use highwater_core::scenario::{Script, names};
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::kafka::settings::{Acks, OffsetReset};
+use highwater_core::scenario::Script;
+use highwater_core::scenario::notices::invalid_configs;
 
-use super::Harm;
-use super::release::{ELR, newer_releases, upgrade};
-use crate::trial::SettingsChange;
+use super::release;
+use crate::setting_names::{
+    ACKS, CONTROLLER, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR, REPLICATION_FACTOR, RETRIES,
+    UNCLEAN,
+};
+use crate::trial::{SettingsChange, config_steps};
 
-/// The most replicas that a remedy adds.
-const MAX_ADDED_REPLICAS: usize = 3;
+/// A setting or feature of Kafka that protects records or availability.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Safeguard {
+    AcksAll,
+    /// At least this `min.insync.replicas`.
+    MinIsr(u32),
+    NoUncleanElection,
+    /// ELR, with KRaft and the release that it needs.
+    Elr,
+    /// Idempotence, with the `acks`, `retries`, in-flight limit and release that it needs.
+    Idempotence,
+    /// `auto.offset.reset=earliest`.
+    ResetToEarliest,
+    /// At least this many replicas, on any brokers. [`reassignment`](super::reassignment) chooses the brokers.
+    ReplicationFactor(usize),
+}
 
-/// One way to prevent a harm, as the changes that put it into effect, nearest to the current settings first. It is empty
-/// if the script already has it.
-pub(super) type Measure = Vec<SettingsChange>;
+impl Safeguard {
+    /// The change that puts the safeguard into effect. `None` if `script` has it throughout, or cannot have it.
+    pub fn change(self, script: &Script) -> Option<SettingsChange> {
+        let settings = script.settings();
+        match self {
+            Safeguard::AcksAll => {
+                (settings.acks != Acks::All).then(|| SettingsChange::of(ACKS, "all"))
+            }
+            Safeguard::MinIsr(min) => config_steps::min_isr_values(script)
+                .any(|value| value < min)
+                .then(|| SettingsChange::of(MIN_ISR, min)),
+            Safeguard::NoUncleanElection => config_steps::unclean_values(script)
+                .any(|is_on| is_on)
+                .then(|| SettingsChange::of(UNCLEAN, false)),
+            Safeguard::Elr => elr(script),
+            Safeguard::Idempotence => idempotence(script),
+            Safeguard::ResetToEarliest => (settings.auto_offset_reset != OffsetReset::Earliest)
+                .then(|| SettingsChange::of("auto.offset.reset", "earliest")),
+            Safeguard::ReplicationFactor(factor) => (settings.replicas.len() < factor)
+                .then(|| SettingsChange::of(REPLICATION_FACTOR, factor)),
+        }
+    }
+}
 
-/// Kafka's safeguards against `harm`. A newer release comes last.
-pub(super) fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
+fn elr(script: &Script) -> Option<SettingsChange> {
     let settings = script.settings();
-    if matches!(harm, Harm::Duplicate(_)) {
-        return vec![idempotence(script)];
+    if settings.elr_enabled() {
+        return None;
     }
-    let mut measures = vec![elr(script)];
-    if !matches!(harm, Harm::Stall { hidden: false, .. }) {
-        let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
-        measures.extend([
-            change_if(settings.acks != Acks::All, "acks", "all"),
-            change_if(settings.unclean_leader_election, UNCLEAN, "false"),
-            higher.map(|min| SettingsChange::of(MIN_ISR, min)).collect(),
-        ]);
-    }
-    if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
-        let resets_late = settings.auto_offset_reset != OffsetReset::Earliest;
-        measures.push(change_if(resets_late, "auto.offset.reset", "earliest"));
-    }
-    if harm.is_stop() {
-        measures.push(more_replicas(script));
-    }
-    measures.push(
-        newer_releases(settings)
-            .map(|version| upgrade(script, version))
-            .collect(),
-    );
-    measures
-}
-
-/// The weaker settings that can end a stop at the risk of a loss. `acks=0` is not one, because it only hides failures.
-pub(super) fn trades(settings: &Settings, harm: &Harm) -> Vec<Measure> {
-    if !harm.is_stop() {
-        return Vec::new();
-    }
-    let min_isr = settings.effective_min_isr(settings.min_insync_replicas) as usize;
-    let lower = (1..min_isr.min(settings.replicas.len() + 1)).rev();
-    vec![
-        lower.map(|min| SettingsChange::of(MIN_ISR, min)).collect(),
-        change_if(!settings.unclean_leader_election, UNCLEAN, "true"),
-        change_if(settings.acks == Acks::All, "acks", "1"),
-    ]
-}
-
-const MIN_ISR: &str = "min.insync.replicas";
-const UNCLEAN: &str = "unclean.leader.election.enable";
-
-fn change_if(is_lacking: bool, name: &str, value: &str) -> Measure {
-    let change = is_lacking.then(|| SettingsChange::of(name, value));
-    change.into_iter().collect()
-}
-
-/// Returns the upgrade that a feature needs, which is empty if the script's release has it. `None` if no newer one has it.
-fn upgrade_for(script: &Script, has_feature: fn(&Rules) -> bool) -> Option<SettingsChange> {
-    if has_feature(&script.settings().rules) {
-        return Some(SettingsChange::default());
-    }
-    let first =
-        newer_releases(script.settings()).find(|version| has_feature(&Rules::of(*version)))?;
-    Some(upgrade(script, first))
-}
-
-/// ELR, with KRaft and the release that it needs.
-fn elr(script: &Script) -> Measure {
-    let settings = script.settings();
     let mut change = SettingsChange::of(ELR, "on");
     if settings.rules.controller == ControllerKind::ZooKeeper {
-        change.set("rule.controller", "kraft");
+        change.set(CONTROLLER, "kraft");
     }
-    match upgrade_for(script, |rules| rules.elr_available) {
-        Some(upgrade) if !settings.elr_enabled() => vec![change.with(&upgrade)],
-        _ => Vec::new(),
-    }
+    Some(change.with(&release::upgrade_for_elr(script)?))
 }
 
-/// Idempotence, with the `acks`, `retries`, in-flight limit and release that it needs.
-fn idempotence(script: &Script) -> Measure {
+fn idempotence(script: &Script) -> Option<SettingsChange> {
     let settings = script.settings();
-    let upgrade = upgrade_for(script, |rules| rules.idempotence);
-    let Some(upgrade) = upgrade.filter(|_| !settings.idempotence_in_force()) else {
-        return Vec::new();
-    };
-    let upgraded = upgrade.apply(script);
-    let limit = upgraded
-        .as_ref()
-        .map_or(settings, Script::settings)
+    if settings.idempotence_in_force() {
+        return None;
+    }
+    let upgrade = release::upgrade_for_idempotence(script)?;
+    let limit = upgrade
+        .apply(script)?
+        .settings()
         .idempotent_in_flight_limit();
-    let mut change = SettingsChange::of("enable.idempotence", "true");
+    let mut change = SettingsChange::of(IDEMPOTENCE, true);
     if settings.acks != Acks::All {
-        change.set("acks", "all");
+        change.set(ACKS, "all");
     }
     if settings.retries == 0 {
-        change.set("retries", 1);
+        change.set(RETRIES, 1);
     }
     if settings.max_in_flight > limit {
-        change.set("max.in.flight.requests.per.connection", limit);
+        change.set(MAX_IN_FLIGHT, limit);
     }
-    vec![change.with(&upgrade)]
+    Some(change.with(&upgrade))
 }
 
-/// One more replica, then two and so on. Each goes to a spare broker, or else to a new one, in the emptiest zone.
-fn more_replicas(script: &Script) -> Measure {
-    let before = script.settings();
-    let names_brokers = script
-        .named_settings()
-        .iter()
-        .any(|(name, _)| *name == "brokers");
-    let mut after = before.clone();
-    let mut changes = Vec::new();
-    while changes.len() < MAX_ADDED_REPLICAS && after.replicas.len() < names::MAX_REPLICAS {
-        add_replica(&mut after);
-        let is_numbered = after
-            .replicas
-            .iter()
-            .zip(1..)
-            .all(|(id, number)| id.0 == number);
-        let needed = [
-            (
-                true,
-                if is_numbered {
-                    "replication.factor"
-                } else {
-                    "replicas"
-                },
-            ),
-            (names_brokers && after.brokers != before.brokers, "brokers"),
-            (after.broker_racks != before.broker_racks, "broker.rack"),
-        ];
-        let pairs = needed.into_iter().filter(|(is_needed, _)| *is_needed);
-        changes.push(
-            pairs
-                .filter_map(|(_, name)| Some((name, names::get(&after, name)?)))
-                .collect(),
-        );
-    }
-    changes
-}
-
-fn add_replica(settings: &mut Settings) {
-    let racks = &settings.broker_racks;
-    let rack_of = |broker: &BrokerId| {
-        racks
-            .iter()
-            .find(|(id, _)| id == broker)
-            .map(|(_, rack)| rack)
+/// What a change from `before` to `after` also needs, so that Kafka rejects no further combination of settings: nothing, or
+/// the in-flight limit that the producer enforces since Kafka 4.0. `None` if that is not enough.
+pub fn required_for_startup(before: &Script, after: &Script) -> Option<SettingsChange> {
+    let known = invalid_configs(before.scenario());
+    let is_accepted = |change: &SettingsChange| {
+        change.apply(after).is_some_and(|changed| {
+            let found = invalid_configs(changed.scenario());
+            found.iter().all(|config| known.contains(config))
+        })
     };
-    let replicas_in = |rack| {
-        settings
-            .replicas
-            .iter()
-            .filter(|id| rack_of(id) == rack)
-            .count()
-    };
-    let spare = settings
-        .brokers
-        .iter()
-        .filter(|id| !settings.replicas.contains(id));
-    let broker = match spare.min_by_key(|id| replicas_in(rack_of(id))) {
-        Some(spare) => *spare,
-        None => {
-            let new = BrokerId(
-                settings
-                    .brokers
-                    .last()
-                    .map_or(1, |last| last.0.saturating_add(1)),
-            );
-            // A broker without a rack would escape every failure of a zone.
-            let emptiest = racks
-                .iter()
-                .map(|(_, rack)| rack)
-                .min_by_key(|rack| replicas_in(Some(*rack)));
-            let placed = emptiest.map(|rack| (new, rack.clone()));
-            settings.broker_racks.extend(placed);
-            settings.brokers.push(new);
-            new
-        }
-    };
-    settings.replicas.push(broker);
+    let limit = after.settings().idempotent_in_flight_limit();
+    [
+        SettingsChange::default(),
+        SettingsChange::of(MAX_IN_FLIGHT, limit),
+    ]
+    .into_iter()
+    .find(is_accepted)
 }

@@ -64,10 +64,10 @@ fn the_remark_says_what_became_of_the_record() {
         ]
         .map(Option::unwrap_or_default),
         [
-            "m2 is no longer lost. In this run it costs nothing.",
+            "m2 is no longer lost.",
             "m2 is no longer lost. The cost: writes and reads stay stopped.",
             "m2 is refused, not saved. The cost: writes stay stopped.",
-            "m2 is not acknowledged, so no promise is broken.",
+            "m2 is still missing, but the producer now gets an error.",
             "The answer is unchanged, but m3 stays hidden for 1.4 s instead of 2 ms."
         ]
     );
@@ -79,7 +79,7 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
     for entry in library::entries() {
         let mut session = Session::new(entry.id);
         let before = session.result().clone();
-        let found = Prevention::of(&before.script, &before.verdict, before.answer());
+        let found = Prevention::of(before.analyzed());
         for remedy in found.into_iter().flat_map(|found| found.remedies) {
             session.apply(Command::ChangeSettings(remedy.change));
             assert!(
@@ -93,6 +93,27 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
         }
     }
     assert!(applied >= 10, "{applied}");
+}
+
+#[test]
+fn a_remedy_edits_a_config_step_and_keeps_the_other_lines() {
+    let text = "set version=3.2 rf=1 min.isr=1\n# Too high\nthen config min.isr=2\nthen produce\n";
+    let mut session = open(text);
+    let before = session.result().clone();
+    let remedies = Prevention::of(before.analyzed()).unwrap().remedies;
+    let remedy = remedies.iter().find(|it| it.edits_config_steps).unwrap();
+    session.apply(Command::ChangeSettingsAndSteps(remedy.change.clone()));
+    assert_eq!(*session.result().answer(), remedy.answer);
+    assert!(
+        session
+            .text
+            .ends_with("# Too high\nthen config min.insync.replicas=1\nthen produce\n")
+    );
+    assert!(
+        matches!(session.remark(), Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs)
+    );
+    session.apply(Command::Undo);
+    assert_eq!(&*session.text, text);
 }
 
 #[test]
