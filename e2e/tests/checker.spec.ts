@@ -99,5 +99,5 @@ test("an invalid parameter is named and can be removed", async ({ page }) => {
 test("the search runs in the page where workers are forbidden", async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(window, "Worker", { value: undefined }));
   await open(page, "check/ko/?acks=1&rf=2");
-  await expect(page.getByRole("link", { name: "유실 과정 보기" })).toHaveCount(6, SEARCH);
+  await expect(page.getByRole("link", { name: "유실 과정 보기" })).toHaveCount(7, SEARCH);
 });

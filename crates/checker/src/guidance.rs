@@ -4,6 +4,7 @@
 
 use highwater_i18n::arg::list;
 use highwater_i18n::{Text, say};
+use highwater_summary::setting_names::{CONTROLLER, ELR, VERSION};
 
 use crate::query::Query;
 
@@ -18,16 +19,16 @@ impl Guidance {
     /// Covers the parts of `change` that need a new release, KRaft or ELR. It is empty if there are none.
     pub fn for_upgrade(text: &Text, change: &Query) -> Guidance {
         let mut guidance = Guidance::default();
-        if change.has("kafka.version") {
+        if change.has(VERSION) {
             let name = say!(text, WhatIfQuoted, name = "Upgrading");
             guidance
                 .sections
                 .push(say!(text, GuidanceUpgradePath, name));
         }
-        if change.has("rule.controller") {
+        if change.has(CONTROLLER) {
             guidance.cite(text, "ZooKeeper to KRaft Migration");
         }
-        if change.has("eligible.leader.replicas") {
+        if change.has(ELR) {
             guidance.warn(say!(text, GuidanceMinIsrFirst));
             guidance.cite(text, "Eligible Leader Replicas");
         }

@@ -1,17 +1,19 @@
 //! Checks one set of settings against each [`Failure`], then looks for the smallest change that prevents the first loss. This
 //! series of searches is called the ladder, and the search for one failure is a rung.
 
-use highwater_core::check::{Bounds, Property, Question};
+use highwater_core::check::{Bounds, Budget, Property, Question};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::scenario::names;
+use highwater_core::scenario::Script;
+use highwater_summary::prevention::against_any_loss;
+use highwater_summary::trial::SettingsChange;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::Failure;
 use crate::query::Query;
 use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
-use crate::{fix, unacknowledged};
+use crate::unacknowledged;
 
 /// The limits on records and epochs in each search. One record is too few: after it is acknowledged, a follower must fall
 /// behind on a second record for the ISR to shrink.
@@ -53,14 +55,14 @@ impl LadderReport {
 
 /// Yields a [`LadderReport`] after each slice of work.
 pub struct Ladder {
-    settings: Settings,
+    cluster: Script,
     max_states: u64,
     report: LadderReport,
-    /// The untried candidate fixes. Each pair is a change and the settings after that change.
-    candidates: std::vec::IntoIter<(Query, Settings)>,
-    /// The changes that turn `settings` into the most durable plausible ones. See [`Ladder::with_most_durable_changes`].
+    /// The untried candidate fixes.
+    candidates: std::vec::IntoIter<SettingsChange>,
+    /// The changes that turn the cluster's settings into the most durable plausible ones. See [`Ladder::with_most_durable_changes`].
     most_durable_changes: Query,
-    /// A loss found with `settings`. It is reported only if the most durable plausible settings lose a record too.
+    /// A loss found with the cluster's settings. It is reported only if the most durable plausible settings lose a record too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
@@ -104,10 +106,9 @@ enum TaskPurpose {
 
 impl Ladder {
     /// Prepares the searches. `max_states` applies only with four or more replicas; with fewer there is no limit on states.
-    pub fn new(settings: Settings, max_states: u64) -> Ladder {
+    pub fn new(cluster: Script, max_states: u64) -> Ladder {
+        let settings = cluster.settings();
         let unacknowledged = settings.acks == Acks::None;
-        let candidates = (fix::candidates(&settings).into_iter())
-            .filter_map(|change| settings_with_change(&settings, &change).map(|new| (change, new)));
         Ladder {
             report: LadderReport {
                 unacknowledged,
@@ -115,11 +116,11 @@ impl Ladder {
                     && settings.rules.controller == ControllerKind::ZooKeeper,
                 ..LadderReport::default()
             },
-            candidates: Vec::from_iter(candidates).into_iter(),
+            candidates: against_any_loss(&cluster).into_iter(),
             most_durable_changes: Query::default(),
             unconfirmed: None,
             current: None,
-            settings,
+            cluster,
             max_states,
         }
     }
@@ -150,7 +151,7 @@ impl Ladder {
             let search = || self.search(&task).last().unwrap_or_default();
             let mut searched_here = false;
             let mut result = shared
-                .slot(task.failure, task.max_events(), &task.settings)
+                .slot(task.failure.budget(), task.max_events(), &task.settings)
                 .get_or_init(|| {
                     searched_here = true;
                     search()
@@ -173,10 +174,16 @@ impl Ladder {
             .into_iter()
             .find(|failure| self.report.search_report(*failure).outcome.is_none());
         let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
-            (Some(failure), None) => (TaskPurpose::UserSettings, failure, self.settings.clone()),
+            (Some(failure), None) => (
+                TaskPurpose::UserSettings,
+                failure,
+                self.cluster.settings().clone(),
+            ),
             (Some(failure), Some(loss)) => {
-                let most_durable =
-                    settings_with_change(&self.settings, &self.most_durable_changes)?;
+                let most_durable = settings_with_change(
+                    &self.cluster,
+                    &self.most_durable_changes.settings_change(),
+                )?;
                 (TaskPurpose::Confirm(loss), failure, most_durable)
             }
             (None, _) => {
@@ -184,8 +191,10 @@ impl Ladder {
                     .report
                     .first_loss()
                     .filter(|_| self.report.fix.is_none())?;
-                let (change, settings) = self.candidates.next()?;
-                (TaskPurpose::Fix(change), failure, settings)
+                self.candidates.find_map(|change| {
+                    let settings = settings_with_change(&self.cluster, &change)?;
+                    Some((TaskPurpose::Fix(change.into()), failure, settings))
+                })?
             }
         };
         Some(Task {
@@ -229,10 +238,19 @@ impl Ladder {
 }
 
 /// Prepares the search of one rung. `max_states` applies only with four or more replicas.
-pub(crate) fn search_for_loss(failure: Failure, mut settings: Settings, max_states: u64) -> Search {
+pub(crate) fn search_for_loss(failure: Failure, settings: Settings, max_states: u64) -> Search {
     if settings.acks == Acks::None {
         return Search::decided(unacknowledged::send_during(failure, &settings));
     }
+    search_for_acknowledged_loss(failure.budget(), settings, max_states)
+}
+
+/// Prepares a search within the ladder's [`BOUNDS`]. `max_states` applies only with four or more replicas.
+pub(crate) fn search_for_acknowledged_loss(
+    faults: Budget,
+    mut settings: Settings,
+    max_states: u64,
+) -> Search {
     if settings.rules.controller == ControllerKind::ZooKeeper {
         // Keep ZooKeeper's behaviour where the KRaft controller of the same release differs.
         settings.rules.controller = ControllerKind::KRaft;
@@ -242,7 +260,7 @@ pub(crate) fn search_for_loss(failure: Failure, mut settings: Settings, max_stat
     settings.rules.leader_epoch_bump_on_isr_shrink = false;
     let is_large = settings.replicas.len() > 3;
     let question = Question {
-        faults: failure.budget(),
+        faults,
         bounds: BOUNDS,
         properties: [Property::AckedDurable].into_iter().collect(),
         symmetry: is_large,
@@ -251,10 +269,8 @@ pub(crate) fn search_for_loss(failure: Failure, mut settings: Settings, max_stat
     Search::new(question, if is_large { max_states } else { u64::MAX })
 }
 
-fn settings_with_change(settings: &Settings, change: &Query) -> Option<Settings> {
-    let mut settings = settings.clone();
-    names::set_all(&mut settings, &Vec::from_iter(change.pairs())).ok()?;
-    Some(settings)
+fn settings_with_change(cluster: &Script, change: &SettingsChange) -> Option<Settings> {
+    Some(change.try_apply(cluster).ok()?.settings().clone())
 }
 
 impl Iterator for Ladder {

@@ -5,7 +5,6 @@
 //! so far, so a caller shows progress by iterating and cancels by dropping.
 
 mod failure;
-mod fix;
 mod guidance;
 mod ids;
 mod ladder;
@@ -17,6 +16,7 @@ mod shared;
 pub mod text;
 mod unacknowledged;
 pub mod what_if;
+mod zones;
 
 pub use failure::Failure;
 pub use ladder::{BOUNDS, Ladder, LadderReport};

@@ -1,13 +1,12 @@
 //! The parameters of the checker page's URL.
 
-use highwater_core::check::{Bounds, Budget, Fault, NoBudget, Property, Question};
-use highwater_core::kafka::ids::BrokerId;
-use highwater_core::kafka::settings::Settings;
-use highwater_core::scenario::{Expected, Script, SettingError, Voter, names, time};
-use highwater_summary::trial::{InvalidSetting, SettingsChange};
-use serde::{Deserialize, Serialize};
+mod cluster;
+mod custom_search;
 
-use crate::ids::format_ids;
+use highwater_core::scenario::{SettingError, names, time};
+use highwater_summary::setting_names::{REPLICAS, REPLICATION_FACTOR};
+use highwater_summary::trial::SettingsChange;
+use serde::{Deserialize, Serialize};
 
 /// The parameters of a custom search, with their defaults. All other parameters are settings.
 const SEARCH_PARAMETERS: [(&str, &str); 4] = [
@@ -40,6 +39,12 @@ impl<N: AsRef<str>, V: AsRef<str>> FromIterator<(N, V)> for Query {
     }
 }
 
+impl From<SettingsChange> for Query {
+    fn from(change: SettingsChange) -> Query {
+        change.pairs().collect()
+    }
+}
+
 impl Query {
     /// The parameters, with aliases resolved.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -54,6 +59,11 @@ impl Query {
             .filter(|(name, _)| SEARCH_PARAMETERS.iter().all(|(other, _)| other != name))
     }
 
+    /// The [settings](Query::setting_pairs), in the form that applies them to a script.
+    pub(crate) fn settings_change(&self) -> SettingsChange {
+        self.setting_pairs().collect()
+    }
+
     /// Whether any parameter of a custom search is given.
     pub fn is_custom(&self) -> bool {
         self.setting_pairs().count() < self.0.len()
@@ -66,8 +76,8 @@ impl Query {
         }
         let name = names::find(name).map_or(name, |setting| setting.name);
         match name {
-            "replication.factor" => self.remove("replicas"),
-            "replicas" => self.remove("replication.factor"),
+            REPLICATION_FACTOR => self.remove(REPLICAS),
+            REPLICAS => self.remove(REPLICATION_FACTOR),
             _ => {}
         }
         match self.0.iter_mut().find(|(other, _)| other == name) {
@@ -99,126 +109,10 @@ impl Query {
             .unwrap_or_else(|| self.raw_value(name).to_owned())
     }
 
-    /// How often a fault may happen: a number or `unbounded`.
-    pub fn fault(&self, fault: Fault) -> String {
-        let times = self.faults().unwrap_or_default().budget(fault);
-        times.map_or_else(|| "unbounded".to_owned(), |times| times.to_string())
-    }
-
-    /// Changes how often one fault may happen.
-    pub fn set_fault(&mut self, fault: Fault, times: &str) {
-        let items = Fault::ALL.into_iter().filter_map(|kind| {
-            let times = if kind == fault {
-                times.to_owned()
-            } else {
-                self.fault(kind)
-            };
-            (times != "0").then(|| format!("{}={times}", kind.name()))
-        });
-        self.set("faults", &Vec::from_iter(items).join(","));
-    }
-
-    /// The settings, starting from the lab's defaults.
-    pub fn settings(&self) -> Result<Settings, InvalidParameter> {
-        Ok(self.cluster()?.settings().clone())
-    }
-
-    /// Returns the cluster that the query describes (settings, voters and client library), as a script without steps.
-    pub fn cluster(&self) -> Result<Script, InvalidParameter> {
-        let (cluster, error) = self.resolve();
-        error.map_or(Ok(cluster), Err)
-    }
-
-    /// The checker's input for a custom search: the settings, faults, bounds and property.
-    pub fn question(&self) -> Result<Question, InvalidParameter> {
-        let name = self.raw_value("property");
-        let known = || Expected::Words(Property::ALL.map(Property::name).into());
-        let property =
-            Property::from_name(name).ok_or_else(|| invalid("property", name, known()))?;
-        Ok(Question {
-            faults: self.faults()?,
-            bounds: Bounds {
-                records: self.parse_bound("records", Bounds::MOST_RECORDS)?,
-                epochs: self.parse_bound("epochs", Bounds::MOST_EPOCHS)?,
-            },
-            properties: [property].into_iter().collect(),
-            ..Question::of(self.settings()?)
-        })
-    }
-
-    /// Like [`Query::cluster`], but skips invalid settings and returns the first one's error along with the cluster.
-    pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
-        let (cluster, error) = self.cluster_from_valid_settings();
-        match error
-            .as_ref()
-            .and_then(|_| self.cluster_with_implied_brokers())
-        {
-            Some(cluster) => (cluster, None),
-            None => (cluster, error),
-        }
-    }
-
-    /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`, such as broker 3 in
-    /// `rf=2 voters=1,2,3`. An explicit `brokers` is never extended. Returns `None` if the cluster is still invalid, or if
-    /// the ids have a gap, which is probably a mistake.
-    fn cluster_with_implied_brokers(&self) -> Option<Script> {
-        let with_count = |count| {
-            let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
-            let pair = Query::from_iter([("brokers", format_ids(&brokers))]);
-            let (cluster, error) = pair.with(self).cluster_from_valid_settings();
-            let is_named = |broker: &BrokerId| {
-                let placement = cluster.placement();
-                cluster.settings().replicas.contains(broker)
-                    || placement.voters().contains(&Voter::Broker(*broker))
-                    || placement.zone_of(*broker).is_some()
-            };
-            (error.is_none() && brokers.iter().all(is_named)).then_some(cluster)
-        };
-        (2..=names::MAX_BROKERS).find_map(with_count)
-    }
-
-    fn cluster_from_valid_settings(&self) -> (Script, Option<InvalidParameter>) {
-        let mut change: SettingsChange = self.setting_pairs().collect();
-        let (cluster, invalid) = change.apply_valid(&Script::default());
-        let first = invalid.into_iter().next();
-        (
-            cluster,
-            first.map(|InvalidSetting { name, error, .. }| InvalidParameter { name, error }),
-        )
-    }
-
     fn raw_value(&self, name: &str) -> &str {
         self.pairs()
             .chain(SEARCH_PARAMETERS)
             .find(|(other, _)| *other == name)
             .map_or("", |(_, value)| value)
-    }
-
-    fn faults(&self) -> Result<Budget, InvalidParameter> {
-        Budget::read(self.raw_value("faults")).map_err(|error| match error {
-            NoBudget::Kind(kind) => {
-                let known = Fault::ALL.map(Fault::name).into();
-                invalid("faults", &kind, Expected::Words(known))
-            }
-            NoBudget::Times(_, times) => out_of_range_error("faults", &times, 0, Budget::MOST),
-        })
-    }
-
-    fn parse_bound(&self, name: &str, max: u8) -> Result<u8, InvalidParameter> {
-        let value = self.raw_value(name);
-        let number = value.parse().ok().filter(|n| (1..=max).contains(n));
-        number.ok_or_else(|| out_of_range_error(name, value, 1, max))
-    }
-}
-
-fn out_of_range_error(name: &str, found: &str, min: u64, max: u8) -> InvalidParameter {
-    let max = max.into();
-    invalid(name, found, Expected::Number { min, max })
-}
-
-fn invalid(name: &str, found: &str, expected: Expected) -> InvalidParameter {
-    InvalidParameter {
-        name: name.to_owned(),
-        error: SettingError::new(found, expected),
     }
 }

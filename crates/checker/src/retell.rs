@@ -4,22 +4,25 @@
 //! itself, and pauses the followers that must fall behind. It is used only if it still loses an acknowledged record.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::kafka::settings::{FetchMode, Settings};
+use highwater_core::kafka::settings::{Acks, FetchMode, Settings};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, parse, print};
 use highwater_core::sim;
 
 /// Turns `replay`, a counterexample's script with a step for every fetch, into a script of sends and faults that runs with
-/// `settings`. Returns `None` if `replay` is not such a script, or if the result no longer loses an acknowledged record.
+/// `settings`. Returns `None` if `replay` is not such a script, or if the result no longer loses an acknowledged record
+/// (with `acks=0`, an appended one).
 pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
         return None;
     }
     let loses = |scenario: &Scenario| {
-        sim::verdict(&sim::run(scenario))
-            .acknowledged_lost()
-            .next()
-            .is_some()
+        let verdict = sim::verdict(&sim::run(scenario));
+        if settings.acks == Acks::None {
+            let mut records = verdict.records.iter();
+            return records.any(|record| !record.appended.is_empty() && !record.in_final_log);
+        }
+        verdict.acknowledged_lost().next().is_some()
     };
     let mut candidates = [
         RestartStrategy::AfterLastFault,
@@ -73,6 +76,10 @@ fn build_simplified_scenario(
                 simplified.down.insert(broker);
                 simplified.fail_and_await_fencing(fault, broker);
             }
+            Action::Stop(broker) => {
+                simplified.down.insert(broker);
+                simplified.add_when_settled(Action::Stop(broker));
+            }
             Action::Fence(broker) if !simplified.down.contains(broker) => {
                 simplified.fail_and_await_fencing(Action::Isolate(broker), broker);
             }
@@ -108,7 +115,9 @@ fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     for step in &replay.steps[index..] {
         match step.action {
             Action::Fetch { broker, .. } => idle.retain(|other| *other != broker),
-            Action::Kill(_) | Action::PowerLoss { .. } | Action::Fence(_) => break,
+            Action::Stop(_) | Action::Kill(_) | Action::PowerLoss { .. } | Action::Fence(_) => {
+                break;
+            }
             _ => {}
         }
     }

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
+use highwater_core::check::Budget;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Settings;
 
-use crate::failure::Failure;
 use crate::search::SearchReport;
 
-/// Identifies a search by its failure, its maximum counterexample length and its settings.
-type SearchKey = (Failure, Option<u32>, Settings);
+/// Identifies a search by its faults, its maximum counterexample length and its settings.
+type SearchKey = (Budget, Option<u32>, Settings);
 /// The result of one search. It is empty while a thread is still searching.
 type Slot = Arc<OnceLock<SearchReport>>;
 
@@ -23,7 +23,7 @@ impl SharedSearches {
     /// `replicas=1,2,3` and `replicas=3,1,2`.
     pub(crate) fn slot(
         &self,
-        failure: Failure,
+        faults: Budget,
         max_events: Option<u32>,
         settings: &Settings,
     ) -> Slot {
@@ -37,6 +37,6 @@ impl SharedSearches {
             ..settings.clone()
         };
         let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(slots.entry((failure, max_events, canonical)).or_default())
+        Arc::clone(slots.entry((faults, max_events, canonical)).or_default())
     }
 }

@@ -5,7 +5,7 @@ use highwater_i18n::{Text, kafka_names, say};
 use crate::failure::Failure;
 use crate::guidance::Guidance;
 use crate::ladder::{BOUNDS, LadderReport};
-use crate::search::{LossCondition, Outcome};
+use crate::search::{LossCondition, Outcome, SearchReport};
 
 pub fn failure(text: &Text, failure: Failure) -> String {
     match failure {
@@ -36,8 +36,12 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
 /// Describes how the followers fell behind in the loss found for `failure`, such as "if both followers have already left
 /// the ISR". `None` if no loss was found, or if the loss has no [`LossCondition`].
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
-    let rung = report.search_report(failure);
-    Some(match rung.condition.filter(|_| rung.is_violated())? {
+    describe_condition(text, report.search_report(failure))
+}
+
+/// Like [`loss_condition`], for any search.
+pub fn describe_condition(text: &Text, search: &SearchReport) -> Option<String> {
+    Some(match search.condition.filter(|_| search.is_violated())? {
         LossCondition::NotFetched => say!(text, LossIfNotFetched),
         LossCondition::LeftIsr { count, followers } => match (count, followers) {
             (1, _) => say!(text, LossIfOneLeft),

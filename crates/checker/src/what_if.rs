@@ -8,6 +8,7 @@ mod effect;
 mod harm;
 mod incident;
 mod lagging;
+mod restart;
 mod row;
 mod scripts;
 mod simulated;
@@ -30,7 +31,7 @@ use advice::AdviceSearch;
 use crate::ladder::{Ladder, LadderReport};
 use crate::query::{InvalidParameter, Query};
 use crate::retell::simplify_replay;
-use crate::search::Outcome;
+use crate::search::{Outcome, Search, SearchReport};
 
 /// A snapshot of the What if table, which is incomplete until `done` is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,6 +40,8 @@ pub struct WhatIfReport {
     pub rows: Vec<WhatIfRow>,
     /// The results of the searches for a lost record.
     pub ladder: LadderReport,
+    /// The search for a record that one controlled shutdown loses.
+    pub restart: SearchReport,
     /// The suggested changes of settings: at most one for [`AdviceGoal::Loss`], then at most one for [`AdviceGoal::Outage`].
     /// Each works alone, and they work together.
     pub advice: Vec<Advice>,
@@ -51,6 +54,17 @@ impl WhatIfReport {
     pub fn row(&self, incident: Incident) -> Option<&WhatIfRow> {
         self.rows.iter().find(|row| row.incident == incident)
     }
+
+    /// The search that tells whether `incident` can lose a record, if one does. See [`Incident::failure_deciding_loss`].
+    ///
+    /// A rolling restart stops every broker and its search only one, so a finished search decides only if it finds a loss.
+    pub fn search_deciding_loss(&self, incident: Incident) -> Option<&SearchReport> {
+        if incident == Incident::Restart {
+            return Some(&self.restart).filter(|it| it.outcome.is_none() || it.is_violated());
+        }
+        let failure = incident.failure_deciding_loss(&self.ladder)?;
+        Some(self.ladder.search_report(failure))
+    }
 }
 
 /// Computes the What if table in small steps (rows, then searches, then advice), and yields a [`WhatIfReport`] after each.
@@ -58,6 +72,7 @@ pub struct WhatIf {
     query: Query,
     cluster: Script,
     incidents: std::vec::IntoIter<Incident>,
+    restart: Search,
     ladder: Ladder,
     max_states: u64,
     advice: Option<AdviceSearch>,
@@ -69,9 +84,10 @@ impl WhatIf {
     /// more replicas, and has no limit otherwise. See [`cluster`] for the default settings.
     pub fn new(query: Query, max_states: u64) -> Result<WhatIf, InvalidParameter> {
         let cluster = cluster(&query)?;
-        let ladder = Ladder::new(cluster.settings().clone(), max_states);
+        let ladder = Ladder::new(cluster.clone(), max_states);
         Ok(WhatIf {
             incidents: Incident::possible_in(&cluster).into_iter(),
+            restart: restart::search(cluster.settings(), max_states),
             ladder: ladder.without_fix(),
             max_states,
             advice: None,
@@ -86,16 +102,22 @@ impl WhatIf {
         for (new, old) in ladder.rungs.iter_mut().zip(&self.report.ladder.rungs) {
             if old.outcome.is_some() {
                 *new = old.clone();
-            } else if let Some(Outcome::Violated {
-                script: Some(script),
-                ..
-            }) = &mut new.outcome
-                && let Some(simplified) = simplify_replay(script, self.cluster.settings())
-            {
-                *script = simplified;
+            } else {
+                self.simplify_counterexample(new);
             }
         }
         self.report.ladder = ladder;
+    }
+
+    fn simplify_counterexample(&self, search: &mut SearchReport) {
+        if let Some(Outcome::Violated {
+            script: Some(script),
+            ..
+        }) = &mut search.outcome
+            && let Some(simplified) = simplify_replay(script, self.cluster.settings())
+        {
+            *script = simplified;
+        }
     }
 }
 
@@ -110,6 +132,9 @@ impl Iterator for WhatIf {
             self.report
                 .rows
                 .extend(WhatIfRow::new(incident, &self.cluster));
+        } else if let Some(mut restart) = self.restart.next() {
+            self.simplify_counterexample(&mut restart);
+            self.report.restart = restart;
         } else if let Some(ladder) = self.ladder.next() {
             self.store_ladder_report(ladder);
         } else {

@@ -15,7 +15,7 @@ fn printed(query: &Query) -> String {
 }
 
 fn climb(settings: &str) -> LadderReport {
-    Ladder::new(query(settings).settings().expect("valid settings"), 1)
+    Ladder::new(query(settings).cluster().expect("valid settings"), 1)
         .last()
         .expect("a report")
 }
@@ -179,8 +179,8 @@ fn an_invalid_parameter_is_named() {
 
 #[test]
 fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
-    let settings = query("rf=2&elr=off").settings().expect("valid settings");
-    let report = Ladder::new(settings, 1)
+    let cluster = query("rf=2&elr=off").cluster().expect("valid settings");
+    let report = Ladder::new(cluster, 1)
         .with_most_durable_changes(query("elr=on"))
         .last()
         .expect("a report");
@@ -196,7 +196,7 @@ fn shared_searches_change_no_result() {
     let shared = SharedSearches::default();
     let results = |report: LadderReport| (report.rungs.map(|rung| rung.outcome), report.fix);
     for settings in ["rf=2&acks=1", "rf=2", "replicas=7,4&min.isr=3"] {
-        let ladder = Ladder::new(query(settings).settings().expect("valid settings"), 1);
+        let ladder = Ladder::new(query(settings).cluster().expect("valid settings"), 1);
         assert_eq!(
             results(ladder.finish(&shared)),
             results(climb(settings)),

@@ -92,7 +92,7 @@ impl FinishedTable {
                 words::incident_name(text, row.incident)
             ));
             for (name, cell) in [
-                (say!(text, AnswerData), &row.data(text, ladder)),
+                (say!(text, AnswerData), &row.data(text, &self.report)),
                 (say!(text, AnswerWrites), &row.writes),
                 (say!(text, AnswerReads), &row.reads),
             ] {
@@ -115,7 +115,7 @@ impl FinishedTable {
 
     fn row_notes(&self, row: &RowText) -> Vec<String> {
         let timeouts = Some(row.timeouts.clone()).filter(|words| !words.is_empty());
-        let notes = row.notes(&self.text, &self.report.ladder).into_iter();
+        let notes = row.notes(&self.text, &self.report).into_iter();
         Vec::from_iter(timeouts.into_iter().chain(notes.map(|note| note.text)))
     }
 
@@ -153,17 +153,19 @@ impl FinishedTable {
     }
 
     fn failure_json(&self, row: &WhatIfRow, words: &RowText) -> Value {
-        let ladder = &self.report.ladder;
-        let search = row.incident.failure_deciding_loss(ladder).map(|rung| {
-            let (result, scenario) = match &ladder.search_report(rung).outcome {
-                Some(Outcome::Safe) => ("holds", None),
-                Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
-                Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
-                _ => ("unknown", None),
-            };
-            let condition = ladder_words::loss_condition(&self.text, ladder, rung);
-            json!({ "result": result, "scenario": scenario, "condition": condition })
-        });
+        let search = self
+            .report
+            .search_deciding_loss(row.incident)
+            .map(|search| {
+                let (result, scenario) = match &search.outcome {
+                    Some(Outcome::Safe) => ("holds", None),
+                    Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
+                    Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
+                    _ => ("unknown", None),
+                };
+                let condition = ladder_words::describe_condition(&self.text, search);
+                json!({ "result": result, "scenario": scenario, "condition": condition })
+            });
         let lagging = row.lagging.as_ref().map(|lagging| {
             let result = match lagging {
                 LaggingOutcome::Spread => "two_zones",

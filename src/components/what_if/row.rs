@@ -5,6 +5,7 @@ use highwater_checker::what_if::{Incident, WhatIfReport};
 use highwater_checker::{Query, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::say;
+use highwater_summary::setting_names::RACK;
 use leptos::prelude::*;
 
 use crate::components::script_link::ScriptLink;
@@ -24,10 +25,10 @@ pub fn FailureRow(
         rows.iter().find(|row| row.incident == incident).cloned()
     });
     let script = Memo::new(move |_| Some(report.read().row(incident)?.script.clone()));
-    let data = Memo::new(move |_| Some(row.read().as_ref()?.data(text, &report.read().ladder)));
+    let data = Memo::new(move |_| Some(row.read().as_ref()?.data(text, &report.read())));
     let notes = Memo::new(move |_| {
         let row = row.get()?;
-        let notes = row.notes(text, &report.read().ladder);
+        let notes = row.notes(text, &report.read());
         (!row.timeouts.is_empty() || !notes.is_empty()).then_some((row.timeouts, notes))
     });
     let link = move |script, label| view! { <ScriptLink script title=words::incident_name(text, incident) label plays=true /> };
@@ -78,7 +79,7 @@ pub fn AddZonesRow(
 ) -> impl IntoView {
     let text = use_text();
     let button = move |(racks, label): (String, String)| {
-        let apply = move |_| on_apply.run(Query::from_iter([(layout::RACKS, &racks)]));
+        let apply = move |_| on_apply.run(Query::from_iter([(RACK, &racks)]));
         view! { <button class="btn" on:click=apply>{label}</button> }
     };
     let buttons = move || {

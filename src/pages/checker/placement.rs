@@ -1,17 +1,17 @@
 //! The controls for the brokers' zones, the controller quorum and the client library.
 
-use highwater_checker::Query;
-use highwater_checker::layout::{self, RACKS};
+use highwater_checker::{Query, layout};
 use highwater_core::clients::Client;
 use highwater_core::scenario::names::{CLIENT, VOTERS};
 use highwater_i18n::say;
+use highwater_summary::setting_names::RACK;
 use leptos::prelude::*;
 
 use super::form::{LabelledOptions, SelectField};
 use crate::i18n::use_text;
 
 /// The names of the settings that [`PlacementControls`] edits.
-pub const SETTING_NAMES: [&str; 3] = [RACKS, VOTERS, CLIENT];
+pub const SETTING_NAMES: [&str; 3] = [RACK, VOTERS, CLIENT];
 const UNSET_OPTION: &str = "none";
 
 #[component]
@@ -71,7 +71,7 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         view! { <SelectField label options value on_change /> }
     };
     view! {
-        {control(RACKS, say!(text, WhatIfZones), zones)}
+        {control(RACK, say!(text, WhatIfZones), zones)}
         {control(VOTERS, say!(text, WhatIfControllers), voters)}
         {control(CLIENT, say!(text, ClientDefaults), clients)}
     }

@@ -4,12 +4,14 @@ mod candidates;
 mod choice;
 mod trial;
 
+use std::collections::BTreeSet;
+
 use highwater_core::scenario::Script;
 use serde::{Deserialize, Serialize};
 
 use super::{Incident, RowChange, WhatIfReport};
-use crate::layout;
 use crate::query::Query;
+use crate::zones::brokers_without_rack;
 use choice::Choice;
 use trial::Baseline;
 
@@ -29,6 +31,8 @@ pub struct Advice {
     /// The failure that the advice protects against.
     pub incident: Incident,
     pub problem: AdviceGoal,
+    /// The failure whose outage this advice against a loss prevents too, in place of a second piece with the same change.
+    pub also_prevents_outage: Option<Incident>,
     /// The settings to change, with their new values. The advice was tested with exactly these.
     pub change: Query,
     /// The rows that the change makes worse, and how.
@@ -42,6 +46,8 @@ pub struct Advice {
 enum Stage {
     /// Looks for a change that prevents this problem after this failure.
     Prevent(AdviceGoal, Incident),
+    /// Adds idempotence to the advice against this problem, if that avoids a new duplicate.
+    AvoidDuplicates(AdviceGoal),
     /// Checks that the two pieces of advice work together.
     Combine,
 }
@@ -67,7 +73,7 @@ impl AdviceSearch {
         max_states: u64,
     ) -> AdviceSearch {
         // Skip zone advice if a broker has no rack, because that broker may be in any zone.
-        let knows_zones = layout::brokers_without_rack(cluster).is_empty();
+        let knows_zones = brokers_without_rack(cluster).is_empty();
         let outages = [Incident::Zone, Incident::Crash]
             .into_iter()
             .filter(|incident| table.row(*incident).is_some())
@@ -76,7 +82,10 @@ impl AdviceSearch {
         // The outage comes first, because it decides where any new replicas go.
         let loss = table.ladder.first_loss();
         let loss = loss.map(|failure| Stage::Prevent(AdviceGoal::Loss, failure.into()));
-        let stages: Vec<_> = outages.chain(loss).chain([Stage::Combine]).collect();
+        let stages: Vec<_> = (outages.chain([Stage::AvoidDuplicates(AdviceGoal::Outage)]))
+            .chain(loss)
+            .chain([Stage::AvoidDuplicates(AdviceGoal::Loss), Stage::Combine])
+            .collect();
         AdviceSearch {
             query: query.clone(),
             cluster: cluster.clone(),
@@ -94,10 +103,14 @@ impl AdviceSearch {
         if let Some((stage, mut choice)) = self.current.take() {
             if choice.advance(&self.baseline) {
                 self.current = Some((stage, choice));
-            } else if let Stage::Prevent(problem, incident) = stage {
-                self.record_advice(problem, incident, choice);
             } else {
-                self.record_combination(choice);
+                match stage {
+                    Stage::Prevent(problem, incident) => {
+                        self.record_advice(problem, incident, choice)
+                    }
+                    Stage::AvoidDuplicates(problem) => self.record_idempotence(problem, choice),
+                    Stage::Combine => self.record_combination(choice),
+                }
             }
         } else if let Some(stage) = self.stages.next() {
             self.current = self.start(stage).map(|choice| (stage, choice));
@@ -129,6 +142,15 @@ impl AdviceSearch {
                     candidates::against_loss(query, cluster, &other.unwrap_or_default());
                 Choice::new(vec![(AdviceGoal::Loss, incident)], candidates)
             }
+            Stage::AvoidDuplicates(problem) => {
+                let advice = match problem {
+                    AdviceGoal::Loss => self.loss.as_ref(),
+                    AdviceGoal::Outage => self.outage.as_ref(),
+                };
+                let advice = advice.filter(|advice| count_duplicates(&advice.costs) > 0)?;
+                let candidate = candidates::with_idempotence(query, cluster, &advice.change)?;
+                Choice::new(vec![(problem, advice.incident)], vec![candidate])
+            }
             Stage::Combine => {
                 let (loss, outage) = (self.loss.as_ref()?, self.outage.as_ref()?);
                 let both =
@@ -144,6 +166,7 @@ impl AdviceSearch {
         let advice = choice.best.map(|(change, costs)| Advice {
             incident,
             problem,
+            also_prevents_outage: None,
             change,
             costs,
             joint_costs: Vec::new(),
@@ -154,9 +177,27 @@ impl AdviceSearch {
         }
     }
 
-    /// Adds the costs of following both pieces. If they do not work together, only the one against the loss is kept.
+    fn record_idempotence(&mut self, problem: AdviceGoal, choice: Choice) {
+        let advice = match problem {
+            AdviceGoal::Loss => &mut self.loss,
+            AdviceGoal::Outage => &mut self.outage,
+        };
+        if let (Some(advice), Some((change, costs))) = (advice, choice.best)
+            && count_duplicates(&costs) < count_duplicates(&advice.costs)
+        {
+            (advice.change, advice.costs) = (change, costs);
+        }
+    }
+
+    /// Adds the costs of following both pieces. If they are the same change, or do not work together, only the one against
+    /// the loss is kept.
     fn record_combination(&mut self, choice: Choice) {
-        match (choice.best, &self.loss, &mut self.outage) {
+        let sorted = |advice: &Advice| Query::from_iter(BTreeSet::from_iter(advice.change.pairs()));
+        match (choice.best, &mut self.loss, &mut self.outage) {
+            (Some(_), Some(loss), Some(outage)) if sorted(loss) == sorted(outage) => {
+                loss.also_prevents_outage = Some(outage.incident);
+                self.outage = None;
+            }
             (Some((_, mut costs)), Some(loss), Some(outage)) => {
                 costs.retain(|cost| !loss.costs.contains(cost) && !outage.costs.contains(cost));
                 outage.joint_costs = costs;
@@ -164,4 +205,9 @@ impl AdviceSearch {
             _ => self.outage = None,
         }
     }
+}
+
+fn count_duplicates(costs: &[(RowChange, Incident)]) -> usize {
+    let is_duplicate = |(cost, _): &&(RowChange, Incident)| *cost == RowChange::AllowsDuplicate;
+    costs.iter().filter(is_duplicate).count()
 }

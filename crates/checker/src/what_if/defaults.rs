@@ -2,18 +2,14 @@
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Script, names};
+use highwater_summary::setting_names::{ACKS, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 
 use crate::query::{InvalidParameter, Query};
 
 /// The settings that decide what can be lost. The What if table always lists them. Unless the user gives `defaults` or a
 /// `client`, they default to the commonly recommended values instead of the release's.
-pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] = [
-    "acks",
-    "min.insync.replicas",
-    "replication.factor",
-    "unclean.leader.election.enable",
-    "eligible.leader.replicas",
-];
+pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] =
+    [ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, ELR];
 
 /// Returns the cluster that the What if table describes, as a script without steps.
 ///
@@ -41,13 +37,13 @@ pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());
     let is_chosen = |name: &str| match name {
-        "acks" if cluster.client().is_some() => true,
-        "eligible.leader.replicas" if !settings.elr_enabled() => true,
+        ACKS if cluster.client().is_some() => true,
+        ELR if !settings.elr_enabled() => true,
         _ => query.has(name),
     };
     let mut names = Vec::from(PRESET_DURABILITY_SETTINGS);
     // Topics usually state their replication factor, so the release's default is not worth mentioning.
-    names.retain(|name| *name != "replication.factor" && !is_chosen(name));
+    names.retain(|name| *name != REPLICATION_FACTOR && !is_chosen(name));
     let differing = names.into_iter().filter_map(|name| {
         let default = names::get(&release_defaults, name)?;
         (cluster.get(name)? != default).then_some((name, default))

@@ -4,7 +4,6 @@ use highwater_summary::trial::RelativeOutcome::{Better, Same, Worse};
 use serde::{Deserialize, Serialize};
 
 use super::{DataHarm, Incident, Interruption, LaggingOutcome, RowHarm, WhatIfReport, WhatIfRow};
-use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
 /// One way in which a change of settings alters a row of the What if table. Durations within 10 % count as equal.
@@ -69,12 +68,14 @@ enum LossRisk {
 }
 
 impl LossRisk {
-    fn of(row: &WhatIfRow, ladder: &LadderReport) -> LossRisk {
+    fn of(row: &WhatIfRow, table: &WhatIfReport) -> LossRisk {
         if row.shows_loss() {
             return LossRisk::Found;
         }
-        let rung = row.incident.failure_deciding_loss(ladder);
-        match rung.map(|rung| &ladder.search_report(rung).outcome) {
+        match table
+            .search_deciding_loss(row.incident)
+            .map(|search| &search.outcome)
+        {
             Some(Some(Outcome::Violated { .. })) => LossRisk::Found,
             _ if row.harm.data == DataHarm::Incomplete => LossRisk::Undecided,
             None | Some(Some(Outcome::Safe | Outcome::NothingAcknowledged)) => LossRisk::NoneFound,
@@ -91,10 +92,7 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
             continue;
         };
         let changes = [
-            loss_change(
-                LossRisk::of(old, &before.ladder),
-                LossRisk::of(new, &after.ladder),
-            ),
+            loss_change(LossRisk::of(old, before), LossRisk::of(new, after)),
             delivery_change(old.harm.data, new.harm.data),
             lagging_change(old, new),
             write_change(old.harm.writes, new.harm.writes),

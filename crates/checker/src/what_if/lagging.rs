@@ -9,7 +9,7 @@ use super::incident::Incident;
 use super::scripts::{recovery_wait, with_preferred_leader};
 use super::simulated::SimulatedRun;
 use crate::ids::format_ids;
-use crate::layout::{brokers_without_rack, replicas_by_zone};
+use crate::zones::{brokers_without_rack, replicas_by_zone};
 
 /// What a zone's failure does to a record that was acknowledged while the followers in other zones lagged. Each `String` is
 /// a script that shows the outcome.

@@ -55,7 +55,7 @@ impl WhatIfRow {
             worst_reads: reads.map(|run| run.script.clone()),
             harm: RowHarm {
                 data: main.harm.data,
-                reads: reads.unwrap_or(main).harm.reads,
+                reads: reads.unwrap_or(main).shown_reads(),
                 ..writes.unwrap_or(main).harm
             },
             critical_zones: zones.into_iter().map(str::to_owned).collect(),
@@ -83,9 +83,18 @@ impl WhatIfRow {
 struct Variant {
     script: String,
     harm: RowHarm,
+    has_unreadable_record: bool,
 }
 
 impl Variant {
+    /// What the Reads cell shows for this run. If reads never stop, that is any record that stays hidden, even a rejected one.
+    fn shown_reads(&self) -> Interruption {
+        match self.harm.reads {
+            Interruption::For(0) if self.has_unreadable_record => Interruption::Hidden,
+            reads => reads,
+        }
+    }
+
     fn rank(&self) -> (DataHarm, Interruption, Interruption) {
         let harm = self.harm;
         (harm.data, harm.writes.rounded(), harm.reads.rounded())
@@ -106,6 +115,7 @@ fn simulate(scripts: Vec<String>) -> Vec<Variant> {
             sends_fail: run.answer.failed > 0,
             reads: run.interruption(Part::Reads),
         },
+        has_unreadable_record: run.has_unreadable_record(),
         script: run.script,
     })
     .collect()

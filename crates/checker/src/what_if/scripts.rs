@@ -9,6 +9,8 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter, time};
+use highwater_summary::setting_names::REPLICAS;
+use highwater_summary::trial::SettingsChange;
 
 use super::incident::Incident;
 use crate::ids::format_ids;
@@ -57,14 +59,14 @@ fn with_worst_active_controller(scripts: Vec<String>) -> Vec<String> {
 
 /// Makes the first KRaft voter that fails in the script the active controller, because that case takes longest to recover from.
 fn with_failed_voter_as_active_controller(text: String) -> String {
-    let changed = Script::parse(&text).ok().and_then(|mut script| {
+    let changed = Script::parse(&text).ok().and_then(|script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
         let voters = 0..script.placement().voters().len();
         let failed = (script.statements().iter())
             .find_map(|step| voters.clone().find(|at| step.leaves_voter_failed(*at)))?;
         let voters = script.placement().voters_with_active(Some(failed));
-        script.set(VOTERS, &voters).ok()?;
-        Some(script.to_string())
+        let changed = SettingsChange::of(VOTERS, voters).try_apply(&script).ok()?;
+        Some(changed.to_string())
     });
     changed.unwrap_or(text)
 }
@@ -156,14 +158,9 @@ fn zone_member_scripts(cluster: &Script, verb: &str) -> Vec<String> {
 pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     let mut replicas = cluster.settings().replicas.clone();
     replicas.sort_by_key(|broker| *broker != leader);
-    let kept = ["brokers", "broker.rack", "consumer.reads.from", VOTERS]
-        .map(|name| (name, cluster.get(name).unwrap_or_default()));
-    let replicas = format_ids(&replicas);
-    let pairs = kept.iter().map(|(name, value)| (*name, value.as_str()));
-    let mut moved = cluster.clone();
-    // Ignore the result, because reordering valid replicas cannot fail.
-    let _ = moved.set_all(&Vec::from_iter(pairs.chain([("replicas", &*replicas)])));
-    moved
+    let moved = SettingsChange::of(REPLICAS, format_ids(&replicas)).try_apply(cluster);
+    // Reordering valid replicas cannot fail.
+    moved.unwrap_or_else(|_| cluster.clone())
 }
 
 /// A wait that is long enough for a lagging follower to leave the ISR, a session to expire and the clients' requests to

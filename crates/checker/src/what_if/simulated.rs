@@ -60,8 +60,8 @@ impl SimulatedRun {
             Part::Writes => Interruption::For(writes.delay().0),
             _ if reads.endless => Interruption::Endless,
             _ if self.leaves_records_hidden() => Interruption::Hidden,
-            // Count only the read outage, because waiting for a record that was never acknowledged is not a read delay.
-            _ if self.has_ongoing_write_outage() => {
+            // A record that is never acknowledged must not outrank the stops of the records that were.
+            _ if self.has_ongoing_write_outage() && self.has_unreadable_record() => {
                 Interruption::For(reads.longest_outage.map_or(0, |stop| stop.length().0))
             }
             _ => Interruption::For(reads.delay().0),
@@ -69,11 +69,16 @@ impl SimulatedRun {
     }
 
     /// Whether the consumer never receives some appended record. A record that the leader rejected for too small an ISR does
-    /// not count, and neither does a run that hit a limit.
+    /// not count.
     fn leaves_records_hidden(&self) -> bool {
         let is_rejecting = self.has_ongoing_write_outage() && self.is_below_min_isr();
+        !is_rejecting && self.has_unreadable_record()
+    }
+
+    /// Whether an appended record has not reached the consumer when the run ends, although reads go on.
+    pub(super) fn has_unreadable_record(&self) -> bool {
         let late = self.answer.reads.wait_longer_than_outage();
-        !is_rejecting && !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
+        !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
     }
 
     pub fn is_below_min_isr(&self) -> bool {

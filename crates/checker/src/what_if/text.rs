@@ -9,6 +9,7 @@ use highwater_core::scenario::Script;
 use highwater_i18n::arg::list;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, kafka_names, say};
+use highwater_summary::setting_names::ELR;
 
 pub use advice::{AdviceText, describe_advice, describe_critical_zones, describe_no_fix};
 pub use row::{CellText, NoteText, RowText};
@@ -78,8 +79,8 @@ pub fn describe_settings_change<'a>(
 fn format_setting(text: &Text, name: &str, value: &str) -> String {
     let words = kafka_names::setting(text, name, value);
     match (name, value) {
-        ("eligible.leader.replicas", "on") => say!(text, WhatIfElrOn, feature = words),
-        ("eligible.leader.replicas", _) => say!(text, WhatIfElrOff, feature = words),
+        (ELR, "on") => say!(text, WhatIfElrOn, feature = words),
+        (ELR, _) => say!(text, WhatIfElrOff, feature = words),
         _ => words,
     }
 }

@@ -9,7 +9,7 @@ use highwater_core::scenario::Voter;
 use highwater_i18n::Text;
 use highwater_i18n::answer::Severity;
 
-use crate::{query, table};
+use crate::{SITES, TWO_AND_TWO, query, table};
 
 /// The table for `query` as far as its last search. A search of four or more replicas ends after its first slice.
 fn table_without_advice(query: &Query) -> WhatIfReport {
@@ -22,14 +22,10 @@ fn cells(query: &Query, table: &WhatIfReport, incident: Incident) -> [CellText; 
     let (english, cluster) = (Text::english(), what_if::cluster(query).expect("valid"));
     let row = table.row(incident).expect("the row");
     let words = RowText::new(&english, &cluster, row).expect("valid scripts");
-    [
-        words.data(&english, &table.ladder),
-        words.writes,
-        words.reads,
-    ]
+    [words.data(&english, table), words.writes, words.reads]
 }
 
-/// The seconds that a cell states, or 0. `None` if it leaves the time open.
+/// The seconds that a cell states. `None` if it leaves the time open. Panics on a cell that it cannot read.
 fn seconds(cell: &CellText) -> Option<f64> {
     if cell.depends_on_client || cell.severity == Some(Severity::Loss) {
         return None;
@@ -37,13 +33,17 @@ fn seconds(cell: &CellText) -> Option<f64> {
     if cell.value.starts_with("still ") {
         return Some(f64::INFINITY);
     }
-    let words: Vec<_> = cell.value.split(' ').collect();
+    let is_only_failures = cell.value.contains(" send") && !cell.value.contains("wait");
+    if ["never stopped", "pause briefly"].contains(&&*cell.value) || is_only_failures {
+        return Some(0.0);
+    }
+    let words: Vec<_> = cell.value.split_whitespace().collect();
     let time = words.windows(2).find_map(|pair| match pair[1] {
         "s" => pair[0].parse().ok(),
         "ms" => pair[0].parse().ok().map(|millis: f64| millis / 1000.0),
         _ => None,
     });
-    Some(time.unwrap_or(0.0))
+    Some(time.unwrap_or_else(|| panic!("no time in `{}`", cell.value)))
 }
 
 /// For each cell that reads worse in `new`, the words with which advice must say so.
@@ -96,17 +96,25 @@ fn assert_honest(given: &Query, before: &WhatIfReport, pieces: &[Advice]) {
     let changes = pieces.iter().flat_map(|advice| advice.change.pairs());
     let applied: Query = given.pairs().chain(changes).collect();
     let after = table_without_advice(&applied);
-    for advice in pieces {
-        let row = after.row(advice.incident).expect("the row");
-        if advice.problem == AdviceGoal::Loss {
-            let rung = advice.incident.failure_deciding_loss(&after.ladder);
+    let goals = pieces.iter().flat_map(|advice| {
+        let outage = advice
+            .also_prevents_outage
+            .map(|incident| (advice, AdviceGoal::Outage, incident));
+        [(advice, advice.problem, advice.incident)]
+            .into_iter()
+            .chain(outage)
+    });
+    for (advice, problem, incident) in goals {
+        let row = after.row(incident).expect("the row");
+        if problem == AdviceGoal::Loss {
+            let rung = incident.failure_deciding_loss(&after.ladder);
             let outcome = &after.ladder.search_report(rung.expect("a search")).outcome;
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
             assert!(!row.shows_loss(), "{advice:?}");
         } else {
             assert_ne!(row.harm.writes, Interruption::Endless, "{advice:?}");
             let is_spread = row.lagging == Some(LaggingOutcome::Spread);
-            assert_eq!(is_spread, advice.incident == Incident::Zone, "{advice:?}");
+            assert_eq!(is_spread, incident == Incident::Zone, "{advice:?}");
         }
     }
     let costs: Vec<_> = pieces.iter().map(|it| words(given, it).costs).collect();
@@ -150,10 +158,16 @@ pub fn assert_advice_is_honest(given: &Query, report: &WhatIfReport) {
         assert_honest(given, report, std::slice::from_ref(advice));
         let applied = given.with(&advice.change);
         assert!(is_dedicated(&applied) || !is_dedicated(given), "{advice:?}");
+        let [before, after] = [given, &applied].map(cluster);
+        assert!(
+            after.settings().replicas.len() >= before.settings().replicas.len(),
+            "{advice:?}"
+        );
         let warnings = text::warnings(&Text::english(), &cluster(&applied));
         assert!(!warnings.concat().contains("broker.rack"), "{advice:?}");
     }
     if let [first, second] = &report.advice[..] {
+        assert_ne!(first.change, second.change);
         let [one_way, other_way] = [(first, second), (second, first)]
             .map(|(a, b)| cluster(&given.with(&a.change).with(&b.change)));
         assert_eq!(one_way.to_string(), other_way.to_string());
@@ -215,8 +229,57 @@ fn advice_against_an_outage_avoids_a_loss_if_it_can() {
 }
 
 #[test]
-fn a_new_duplicate_is_a_cost() {
-    let (_, words) = checked_advice("version=2.8 acks=1").remove(0);
+fn an_upgrade_leaves_a_producer_that_starts() {
+    let (change, words) = checked_advice("version=3.9 rf=2 max.in.flight=10").remove(0);
+    assert_eq!(change, query("version=4.1 elr=on max.in.flight=5"));
+    assert!(
+        words.contains("max.in.flight.requests.per.connection=5 in the producer"),
+        "{words}"
+    );
+    assert!(words.contains("ELR needs no newer clients"), "{words}");
+}
+
+#[test]
+fn no_zone_advice_drops_a_replica() {
+    let report = table(&format!("version=4.1 {TWO_AND_TWO} {SITES}"));
+    assert!(
+        report
+            .advice
+            .iter()
+            .all(|advice| advice.incident != Incident::Zone),
+        "{:?}",
+        report.advice
+    );
+}
+
+#[test]
+fn one_change_for_two_goals_is_advised_once() {
+    let advice = checked_advice("version=4.3 acks=1 broker.rack=1:a,2:b,3:c");
+    let [(change, words)] = &advice[..] else {
+        panic!("{advice:?}");
+    };
+    assert_eq!(*change, query("acks=all"));
+    assert!(
+        words.contains("no loss") && words.contains("any one zone"),
+        "{words}"
+    );
+}
+
+#[test]
+fn idempotence_is_advised_against_a_new_duplicate() {
+    let (change, words) = checked_advice("version=2.8 acks=1 min.isr=1").remove(0);
+    assert_eq!(change, query("acks=all enable.idempotence=true"));
+    assert!(
+        words.contains("enable.idempotence=true in the producer"),
+        "{words}"
+    );
+    assert!(!words.contains("duplicated"), "{words}");
+}
+
+#[test]
+fn a_new_duplicate_is_a_cost_in_a_release_without_idempotence() {
+    let (_, words) =
+        checked_advice("version=0.10 acks=1 retries=3 request.timeout.ms=5000").remove(0);
     assert!(
         words.contains("be duplicated after “A follower hangs”"),
         "{words}"

@@ -9,7 +9,7 @@ use highwater_checker::what_if::{
     self, AdviceGoal, Incident, LaggingOutcome, RowChange, SimulatedRun, WhatIf, WhatIfReport,
     WhatIfRow,
 };
-use highwater_checker::{LadderReport, Outcome, Query, layout};
+use highwater_checker::{Outcome, Query, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::Text;
 
@@ -93,7 +93,7 @@ fn five_placements_lose_their_worst_zone() {
         assert_eq!(stops(&run), expected, "{settings}");
         assert!(run.answer.data.lost_records().is_empty());
         let notes =
-            worded(Incident::Zone, &settings).notes(&Text::english(), &LadderReport::default());
+            worded(Incident::Zone, &settings).notes(&Text::english(), &WhatIfReport::default());
         assert!(
             notes.iter().any(|one| one.text.contains(note)),
             "{settings}: {notes:?}"
@@ -190,9 +190,9 @@ fn a_loss_is_retold_without_manual_steps() {
         "unclean=true min.isr=1",
         "version=2.8 rf=2 min.isr=1",
     ] {
-        let rungs = table(settings).ladder.rungs;
+        let table = table(settings);
         let mut losses = 0;
-        for rung in rungs {
+        for rung in table.ladder.rungs.into_iter().chain([table.restart]) {
             if let Some(Outcome::Violated {
                 script: Some(script),
                 ..

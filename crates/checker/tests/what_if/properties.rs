@@ -175,7 +175,7 @@ proptest! {
         let cluster = what_if::cluster(&given).expect("valid settings");
         let data = |incident| {
             let words = RowText::new(&english, &cluster, report.row(incident)?)?;
-            words.data(&english, &report.ladder).severity
+            words.data(&english, &report).severity
         };
         for (zone, broker) in ZONE_AND_BROKER {
             let of_zone = data(zone).unwrap_or(Severity::Loss);

@@ -1,8 +1,8 @@
 //! The words of the table.
 
+use highwater_checker::Ladder;
 use highwater_checker::text::headline;
-use highwater_checker::what_if::{self, Incident, text};
-use highwater_checker::{Ladder, LadderReport};
+use highwater_checker::what_if::{self, Incident, SimulatedRun, WhatIfReport, text};
 use highwater_i18n::Text;
 use highwater_i18n::answer::Severity;
 
@@ -36,7 +36,7 @@ fn a_loss_states_its_condition_and_a_change_its_effect() {
     let (without, with) = (table("elr=off"), table("elr=on"));
     let condition = "if both followers have already left the ISR";
     assert!(headline(&english, &without.ladder).contains(condition));
-    let cell = worded(Incident::PowerLoss, "elr=off").data(&english, &without.ladder);
+    let cell = worded(Incident::PowerLoss, "elr=off").data(&english, &without);
     assert_eq!(cell.note, condition);
 
     let change = text::describe_settings_change(
@@ -53,10 +53,10 @@ fn a_loss_states_its_condition_and_a_change_its_effect() {
 #[test]
 fn a_zone_can_lose_what_its_broker_can() {
     let settings = "version=3.7 rule.controller=zookeeper unclean=true broker.rack=1:a,2:b,3:c";
-    let (english, ladder) = (Text::english(), table(settings).ladder);
+    let (english, report) = (Text::english(), table(settings));
     let zone = worded(Incident::Zone, settings);
-    assert_eq!(zone.data(&english, &ladder).value, "can lose a record");
-    let notes = zone.notes(&english, &ladder);
+    assert_eq!(zone.data(&english, &report).value, "can lose a record");
+    let notes = zone.notes(&english, &report);
     assert!(notes.iter().all(|note| !note.text.contains("two zones")));
 }
 
@@ -124,7 +124,7 @@ fn warnings_name_the_broker_and_the_controller() {
 
 #[test]
 fn writes_that_keep_being_lost_are_not_called_a_short_stop() {
-    let (english, ladder) = (Text::english(), LadderReport::default());
+    let (english, report) = (Text::english(), WhatIfReport::default());
     for (incident, acks, value, note) in [
         (Incident::Silent, "0", "vanish unnoticed", "no error"),
         (Incident::PowerLoss, "0", "vanish unnoticed", "no error"),
@@ -141,11 +141,11 @@ fn writes_that_keep_being_lost_are_not_called_a_short_stop() {
             row.writes.note,
             "until the producer learns of the new leader"
         );
-        assert_eq!(row.data(&english, &ladder).severity, Some(Severity::Loss));
-        let notes = row.notes(&english, &ladder).remove(0).text;
+        assert_eq!(row.data(&english, &report).severity, Some(Severity::Loss));
+        let notes = row.notes(&english, &report).remove(0).text;
         assert!(notes.contains(note) && notes.contains("50 s"), "{notes}");
     }
-    let other_client = worded(Incident::Silent, "client=kafka-go").notes(&english, &ladder);
+    let other_client = worded(Incident::Silent, "client=kafka-go").notes(&english, &report);
     assert!(!other_client[0].text.contains("50 s"));
 }
 
@@ -153,6 +153,48 @@ fn writes_that_keep_being_lost_are_not_called_a_short_stop() {
 fn reads_show_the_worse_run() {
     let row = worded(Incident::Hang, "version=4.0 rf=2 min.isr=1 voters=1,2");
     assert_eq!(row.reads.value, "new records stay hidden");
+}
+
+#[test]
+fn reads_give_their_delay_while_writes_stay_rejected() {
+    let reads = |settings| worded(Incident::Hang, settings).reads.value;
+    assert!(
+        reads("version=3.6 rf=2").contains("44.4"),
+        "{}",
+        reads("version=3.6 rf=2")
+    );
+    assert_eq!(reads("rf=2"), "new records stay hidden");
+    for settings in ["version=3.6 rf=2", "rf=2"] {
+        let third_replica = table(settings).advice.pop().expect("advice");
+        assert_eq!(third_replica.change, query("rf=3"));
+        assert_eq!(third_replica.costs, [], "{settings}");
+    }
+}
+
+#[test]
+fn a_rolling_restart_can_lose_what_the_followers_have_not_fetched() {
+    let data = |settings| {
+        let mut reports = what_if::WhatIf::new(query(settings), 1).expect("valid settings");
+        let report = reports
+            .find(|report| report.restart.outcome.is_some())
+            .expect("a search");
+        worded(Incident::Restart, settings).data(&Text::english(), &report)
+    };
+    for settings in ["acks=1", "acks=0", "version=2.8 acks=1"] {
+        let cell = data(settings);
+        assert_eq!(cell.value, "can lose a record");
+        assert_eq!(
+            cell.note,
+            "if the followers have not fetched the record yet"
+        );
+        let run = SimulatedRun::of(&cell.script.expect("a script")).expect("a valid script");
+        assert_eq!(run.run.scenario.settings, *cluster(settings).settings());
+        assert!(run.script.contains(" stop "), "{}", run.script);
+        assert!(!run.answer.data.lost_records().is_empty(), "{}", run.script);
+    }
+    for settings in ["", "acks=1 rf=1"] {
+        assert_eq!(data(settings).note, "in one run");
+    }
 }
 
 #[test]
@@ -166,10 +208,8 @@ fn the_zone_that_stops_writes_is_named() {
 
 #[test]
 fn my_clusters_upgrade_warns_about_min_isr() {
-    let settings = query("version=3.1 rf=2")
-        .settings()
-        .expect("valid settings");
-    let report = Ladder::new(settings, 1).last().expect("a report");
+    let cluster = query("version=3.1 rf=2").cluster().expect("valid settings");
+    let report = Ladder::new(cluster, 1).last().expect("a report");
     let words = highwater_checker::text::advice(&Text::english(), &report).expect("advice");
     assert!(
         words.contains("before ELR is enabled or an upgrade is finalized"),

@@ -37,10 +37,10 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
             ));
         }
         if let Some((weakest, changes)) = profile.ladder()
-            && let Ok(settings) = weakest.settings()
+            && let Ok(cluster) = weakest.cluster()
         {
             report.get_or_init(|| {
-                Ladder::new(settings, MAX_STATES)
+                Ladder::new(cluster, MAX_STATES)
                     .with_most_durable_changes(changes)
                     .finish(&shared)
             });

@@ -1,41 +1,48 @@
 //! The changes of settings that may become advice. Each is applied on top of the user's settings, exactly as `--set` or a link
 //! would.
 
-use highwater_core::kafka::settings::Acks;
+use highwater_core::clients::Client;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
+use highwater_summary::prevention::{
+    Safeguard, against_any_loss, reassignment, required_for_startup,
+};
+use highwater_summary::setting_names::{
+    BROKERS, MIN_ISR, RACK, REPLICAS, REPLICATION_FACTOR, VERSION,
+};
 
+use crate::layout;
 use crate::query::Query;
 use crate::what_if::Incident;
 use crate::what_if::defaults::{self, PRESET_DURABILITY_SETTINGS};
-use crate::{fix, layout};
+use crate::zones::at_least_three_zones;
 
 /// A change of settings, and the resulting cluster.
 pub(super) type Candidate = (Query, Script);
 
 /// The settings that place the replicas, which only make sense together.
-const PLACEMENT: [&str; 4] = ["replication.factor", "replicas", "brokers", layout::RACKS];
+const PLACEMENT: [&str; 4] = [REPLICATION_FACTOR, REPLICAS, BROKERS, RACK];
 
 /// The changes of settings to try against a loss, smallest first. Where `other`, the advice against an outage, changes the same
 /// setting or also adds replicas, they use its values, so that both can be followed.
 pub(super) fn against_loss(query: &Query, cluster: &Script, other: &Query) -> Vec<Candidate> {
-    let placement = if other.has("replication.factor") || other.has("replicas") {
+    let placement = if other.has(REPLICATION_FACTOR) || other.has(REPLICAS) {
         other
             .pairs()
             .filter(|(name, _)| PLACEMENT.contains(name))
             .collect()
     } else {
-        layout::reassignment_change(cluster, 3, false)
+        reassignment(cluster, 3, None).into()
     };
     let agree = |mut change: Query| {
-        if change.has("replication.factor") {
-            change.remove("replication.factor");
+        if change.has(REPLICATION_FACTOR) {
+            change.remove(REPLICATION_FACTOR);
             change = change.with(&placement);
         }
         let shared = other.pairs().filter(|(name, _)| change.has(name)).collect();
         normalize_change(query, cluster, change.with(&shared))
     };
-    let candidates = fix::candidates(cluster.settings()).into_iter();
+    let candidates = against_any_loss(cluster).into_iter().map(Query::from);
     candidates.filter_map(agree).collect()
 }
 
@@ -61,25 +68,18 @@ pub(super) fn against_outage(
         }
     };
     // These two end no outage, but keep added replicas from allowing a loss.
-    if settings.acks != Acks::All {
-        combine(&|_| vec![single_change("acks", "all")]);
+    for safeguard in [Safeguard::AcksAll, Safeguard::NoUncleanElection] {
+        combine(&|_| Vec::from_iter(safeguard.change(cluster).map(Query::from)));
     }
-    if settings.unclean_leader_election {
-        combine(&|_| vec![single_change("unclean.leader.election.enable", "false")]);
-    }
+    combine(&|_| ["2", "3"].map(|n| single_change(MIN_ISR, n)).into());
     combine(&|_| {
-        ["2", "3"]
-            .map(|n| single_change("min.insync.replicas", n))
-            .into()
-    });
-    combine(&|_| {
-        let mut options = vec![layout::reassignment_change(cluster, 3, false)];
+        let factor = settings.replicas.len();
+        let mut options = vec![reassignment(cluster, factor.max(3), None)];
         if is_zone {
-            let factors = [settings.replicas.len(), 3];
-            options
-                .extend(factors.map(|factor| layout::reassignment_change(cluster, factor, true)));
+            let zones = at_least_three_zones(cluster);
+            options.extend([factor, factor.max(3)].map(|n| reassignment(cluster, n, Some(&zones))));
         }
-        options
+        options.into_iter().map(Query::from).collect()
     });
     let voters = cluster.placement().voters();
     if !voters.is_empty() {
@@ -87,34 +87,63 @@ pub(super) fn against_outage(
         let is_combined = voters.iter().all(|voter| matches!(voter, Voter::Broker(_)));
         combine(&|new| {
             let on_brokers = is_combined.then(|| layout::voters_on_brokers(new));
-            let places = on_brokers
-                .into_iter()
-                .chain([layout::spread_dedicated_voters(new)]);
+            let places = on_brokers.into_iter().chain([spread_dedicated_voters(new)]);
             places
                 .map(|voters| single_change(VOTERS, &voters))
                 .collect()
         });
     }
-    // Prefer changing few settings, and drop replicas only as a last resort.
-    all.sort_by_key(|(change, new)| {
-        let has_fewer = new.settings().replicas.len() < settings.replicas.len();
-        (has_fewer, change.pairs().count())
-    });
+    all.sort_by_key(|(change, _)| change.pairs().count());
     all.split_off(1)
 }
 
-/// Rewrites `change` for the user to read: drops a redundant `brokers`, and adds the durability settings that change as a side
-/// effect. Also returns the resulting cluster. `None` if that cluster is invalid.
+/// A `voters` value with an odd number of dedicated controllers, at least three, of which no zone holds half. The current
+/// voters keep their zones where possible.
+fn spread_dedicated_voters(cluster: &Script) -> String {
+    let placement = cluster.placement();
+    let count = placement.voters().len().max(3) | 1;
+    let load = |placed: &[&str], zone: &str| placed.iter().filter(|other| **other == zone).count();
+    let mut placed = Vec::new();
+    for voter in placement.voters() {
+        let zone = placement.zone_of_voter(voter);
+        placed.extend(zone.filter(|zone| load(&placed, zone) < count.div_ceil(3)));
+    }
+    let zones = at_least_three_zones(cluster);
+    for _ in placed.len()..count {
+        let emptiest = zones.iter().min_by_key(|zone| load(&placed, zone));
+        placed.extend(emptiest);
+    }
+    let voters: Vec<_> = placed.iter().map(|zone| format!("zone:{zone}")).collect();
+    voters.join(",")
+}
+
+/// Adds idempotence to `change`. `None` if that needs an upgrade, or if the client library lacks it.
+pub(super) fn with_idempotence(
+    query: &Query,
+    cluster: &Script,
+    change: &Query,
+) -> Option<Candidate> {
+    let changed = defaults::cluster(&query.with(change)).ok()?;
+    let added = Query::from(Safeguard::Idempotence.change(&changed)?);
+    if added.has(VERSION) || cluster.client() == Some(Client::KafkaGo) {
+        return None;
+    }
+    normalize_change(query, cluster, change.with(&added))
+}
+
+/// Rewrites `change` for the user to follow: adds what Kafka needs to start, drops a redundant `brokers`, and adds the durability
+/// settings that change as a side effect. Also returns the resulting cluster. `None` if that is invalid or would not start.
 pub(super) fn normalize_change(
     query: &Query,
     before: &Script,
     mut change: Query,
 ) -> Option<Candidate> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
+    change = change.with(&required_for_startup(before, &apply(&change)?)?.into());
     let after = apply(&change)?;
-    if change.has("brokers") {
+    if change.has(BROKERS) {
         let mut shorter = change.clone();
-        shorter.remove("brokers");
+        shorter.remove(BROKERS);
         if apply(&shorter).is_some_and(|same| same.settings() == after.settings()) {
             change = shorter;
         }
@@ -122,7 +151,7 @@ pub(super) fn normalize_change(
     // List changed values explicitly, because a new `kafka.version` can bring new defaults under `defaults=kafka` or a `client`.
     for name in PRESET_DURABILITY_SETTINGS {
         let value = after.get(name)?;
-        if name != "replication.factor" && before.get(name)? != value {
+        if name != REPLICATION_FACTOR && before.get(name)? != value {
             change.set(name, &value);
         }
     }

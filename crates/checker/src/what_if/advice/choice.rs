@@ -1,5 +1,7 @@
 //! Tries changes of settings in order, and keeps the one that reaches its goals at the least cost.
 
+use highwater_summary::setting_names::VERSION;
+
 use super::candidates::Candidate;
 use super::trial::{Baseline, Costs, Goal, Progress, Trial};
 use crate::query::Query;
@@ -87,7 +89,7 @@ impl Choice {
         let (change, cluster) = self.candidates.next()?;
         if let Some((best, costs)) = &self.best {
             // An upgrade is the last resort, so lower costs do not justify it.
-            let adds_upgrade = change.has("kafka.version") && !best.has("kafka.version");
+            let adds_upgrade = change.has(VERSION) && !best.has(VERSION);
             let has_seen_enough = self.compared >= MAX_COMPARED && Weight::of(costs).losses == 0;
             if costs.is_empty() || adds_upgrade || has_seen_enough {
                 return None;

@@ -2,6 +2,8 @@
 
 use std::collections::VecDeque;
 
+use highwater_core::check::Budget;
+use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::Script;
 
 use super::AdviceGoal;
@@ -11,7 +13,7 @@ use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::what_if::lagging::zones_that_can_ack_alone;
 use crate::what_if::{
-    Incident, RowChange, SimulatedRun, WhatIfReport, WhatIfRow, effects, scripts,
+    Incident, RowChange, SimulatedRun, WhatIfReport, WhatIfRow, effects, restart, scripts,
 };
 
 /// A problem to prevent, and the failure that causes it.
@@ -30,7 +32,7 @@ impl Baseline {
     pub fn new(table: WhatIfReport, cluster: &Script, max_states: u64) -> Baseline {
         let searches = SharedSearches::default();
         for failure in Failure::ALL {
-            let slot = searches.slot(failure, None, cluster.settings());
+            let slot = searches.slot(failure.budget(), None, cluster.settings());
             slot.get_or_init(|| table.ladder.search_report(failure).clone());
         }
         Baseline {
@@ -56,6 +58,7 @@ pub(super) enum Progress {
 enum Check {
     Withstands(Incident),
     Search(Failure),
+    RestartSearch,
     Row(Incident),
 }
 
@@ -94,6 +97,8 @@ impl Trial {
             .into_iter()
             .filter(|failure| !ladder.search_report(*failure).is_violated());
         checks.extend(others.map(Check::Search));
+        let restart = baseline.table.restart.clone();
+        checks.extend((!restart.is_violated()).then_some(Check::RestartSearch));
         Trial {
             cluster,
             lossless,
@@ -101,6 +106,7 @@ impl Trial {
             search: None,
             table: WhatIfReport {
                 ladder,
+                restart,
                 ..WhatIfReport::default()
             },
         }
@@ -124,8 +130,18 @@ impl Trial {
                 }
                 self.table.rows.extend(row);
             }
+            Some(check @ Check::RestartSearch) => {
+                let report = self.advance_search(restart::faults(), baseline, restart::search);
+                match report.outcome {
+                    None => self.checks.push_front(check),
+                    Some(_) => self.table.restart = report,
+                }
+            }
             Some(check @ Check::Search(failure)) => {
-                let report = self.advance_search(failure, baseline);
+                let start = |settings: &Settings, max_states| {
+                    search_for_loss(failure, settings.clone(), max_states)
+                };
+                let report = self.advance_search(failure.budget(), baseline, start);
                 match (&report.outcome, self.lossless.contains(&failure.into())) {
                     (None, _) => self.checks.push_front(check),
                     (Some(Outcome::Safe), _) | (_, false) => {
@@ -139,15 +155,21 @@ impl Trial {
         Progress::Running(self.costs(baseline))
     }
 
-    fn advance_search(&mut self, failure: Failure, baseline: &Baseline) -> SearchReport {
+    fn advance_search(
+        &mut self,
+        faults: Budget,
+        baseline: &Baseline,
+        start: impl FnOnce(&Settings, u64) -> Search,
+    ) -> SearchReport {
         let settings = self.cluster.settings();
-        let slot = baseline.searches.slot(failure, None, settings);
+        let slot = baseline.searches.slot(faults, None, settings);
         if let Some(known) = slot.get() {
             return known.clone();
         }
-        let mut search = self.search.take().unwrap_or_else(|| {
-            search_for_loss(failure, settings.clone(), baseline.max_states).without_script()
-        });
+        let mut search = self
+            .search
+            .take()
+            .unwrap_or_else(|| start(settings, baseline.max_states).without_script());
         let report = search.next().unwrap_or_default();
         if report.outcome.is_some() {
             slot.get_or_init(|| report.clone());

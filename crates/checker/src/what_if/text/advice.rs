@@ -7,21 +7,23 @@ use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::arg::{either, list};
 use highwater_i18n::{Key, Text, say};
+use highwater_summary::setting_names::{
+    ACKS, CONTROLLER, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR, RACK, REPLICAS, REPLICATION_FACTOR,
+    RETRIES, UNCLEAN, VERSION,
+};
 
 use super::{describe_row_changes, format_setting, incident_name};
 use crate::guidance::Guidance;
-use crate::layout::{RACKS, broker_zones};
 use crate::query::Query;
 use crate::what_if::{Advice, AdviceGoal, Incident, WhatIfReport, cluster};
+use crate::zones::broker_zones;
 
-const ELR: &str = "eligible.leader.replicas";
-const MIN_ISR: &str = "min.insync.replicas";
-const UNCLEAN: &str = "unclean.leader.election.enable";
+const PRODUCER_SETTINGS: [&str; 4] = [ACKS, IDEMPOTENCE, RETRIES, MAX_IN_FLIGHT];
 
 /// The translated goal, target state and drawbacks of an [`Advice`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceText {
-    /// The sentence that states what the advice achieves. It introduces the states.
+    /// What the advice achieves. It introduces the states.
     pub goal: String,
     /// The parts of the state to reach. Their order is no procedure.
     pub states: Vec<String>,
@@ -58,12 +60,21 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
         let joint = text.sentences(describe_row_changes(text, &advice.joint_costs));
         costs.push(say!(text, WhatIfCostJoint, costs = joint));
     }
+    let goal = match (advice.problem, advice.incident) {
+        (AdviceGoal::Loss, _) => say!(text, WhatIfFixLoss, failure),
+        (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
+        (AdviceGoal::Outage, _) => say!(text, WhatIfFixOutage, failure),
+    };
+    let second_goal = advice.also_prevents_outage.map(|incident| match incident {
+        Incident::Zone => say!(text, WhatIfAlsoFixZone),
+        _ => say!(
+            text,
+            WhatIfAlsoFixOutage,
+            failure = incident_name(text, incident)
+        ),
+    });
     Some(AdviceText {
-        goal: match (advice.problem, advice.incident) {
-            (AdviceGoal::Loss, _) => say!(text, WhatIfFixLoss, failure),
-            (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
-            (AdviceGoal::Outage, _) => say!(text, WhatIfFixOutage, failure),
-        },
+        goal: text.sentences([goal].into_iter().chain(second_goal)),
         states: describe_states(text, &advice.change, &before, &after),
         costs: text.sentences(costs),
         guidance: text.sentences(guidance(text, &advice.change, &before, &after).sentences(text)),
@@ -87,9 +98,11 @@ pub fn describe_critical_zones(text: &Text, report: &WhatIfReport) -> Option<Str
         return None;
     }
     let harm = say!(text, WhatIfZoneStops, zones = either(text, zones.clone()));
-    let advice = (report.advice.iter()).find(|advice| advice.incident == Incident::Zone);
+    let advice = (report.advice.iter()).find(|advice| {
+        advice.incident == Incident::Zone || advice.also_prevents_outage == Some(Incident::Zone)
+    });
     let remedy = advice.map(|Advice { change, .. }| {
-        if [RACKS, "replicas", "replication.factor"]
+        if [RACK, REPLICAS, REPLICATION_FACTOR]
             .iter()
             .any(|name| change.has(name))
         {
@@ -105,10 +118,10 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
     let (old, new) = (before.settings(), after.settings());
     let setting = |name: &str| format_setting(text, name, &after.get(name).unwrap_or_default());
     let mut states = Vec::new();
-    if change.has("kafka.version") {
+    if change.has(VERSION) {
         states.push(say!(text, WhatIfStateRelease, version = new.release_name()));
     }
-    if change.has("rule.controller") {
+    if change.has(CONTROLLER) {
         states.push(if after.placement().voters().is_empty() {
             say!(text, WhatIfStateKRaft)
         } else {
@@ -141,8 +154,10 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
             states.push(say!(text, WhatIfStateTopic, setting = setting(name)));
         }
     }
-    if change.has("acks") {
-        states.push(say!(text, WhatIfStateProducer, setting = setting("acks")));
+    for name in PRODUCER_SETTINGS {
+        if change.has(name) {
+            states.push(say!(text, WhatIfStateProducer, setting = setting(name)));
+        }
     }
     states
 }
@@ -192,14 +207,17 @@ fn guidance(text: &Text, change: &Query, before: &Script, after: &Script) -> Gui
             "Expanding your cluster",
         ),
         (adds_replicas, "Increasing replication factor"),
-        (change.has(RACKS), "Balancing Replicas Across Racks"),
+        (change.has(RACK), "Balancing Replicas Across Racks"),
         (changes_voters && is_kraft, "Controller membership changes"),
         (changes_voters && !is_kraft, "Operationalizing ZooKeeper"),
         (
             change.has(MIN_ISR) || change.has(UNCLEAN),
             "Modifying topics",
         ),
-        (change.has("acks"), "Producer Configs"),
+        (
+            PRODUCER_SETTINGS.iter().any(|name| change.has(name)),
+            "Producer Configs",
+        ),
     ];
     for (_, section) in sections.into_iter().filter(|(applies, _)| *applies) {
         guidance.cite(text, section);
@@ -219,14 +237,13 @@ fn describe_unlisted_drawbacks(
     let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;
     let adds_zone = broker_zones(after).len() > broker_zones(before).len();
     let costs = [
-        (change.has("acks"), Key::WhatIfCostAcks),
+        (change.has(ACKS), Key::WhatIfCostAcks),
         (
             change.has(UNCLEAN) && old.rules.reads_unclean_config(),
             Key::WhatIfCostUnclean,
         ),
         (change.has(ELR), Key::WhatIfCostElr),
         (factor > old_factor, Key::WhatIfCostReplica),
-        (factor < old_factor, Key::WhatIfCostFewerReplicas),
         (lowers_min_isr, Key::WhatIfCostFewerCopies),
         (adds_zone, Key::WhatIfCostZone),
     ];

@@ -26,6 +26,7 @@ pub(super) fn availability_cell(
     client: Option<Client>,
     run: &SimulatedRun,
     part: Part,
+    interruption: Interruption,
 ) -> (CellText, Option<String>) {
     let is_writes = part == Part::Writes;
     let of: Availability = if is_writes {
@@ -33,15 +34,15 @@ pub(super) fn availability_cell(
     } else {
         run.answer.reads
     };
-    if let Some(cell) = lasting_harm_cell(text, run, part) {
+    if let Some(cell) = lasting_harm_cell(text, run, part, interruption) {
         return (cell, None);
     }
     let limit = of.limit;
     let is_client_timeout =
         limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
-    if run.has_ongoing_write_outage() {
-        // Do not report the consumer's wait as a read delay, because it waits for a record that was never acknowledged.
+    if run.has_ongoing_write_outage() && run.has_unreadable_record() {
+        // The cell gives the stop. A note under the row says that the latest record may stay hidden.
         answer.reads.longest_wait = None;
     }
     let words = answer::format_part(text, &answer, part);
@@ -61,8 +62,12 @@ pub(super) fn availability_cell(
 }
 
 /// Returns the Writes or Reads cell for harm that has no duration in the run.
-fn lasting_harm_cell(text: &Text, run: &SimulatedRun, part: Part) -> Option<CellText> {
-    let interruption = run.interruption(part);
+fn lasting_harm_cell(
+    text: &Text,
+    run: &SimulatedRun,
+    part: Part,
+    interruption: Interruption,
+) -> Option<CellText> {
     let value = match interruption {
         Interruption::For(_) => return None,
         Interruption::Hidden => say!(text, WhatIfHidden),

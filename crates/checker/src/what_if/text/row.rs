@@ -10,10 +10,11 @@ use highwater_summary::trial::RelativeOutcome;
 use highwater_summary::{LONG_WAIT, Part, Severity};
 
 use super::availability::availability_cell;
-use crate::ladder::LadderReport;
 use crate::search::Outcome;
 use crate::text as ladder_text;
-use crate::what_if::{DataHarm, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfRow};
+use crate::what_if::{
+    DataHarm, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow,
+};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellText {
@@ -75,8 +76,9 @@ impl RowText {
             .map(|part| (part, row.worst_script_for(part).and_then(SimulatedRun::of)));
         let [(mut writes, write_timeout), (reads, read_timeout)] =
             worse.each_ref().map(|(part, other)| {
+                let harm = if *part == Part::Writes { row.harm.writes } else { row.harm.reads };
                 let (mut cell, timeout) =
-                    availability_cell(text, client, other.as_ref().unwrap_or(&run), *part);
+                    availability_cell(text, client, other.as_ref().unwrap_or(&run), *part, harm);
                 cell.script = other.as_ref().map(|run| run.script.clone());
                 let awaits_broker = row.incident == Incident::Restart
                     && matches!(run.interruption(*part), Interruption::For(time) if time >= LONG_WAIT.0);
@@ -118,15 +120,17 @@ impl RowText {
     }
 
     /// Returns the Data cell, which says whether this row's failure can lose a record. The model checker's search decides if one
-    /// applies (see [`Incident::failure_deciding_loss`]), unless a simulated run shows a loss or is worse than its result.
-    pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
+    /// applies (see [`WhatIfReport::search_deciding_loss`]), unless a simulated run shows a loss or is worse than its result.
+    pub fn data(&self, text: &Text, table: &WhatIfReport) -> CellText {
         let shows_loss = self.data.severity == Some(Severity::Loss);
-        let Some(rung) = (self.incident.failure_deciding_loss(ladder)).filter(|_| !shows_loss)
+        let Some(search) = table
+            .search_deciding_loss(self.incident)
+            .filter(|_| !shows_loss)
         else {
             return self.data.clone();
         };
         let plain = |value, severity| CellText::new(value, String::new(), severity);
-        match ladder.search_report(rung).outcome.as_ref() {
+        match search.outcome.as_ref() {
             None => CellText {
                 value: say!(text, WhatIfSearching),
                 ..CellText::default()
@@ -134,7 +138,7 @@ impl RowText {
             Some(Outcome::Safe) if self.data_harm != DataHarm::None => self.data.clone(),
             Some(Outcome::Safe) => plain(say!(text, AnswerNothingLost), Severity::Good),
             Some(Outcome::Violated { script, .. }) => CellText {
-                note: ladder_text::loss_condition(text, ladder, rung).unwrap_or_default(),
+                note: ladder_text::describe_condition(text, search).unwrap_or_default(),
                 script: script.clone(),
                 ..plain(say!(text, WhatIfCanLose), Severity::Loss)
             },
@@ -142,14 +146,14 @@ impl RowText {
         }
     }
 
-    /// Returns the notes under the row, except for `timeouts`. A finished search in `ladder` can add a note.
-    pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
+    /// Returns the notes under the row, except for `timeouts`. A finished search in `table` can add a note.
+    pub fn notes(&self, text: &Text, table: &WhatIfReport) -> Vec<NoteText> {
         // "Every acknowledged record is in at least two zones" would mislead if one broker's failure could lose a record, so wait
-        // until the search rules that out. For a zone failure, `failure_deciding_loss` then returns `None`.
+        // until the search rules that out. For a zone failure, `search_deciding_loss` then returns `None`.
         let has_copies_in_two_zones =
-            self.has_copies_in_two_zones && self.incident.failure_deciding_loss(ladder).is_none();
+            self.has_copies_in_two_zones && table.search_deciding_loss(self.incident).is_none();
         let spread = has_copies_in_two_zones.then(|| say!(text, WhatIfSpread));
-        let data = self.data(text, ladder);
+        let data = self.data(text, table);
         let omits_duplicate = self.data_harm == DataHarm::Duplicated
             && data.severity.is_some()
             && data.value != say!(text, WhatIfCanDuplicate);
@@ -241,7 +245,13 @@ fn simulated_notes(
         };
         if parts.into_iter().any(is_worse) {
             let [writes, reads] = parts.map(|part| {
-                let (cell, timeout) = availability_cell(text, cluster.client(), &silent, part);
+                let (cell, timeout) = availability_cell(
+                    text,
+                    cluster.client(),
+                    &silent,
+                    part,
+                    silent.interruption(part),
+                );
                 match timeout {
                     Some(note) => say!(text, AnswerWithNote, value = cell.value, note),
                     None => cell.value,

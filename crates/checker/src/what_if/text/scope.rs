@@ -7,22 +7,23 @@ use highwater_core::sim;
 use highwater_i18n::arg::list;
 use highwater_i18n::warnings::{self, WarningSeverity};
 use highwater_i18n::{Text, other_clients, say};
+use highwater_summary::setting_names::{CONTROLLER, ELR, VERSION};
 
 use super::{RowText, format_setting};
 use crate::ladder::LadderReport;
-use crate::layout;
 use crate::query::Query;
 use crate::what_if::defaults::{PRESET_DURABILITY_SETTINGS, overridden_defaults};
+use crate::zones::brokers_without_rack;
 
 /// Lists the release, the controller type, the [`PRESET_DURABILITY_SETTINGS`] and every other setting that the user gave.
 pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String {
-    let names = (["kafka.version", "rule.controller"].into_iter())
+    let names = ([VERSION, CONTROLLER].into_iter())
         .chain(PRESET_DURABILITY_SETTINGS)
         .chain(query.setting_pairs().map(|(name, _)| name));
     let mut all = Vec::new();
     for name in names.filter(|name| *name != "defaults") {
         let words = match cluster.get(name) {
-            _ if name == "eligible.leader.replicas" && !cluster.settings().rules.elr_available => {
+            _ if name == ELR && !cluster.settings().rules.elr_available => {
                 say!(text, WhatIfElrAbsent)
             }
             value => format_setting(text, name, &value.unwrap_or_default()),
@@ -66,7 +67,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));
     all.retain(|warning| warning.severity == WarningSeverity::Warning);
-    let brokers = layout::brokers_without_rack(cluster);
+    let brokers = brokers_without_rack(cluster);
     let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers));
     let all = all.into_iter().map(|warning| warning.text);
     all.chain(no_rack).collect()
