@@ -55,11 +55,11 @@ fn safeguards_are_listed_cheapest_first_with_their_costs() {
         ("empty-disk", "Loss prevented by: ELR on"),
         (
             "acknowledged-by-one",
-            "Loss prevented by: acks=all (m3 is then not acknowledged)",
+            "Loss prevented by: acks=all (m3 is still missing, but the producer gets an error)",
         ),
         (
             "gc-pause",
-            "Loss prevented by: acks=all (m2 is then not acknowledged)",
+            "Loss prevented by: acks=all (m2 is still missing, but the producer gets an error)",
         ),
         (
             "input-lost-response",
@@ -73,35 +73,64 @@ fn costs_cover_every_stop_of_the_run() {
     let two_isolations = "set unclean=true client=java / at 0ms produce / at 1.4s pause-fetch 3 / at 2.3s produce 3 / \
                           at 46.3s isolate 1 / at 56s isolate 2";
     assert_lines(&[
-        ("second-stop-is-a-cost", "?1"),
+        (
+            "second-stop-is-a-cost",
+            "Loss prevented by: Unclean election off (writes stop 2 times for 23.2 s in all) · \
+             min.insync.replicas=2 (m2 is readable and then lost without an ack, \
+             m3–m5 are refused instead, writes stop for 27.2 s instead of 13.7 s)",
+        ),
         (
             &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),
-            "?2",
+            "Loss prevented by: Unclean election off (reads stop for 10.9 s instead of 9.9 s) · \
+             min.insync.replicas=3 (writes stop for 67.2 s instead of 43.6 s, reads take up to 66.3 s)",
         ),
-        (two_isolations, "?3"),
+        (
+            two_isolations,
+            "Loss prevented by: Unclean election off (reads stay stopped) · \
+             min.insync.replicas=3 (m2–m4 are still missing, but the producer gets an error, writes stay stopped)",
+        ),
     ]);
 }
 
 #[test]
 fn a_loss_that_becomes_a_reported_failure_says_so() {
-    assert_lines(&[("acks-0-to-all", "?4")]);
+    assert_lines(&[(
+        "acks-0-to-all",
+        "Loss prevented by: acks=all (m2 is still missing, but the producer gets an error)",
+    )]);
 }
 
 #[test]
 fn a_release_is_not_offered_for_ignoring_or_capping_a_setting() {
     assert_lines(&[
-        ("release-ignores-the-setting", "?5"),
-        ("set version=3.2 / then reassign 1 / then produce", "?6"),
+        (
+            "release-ignores-the-setting",
+            "Loss prevented by: Unclean election off (writes stop for 53.2 s instead of 27.7 s) · \
+             Kafka 3.7 + ZooKeeper (m2 is still missing, but the producer gets an error, writes stop for 37 s instead of 27.7 s)",
+        ),
+        (
+            "set version=3.2 / then reassign 1 / then produce",
+            "Highwater found no safeguard that prevents this stop. / \
+             To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · \
+             acks=1 (a record may then have one copy)",
+        ),
     ]);
 }
 
 #[test]
 fn remedies_start_from_the_values_of_config_steps() {
     assert_lines(&[
-        ("min-isr-set-by-a-step", "?7"),
         (
-            "set elr=off min.isr=1 / then config unclean.leader.election.enable=true / then stop 2,3 / then produce / then stop 1 / then start 2",
-            "?8",
+            "min-isr-set-by-a-step",
+            "Stop prevented by: replication factor 2 (1 more broker is needed) / \
+             To keep writing at a risk: min.insync.replicas=1, also in the script's config steps (a record may then have one copy) · \
+             acks=1 (a record may then have one copy)",
+        ),
+        (
+            "set elr=off min.isr=1 / then config unclean.leader.election.enable=true / \
+             then stop 2,3 / then produce / then stop 1 / then start 2",
+            "Loss prevented by: Unclean election off, also in the script's config steps (writes and reads stay stopped) · \
+             min.insync.replicas=2 (m1 is refused instead, writes stay stopped)",
         ),
     ]);
 }
@@ -110,7 +139,7 @@ fn remedies_start_from_the_values_of_config_steps() {
 fn nothing_weaker_is_a_remedy_for_a_loss() {
     assert_lines(&[(
         "weaker-settings-offered",
-        "Loss prevented by: acks=all (m1 is then not acknowledged, writes stay stopped)",
+        "Loss prevented by: acks=all (m1 is still missing, but the producer gets an error, writes stay stopped)",
     )]);
 }
 
@@ -121,7 +150,7 @@ fn a_release_is_not_offered_for_its_defaults_or_for_what_it_lacks() {
         ("upgrade-changes-the-client", "Loss prevented by: acks=all"),
         (
             "set version=2.8 defaults=kafka / then isolate 1 / then produce / then kill 1",
-            "Loss prevented by: acks=all",
+            "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",
         ),
         (
             "upgrade-to-a-missing-feature",
@@ -185,7 +214,7 @@ fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "acks-1-hides-records",
             &format!(
-                "Stop prevented by: replication factor 4 / \
+                "Stop prevented by: replication factor 4 (1 more broker is needed) / \
                  {TRADES} (new records stay hidden, a record may then have one copy)"
             ),
         ),
@@ -193,7 +222,7 @@ fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "set version=3.6 broker.rack=1:a,2:b,3:b / then produce / then stop zone:b",
             &format!(
-                "Stop prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a / \
+                "Stop prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (1 more broker is needed) / \
                  {TRADES} (a record may then have one copy)"
             ),
         ),
@@ -205,7 +234,7 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
     let script = |send| {
         format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
     };
-    let safeguard = "Stop prevented by: replication factor 4";
+    let safeguard = "Stop prevented by: replication factor 4 (1 more broker is needed)";
     assert_lines(&[
         (&script("produce"), safeguard),
         (

@@ -279,7 +279,7 @@ fn idempotence_is_advised_against_a_new_duplicate() {
 #[test]
 fn a_new_duplicate_is_a_cost_in_a_release_without_idempotence() {
     let (_, words) =
-        checked_advice("version=0.10 acks=1 retries=3 request.timeout.ms=5000").remove(0);
+        checked_advice("version=0.10 acks=1 retries=3 replica.lag.time.max.ms=30000").remove(0);
     assert!(
         words.contains("be duplicated after “A follower hangs”"),
         "{words}"

@@ -67,7 +67,7 @@ fn the_remark_says_what_became_of_the_record() {
             "m2 is no longer lost.",
             "m2 is no longer lost. The cost: writes and reads stay stopped.",
             "m2 is refused, not saved. The cost: writes stay stopped.",
-            "m2 is still missing, but the producer now gets an error.",
+            "m2 is still missing, but the producer gets an error.",
             "The answer is unchanged, but m3 stays hidden for 1.4 s instead of 2 ms."
         ]
     );
@@ -97,7 +97,7 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
 
 #[test]
 fn a_remedy_edits_a_config_step_and_keeps_the_other_lines() {
-    let text = "set version=3.2 rf=1 min.isr=1\n# Too high\nthen config min.isr=2\nthen produce\n";
+    let text = "set version=3.2 rf=1 min.isr=1\n# Too high\nthen config min.insync.replicas=2\nthen produce\n";
     let mut session = open(text);
     let before = session.result().clone();
     let remedies = Prevention::of(before.analyzed()).unwrap().remedies;
