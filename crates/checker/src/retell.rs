@@ -11,7 +11,9 @@ use highwater_core::sim;
 /// Turns `replay`, a counterexample's script with a step for every fetch, into a script of sends and faults that runs with
 /// `settings`. Returns `None` if `replay` is not such a script, or if the result no longer loses an acknowledged record
 /// (with `acks=0`, an appended one).
-pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
+///
+/// A replay writes a leader's controlled shutdown as `kill`. With `stops_cleanly`, the result has `stop` instead.
+pub fn simplify_replay(replay: &str, settings: &Settings, stops_cleanly: bool) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
         return None;
@@ -29,7 +31,7 @@ pub fn simplify_replay(replay: &str, settings: &Settings) -> Option<String> {
         RestartStrategy::WithFetchPaused,
     ]
     .into_iter()
-    .map(|restarts| build_simplified_scenario(&replay, settings, restarts));
+    .map(|restarts| build_simplified_scenario(&replay, settings, restarts, stops_cleanly));
     candidates.find(loses).as_ref().map(print)
 }
 
@@ -45,6 +47,7 @@ fn build_simplified_scenario(
     replay: &Scenario,
     settings: &Settings,
     restarts: RestartStrategy,
+    stops_cleanly: bool,
 ) -> Scenario {
     let mut postponed = Vec::new();
     let mut simplified = SimplifiedScript {
@@ -72,13 +75,13 @@ fn build_simplified_scenario(
                 simplified.send_record(&behind);
             }
             Action::ProposeIsr(isr) => simplified.change_isr(&partition.isr, isr),
+            Action::Stop(broker) | Action::Kill(broker) if stops_cleanly => {
+                simplified.down.insert(broker);
+                simplified.add_when_settled(Action::Stop(broker));
+            }
             fault @ (Action::Kill(broker) | Action::PowerLoss { broker, .. }) => {
                 simplified.down.insert(broker);
                 simplified.fail_and_await_fencing(fault, broker);
-            }
-            Action::Stop(broker) => {
-                simplified.down.insert(broker);
-                simplified.add_when_settled(Action::Stop(broker));
             }
             Action::Fence(broker) if !simplified.down.contains(broker) => {
                 simplified.fail_and_await_fencing(Action::Isolate(broker), broker);

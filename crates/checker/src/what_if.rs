@@ -103,18 +103,19 @@ impl WhatIf {
             if old.outcome.is_some() {
                 *new = old.clone();
             } else {
-                self.simplify_counterexample(new);
+                self.simplify_counterexample(new, false);
             }
         }
         self.report.ladder = ladder;
     }
 
-    fn simplify_counterexample(&self, search: &mut SearchReport) {
+    fn simplify_counterexample(&self, search: &mut SearchReport, stops_cleanly: bool) {
         if let Some(Outcome::Violated {
             script: Some(script),
             ..
         }) = &mut search.outcome
-            && let Some(simplified) = simplify_replay(script, self.cluster.settings())
+            && let Some(simplified) =
+                simplify_replay(script, self.cluster.settings(), stops_cleanly)
         {
             *script = simplified;
         }
@@ -133,7 +134,7 @@ impl Iterator for WhatIf {
                 .rows
                 .extend(WhatIfRow::new(incident, &self.cluster));
         } else if let Some(mut restart) = self.restart.next() {
-            self.simplify_counterexample(&mut restart);
+            self.simplify_counterexample(&mut restart, true);
             self.report.restart = restart;
         } else if let Some(ladder) = self.ladder.next() {
             self.store_ladder_report(ladder);
