@@ -135,6 +135,7 @@ impl FinishedTable {
             json!({
                 "failure": advice.incident,
                 "problem": advice.problem,
+                "also_prevents_outage": advice.also_prevents_outage,
                 "change": serde_json::Map::from_iter(change),
                 "text": words::describe_advice(text, query, advice).map(|words| words.paragraph(text)),
             })

@@ -146,8 +146,14 @@ fn nothing_weaker_is_a_remedy_for_a_loss() {
 #[test]
 fn a_release_is_not_offered_for_its_defaults_or_for_what_it_lacks() {
     assert_lines(&[
-        ("explicit-default-dropped", "Loss prevented by: acks=all"),
-        ("upgrade-changes-the-client", "Loss prevented by: acks=all"),
+        (
+            "explicit-default-dropped",
+            "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",
+        ),
+        (
+            "upgrade-changes-the-client",
+            "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",
+        ),
         (
             "set version=2.8 defaults=kafka / then isolate 1 / then produce / then kill 1",
             "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",

@@ -95,12 +95,17 @@ fn json_has_the_answer() {
         assert!(section.contains(&format!("`{key}`")), "{key}");
     }
     assert_eq!(keys.remove("prevented_by_complete").unwrap(), true);
+    assert_eq!(
+        keys.remove("prevented_by_config").unwrap(),
+        serde_json::json!([])
+    );
     let remedies = keys.remove("prevented_by").unwrap();
     assert_eq!(found, expected);
     let mut fixed = answer(&["--set", "eligible.leader.replicas=on"]);
     let keys = fixed.as_object_mut().unwrap();
     assert_eq!(keys.remove("prevented_by").unwrap(), serde_json::json!([]));
     keys.remove("prevented_by_complete");
+    keys.remove("prevented_by_config");
     assert_eq!(
         remedies[0],
         serde_json::json!({ "set": ["eligible.leader.replicas=on"], "trade": false, "answer": fixed })

@@ -74,7 +74,7 @@ fn advice_can_be_appended_to_the_command() {
     let table = json_of("what-if", &line, "");
     let advice = table["advice"].as_array().and_then(|all| all.last());
     let advice = advice.expect("advice");
-    assert_eq!(advice["failure"], "zone");
+    assert_eq!(advice["also_prevents_outage"], "zone");
     for (name, value) in advice["change"].as_object().expect("settings") {
         line += &format!(" --set {name}={}", value.as_str().expect("text"));
     }
