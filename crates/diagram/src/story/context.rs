@@ -41,7 +41,7 @@ pub struct SceneContext<'a> {
     pub commits: &'a Commits,
     /// The optional details to draw, such as HW lag bars, highlighted causes and offsets.
     pub parts: Parts,
-    /// Whether records of the initial state are labelled with their leader epoch, as in "#0 e5".
+    /// Whether records of the initial state are labelled with their leader epoch, as in "#0 ep 5".
     pub shows_epochs: bool,
 }
 

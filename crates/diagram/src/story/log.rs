@@ -23,7 +23,7 @@ const MAX_BLOCKS: usize = 6;
 struct EntryGroup {
     batch: Batch,
     mark: RecordMark,
-    /// The leader epoch to show in the block's name, as in "#0 e5".
+    /// The leader epoch to show in the block's name, as in "#0 ep 5".
     epoch: Option<LeaderEpoch>,
 }
 
@@ -187,7 +187,7 @@ fn was_fetched_again(broker: &Broker, batch: &Batch) -> bool {
 fn blocks_of_group(EntryGroup { batch, mark, epoch }: EntryGroup) -> Vec<LogBlock> {
     let block = |name| LogBlock {
         name: match epoch {
-            Some(epoch) => format!("{name}\u{a0}e{epoch}"),
+            Some(epoch) => format!("{name}\u{a0}ep\u{a0}{epoch}"),
             None => name,
         },
         mark: Some(mark),

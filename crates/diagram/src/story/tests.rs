@@ -263,7 +263,8 @@ fn logs_that_start_out_diverged_name_their_epochs() {
             "set rf=2 version=2.6 min.insync.replicas=1 / start leader=1 epoch=7 isr=1 / broker 1 log=5:2,6:3,7:2 hw=7 \
              / broker 2 log=5:2,6:6 hw=5 down / at 10ms start 2",
         )],
-        "Broker 1: #0–1 e5 #2–4 e6 #5–6 e7; leader | Broker 2: #0–1 e5 #2–4 e6 #5–7 e6; down … #5–6 e7 #5–7 e6 (dropped)",
+        "Broker 1: #0–1 ep 5 #2–4 ep 6 #5–6 ep 7; leader | Broker 2: #0–1 ep 5 #2–4 ep 6 #5–7 ep 6; down \
+             … #5–6 ep 7 #5–7 ep 6 (dropped)",
     );
 }
 
