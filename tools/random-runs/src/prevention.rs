@@ -4,6 +4,7 @@
 
 mod costs;
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Action, ConfigChange, Scenario, Script, names, parse, print};
 use highwater_core::sim::impact::Delivery;
@@ -85,7 +86,7 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
                 ));
             }
             if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
-                check_new_record_stays_hidden(&changed)?;
+                check_new_record_stays_hidden(&changed, after.run.end)?;
             }
             checked += 1;
         }
@@ -93,9 +94,8 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     Ok(checked)
 }
 
-/// Sends one more record at the end of the run, and fails if it becomes readable.
-fn check_new_record_stays_hidden(script: &Script) -> Result<(), String> {
-    let end = sim::run(script.scenario()).end.0;
+/// Sends one more record at `end`, where the script's run ends, and fails if it becomes readable.
+fn check_new_record_stays_hidden(script: &Script, Millis(end): Millis) -> Result<(), String> {
     let probed = parse(&format!("{script}at {end}ms produce\nafter 1m check\n"))
         .map_err(|errors| format!("{errors:?}"))?;
     let verdict = sim::verdict(&sim::run(&probed));
