@@ -1,6 +1,7 @@
 //! Upgrades as safeguards. A release is offered for a fix or a feature, never because its defaults differ, or because it
 //! ignores or caps a setting.
 
+use highwater_core::kafka::release::Release;
 use highwater_core::kafka::rules::{ControllerKind, Rules, Version};
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::notices::missing_features;
@@ -15,15 +16,14 @@ const KRAFT_RELEASE: Version = Version::V3_9;
 const ELR_RELEASE: Version = Version::V4_1;
 
 /// The release lines after that of `settings`, oldest first.
-pub(super) fn newer_releases(settings: &Settings) -> impl Iterator<Item = Version> {
-    Version::ALL
-        .into_iter()
-        .filter(|version| *version > settings.version)
+pub(super) fn newer_releases(settings: &Settings) -> impl Iterator<Item = Release> {
+    let current = settings.release().known_line();
+    Release::all().filter(move |line| *line > current)
 }
 
-/// Returns the change to `version`. It keeps ZooKeeper before [`KRAFT_RELEASE`], and moves to KRaft from then on.
-pub(super) fn upgrade(script: &Script, version: Version) -> SettingsChange {
-    let settings = script.settings();
+/// Returns the change to `release`. It keeps ZooKeeper before [`KRAFT_RELEASE`], and moves to KRaft from then on.
+pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
+    let (settings, version) = (script.settings(), release.version);
     let has_zookeeper = settings.rules.controller == ControllerKind::ZooKeeper;
     let mut change = SettingsChange::default();
     if version >= KRAFT_RELEASE {
@@ -35,9 +35,9 @@ pub(super) fn upgrade(script: &Script, version: Version) -> SettingsChange {
             change.set(CONTROLLER, "kraft");
         }
     }
-    change.set(VERSION, version);
+    change.set(VERSION, release);
     let names_controller = (script.named_settings().iter()).any(|(name, _)| *name == CONTROLLER);
-    let defaults_to_kraft = Rules::of(version).controller == ControllerKind::KRaft;
+    let defaults_to_kraft = Rules::of_release(release).controller == ControllerKind::KRaft;
     if version < KRAFT_RELEASE && has_zookeeper && defaults_to_kraft && !names_controller {
         change.set(CONTROLLER, "zookeeper");
     }
@@ -50,7 +50,7 @@ pub(super) fn upgrade_for_elr(script: &Script) -> Option<SettingsChange> {
     if settings.rules.elr_available {
         return Some(SettingsChange::default());
     }
-    (settings.version < ELR_RELEASE).then(|| upgrade(script, ELR_RELEASE))
+    (settings.version < ELR_RELEASE).then(|| upgrade(script, ELR_RELEASE.into()))
 }
 
 /// Like [`upgrade_for_elr`], for idempotence.
@@ -59,7 +59,7 @@ pub(super) fn upgrade_for_idempotence(script: &Script) -> Option<SettingsChange>
     if settings.rules.idempotence {
         return Some(SettingsChange::default());
     }
-    let first = newer_releases(settings).find(|version| Rules::of(*version).idempotence)?;
+    let first = newer_releases(settings).find(|line| Rules::of_release(*line).idempotence)?;
     Some(upgrade(script, first))
 }
 
@@ -81,7 +81,8 @@ pub(super) fn cross_checks(script: &Script, change: &SettingsChange) -> Vec<Sett
     if !is_upgrade(change) {
         return Vec::new();
     }
-    let newest = change.with(&upgrade(script, Version::LATEST));
+    let newest = Release::all().max().unwrap_or(Version::LATEST.into());
+    let newest = change.with(&upgrade(script, newest));
     let mut checks = vec![
         holding_settings(script, &newest),
         holding_settings(script, change),
