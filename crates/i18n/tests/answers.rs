@@ -544,6 +544,10 @@ fn a_failed_send_names_the_limit_that_ran_out() {
     ] {
         assert_answer(script, settings, phrases);
     }
+    let loss = Answer::of(&run("four-toggles", ""));
+    assert!(!words("four-toggles", "").contains("retries"));
+    let full = headline(&Text::english(), &loss).details.join(" ");
+    assert!(full.contains("m3 (retries=0)"), "{full}");
     // No setting would have made the producer retry these.
     for script in [
         &format!("set producer.metadata=fresh / {SMALL_ISR}"),

@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 
+use super::Data;
 use super::copies::WeakestAck;
 use super::failures::failed_send_findings;
 use super::leader_changes::handover_finding;
@@ -34,7 +35,9 @@ pub(super) fn choose_reasons(
     if reasons.is_empty() {
         reasons.extend((failures.first().cloned()).or_else(|| fallback_reason(facts, weakest)));
     }
-    for failure in failures {
+    // A loss has the answer to itself, because a failed send beside it would read as part of its cause.
+    let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
+    for failure in failures.into_iter().filter(|_| !has_loss) {
         let is_limit = matches!(
             failure,
             Finding::NoRetriesLeft { .. } | Finding::TimedOut { .. }
