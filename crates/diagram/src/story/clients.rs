@@ -160,7 +160,8 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let is_read = read.records == readable.records;
     let has_own_label = read.records.is_empty() || (!is_read && !delay.is_empty());
     let labels = [
-        describe_forced_move(context).map(|words| strong_label(Tone::Warning, words)),
+        describe_forced_move(context, !lost.records.is_empty())
+            .map(|words| strong_label(Tone::Warning, words)),
         read.to_label(
             text,
             Tone::Hw,
@@ -183,11 +184,12 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
 }
 
 /// Describes the scene's last reset of the consumer's position, or its return to the offset at which the log was truncated.
-fn describe_forced_move(context: &SceneContext<'_>) -> Option<String> {
+/// The return is left out if the scene `has_loss`, whose label already says that the consumer's records are gone.
+fn describe_forced_move(context: &SceneContext<'_>, has_loss: bool) -> Option<String> {
     let text = context.text;
     (context.events().iter().rev()).find_map(|event| match event.kind {
         EventKind::ConsumerMoved { to, .. } if event.cause.rule == Rule::ConsumerValidation => {
-            Some(say!(text, StoryRewinds, offset = to))
+            (!has_loss).then(|| say!(text, StoryRewinds, offset = to))
         }
         _ => ConsumerReset::of(event).map(|reset| say!(text, StoryResets, offset = reset.to)),
     })

@@ -615,6 +615,12 @@ fn the_consumer_cell_shows_a_reset_and_a_return_after_truncation() {
     ] {
         assert_tells(&[&run(&script.replace(from, to))], label);
     }
+    let loss = run(include_str!("../../../../scenarios/four-toggles.hw"));
+    let story = lines(&[&loss], None).join("\n");
+    assert!(
+        story.contains("is gone") && !story.contains("goes back"),
+        "{story}"
+    );
 }
 
 #[test]
