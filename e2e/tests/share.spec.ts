@@ -107,7 +107,7 @@ test("each platform saves the picture that its snippet names, and a long URL is 
   await dialog.getByLabel("Caption").fill("Changed");
   await expect(dialog.getByRole("alert")).toContainText("earlier version");
   await dialog.getByLabel("Caption").fill("x".repeat(8000));
-  await expect(dialog.getByRole("alert")).toContainText(/8000.*Only its picture/);
+  await expect(dialog.getByRole("alert")).toContainText(["earlier version", /8000.*Only its picture/]);
   await expect(snippet).toBeHidden();
 });
 
