@@ -400,7 +400,7 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Ite
 
 /// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by the one that is worse off.
 fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> Vec<Node> {
-    if replica.isolated {
+    if replica.isolated || !replica.is_up() {
         return Vec::new();
     }
     let rank = |broker: &Replica| {

@@ -234,6 +234,8 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
     let cut = at("at 0ms cut 1 3\nat 1s check", Some(500));
     assert!(status(&cut, broker(1)).is_empty());
     assert_eq!(status(&cut, broker(3))[0], "cannot reach broker 1");
+    let killed = at("at 0ms cut 1 3\nat 1ms kill 3\nat 1s check", Some(500));
+    assert_eq!(status(&killed, broker(3)), ["down"]);
 
     let dead = at(
         "set client=java\nat 0ms produce\nat 4s blackhole 1\nat 4.5s produce",
