@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offse
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::record::Payload;
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, FetchMode, Isolation};
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run, Simulation};
@@ -148,6 +149,7 @@ pub struct ClusterSnapshot {
     /// The partition according to the controller.
     pub partition: PartitionState,
     pub controller_up: bool,
+    pub controller_kind: ControllerKind,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
     /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which Kafka 3.7 and later cap at the
@@ -312,6 +314,7 @@ impl ClusterSnapshot {
             timers,
             election: last_election(events),
             has_epochs,
+            controller_kind: cluster.settings.rules.controller,
             has_truncation: events.iter().any(
                 |event| matches!(event.kind, EventKind::Truncated { from, to, .. } if to < from),
             ),

@@ -6,6 +6,7 @@ use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::event::Election;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Voter;
 use highwater_i18n::arg::{broker_list, list};
@@ -318,6 +319,10 @@ fn broker_status_labels(
     let hides_fencing = parts.masks(Mask::Isr) || parts.masks(Mask::Controller);
     let is_fenced = parts.has(FigurePart::Controller) && replica.fenced && !hides_fencing;
     let is_out_of_isr = shows_isr && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
+    let fenced = match snapshot.controller_kind {
+        ControllerKind::ZooKeeper => Key::ClusterDeclaredDead,
+        _ => Key::ClusterFenced,
+    };
     let states = [
         (!replica.is_up(), Key::ClusterDown, None),
         (
@@ -340,7 +345,7 @@ fn broker_status_labels(
             Key::ClusterSlowLink,
             None,
         ),
-        (is_fenced, Key::ClusterFenced, Some("fenced")),
+        (is_fenced, fenced, Some("fenced")),
         (partition.adding.contains(&id), Key::ClusterJoining, None),
         (partition.removing.contains(&id), Key::ClusterLeaving, None),
         (fetches && is_paused, Key::ClusterPaused, Some("fetch")),
