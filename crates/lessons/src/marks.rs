@@ -40,7 +40,8 @@ pub fn error_name(text: &Text, sent: &Sent) -> Option<String> {
         Outcome::Refused(error) => error.name().to_owned(),
         Outcome::NoAnswer | Outcome::ResponseLost => say!(text, ClusterNoResponse),
         Outcome::ConnectionClosed => say!(text, ClusterConnectionClosed),
-        Outcome::LeaderDown | Outcome::NoLeader => say!(text, ClusterNoLeader),
+        Outcome::LeaderDown => say!(text, ChoiceLeaderDown),
+        Outcome::NoLeader => say!(text, ClusterNoLeader),
     })
 }
 
