@@ -4,6 +4,7 @@ use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::labels::{self, Label};
 use highwater_diagram::cluster::{Replica, Sent};
 use highwater_lab::controls::Controls;
+use leptos::html;
 use leptos::prelude::*;
 
 use super::ClusterOverrides;
@@ -75,7 +76,10 @@ pub fn Badges(
 ) -> impl IntoView {
     let badge = move |label: Label| {
         let tabindex = (label.term.is_some() && focusable.get()).then_some("0");
-        view! { <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term tabindex=tabindex>{label.text}</span>" " }
+        // An error name such as NOT_ENOUGH_REPLICAS may wrap between its words.
+        let word = |word: &str| (word.to_owned(), word.ends_with('_').then(html::wbr));
+        let words = label.text.split_inclusive('_').map(word).collect_view();
+        view! { <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term tabindex=tabindex>{words}</span>" " }
     };
     move || labels.get().into_iter().map(badge).collect_view()
 }
