@@ -5,7 +5,7 @@ use highwater_core::kafka::message::{Body, Node};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::labels::{self, MASKED};
 use highwater_i18n::{Text, say};
-use highwater_lab::message_fields::{self, describe_payload};
+use highwater_lab::message_fields::{self, describe_payload, or_minus_one};
 use serde::{Deserialize, Serialize};
 
 /// The request that a step is about, and the fields to show.
@@ -101,7 +101,8 @@ impl ExchangeRow {
     }
 }
 
-/// The fields of a message as the Messages view has them, but with records and brokers only by name.
+/// The fields of a message as the Messages view has them, but with records and brokers only by name. The
+/// producer's numbers, which belong to the batch, become fields of their own.
 pub fn field_values(body: &Body) -> Vec<(&'static str, String)> {
     let value = |field: message_fields::Field| match (field.name, body) {
         ("records", Body::ProduceRequest(request)) => describe_payload(&request.batch),
@@ -114,5 +115,16 @@ pub fn field_values(body: &Body) -> Vec<(&'static str, String)> {
         _ => field.value,
     };
     let fields = message_fields::fields(body).into_iter();
-    fields.map(|field| (field.name, value(field))).collect()
+    let mut values = Vec::from_iter(fields.map(|field| (field.name, value(field))));
+    if let Body::ProduceRequest(request) = body {
+        let stamp = request.batch.producer;
+        values.extend([
+            ("producerId", or_minus_one(stamp.map(|stamp| stamp.id))),
+            (
+                "baseSequence",
+                or_minus_one(stamp.map(|stamp| stamp.first_sequence)),
+            ),
+        ]);
+    }
+    values
 }

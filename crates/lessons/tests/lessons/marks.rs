@@ -178,3 +178,16 @@ fn a_request_stays_with_its_response_and_the_asked_field_is_masked() {
         "{response}"
     );
 }
+
+#[test]
+fn a_produce_request_has_a_sequence_number_only_with_idempotence() {
+    let clip = &lesson("unknown-outcome").steps[2].clip;
+    let (session, row) = (clip.session(true), clip.marks.request.as_ref().unwrap());
+    let sequences = session.runs().enumerate().map(|(side, result)| {
+        let lines = row.lines(&Text::english(), &result.run, side, result.run.end(), false);
+        let [request, _] = lines.unwrap();
+        request.content.unwrap().pop().unwrap()
+    });
+    let expected = ["-1", "1"].map(|value| ("baseSequence".to_owned(), value.to_owned()));
+    assert_eq!(Vec::from_iter(sequences), expected);
+}
