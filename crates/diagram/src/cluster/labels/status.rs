@@ -127,7 +127,9 @@ pub fn status_labels(
     match node {
         Node::Producer => send_labels(text, snapshot, parts, &|_| None),
         Node::Consumer if is_consumer_masked(snapshot, parts) => vec![Tone::Quiet.label(MASKED)],
-        Node::Controller if parts.masks(Mask::Controller) => vec![Tone::Quiet.label(MASKED)],
+        Node::Controller if parts.masks(Mask::Controller) => {
+            vec![masked(Tone::Quiet, &say!(text, ClusterLeader), "leader")]
+        }
         Node::Consumer => consumer_status_labels(text, snapshot, parts),
         Node::Controller => controller_status_labels(text, snapshot, parts),
         Node::Broker(_) => snapshot.replica(node).map_or_else(Vec::new, |replica| {
@@ -300,6 +302,7 @@ fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bo
         Some(Election::FromIsr) => say!(text, ClusterElectedFrom, broker, set = "ISR".to_owned()),
         Some(Election::FromElr) => say!(text, ClusterElectedFrom, broker, set = "ELR".to_owned()),
         Some(Election::Unclean) => say!(text, ClusterElectedUnclean, broker),
+        Some(Election::LastKnownLeader) => say!(text, ClusterElectedLastKnown, broker),
         _ => say!(text, ClusterLeaderIs, broker),
     })
 }
@@ -321,7 +324,7 @@ fn broker_status_labels(
     let is_out_of_isr = shows_isr && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
     let fenced = match snapshot.controller_kind {
         ControllerKind::ZooKeeper => Key::ClusterDeclaredDead,
-        _ => Key::ClusterFenced,
+        ControllerKind::KRaft => Key::ClusterFenced,
     };
     let states = [
         (!replica.is_up(), Key::ClusterDown, None),
