@@ -237,7 +237,10 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
     let killed = at("at 0ms cut 1 3\nat 1ms kill 3\nat 1s check", Some(500));
     assert_eq!(status(&killed, broker(3)), ["down"]);
 
-    let old = at("set kafka=2.8\nat 0ms kill 3\nthen await-fenced 3", None);
+    let old = at(
+        "set kafka.version=2.8\nat 0ms kill 3\nthen await-fenced 3",
+        None,
+    );
     assert_eq!(status(&old, broker(3)), ["down", "declared dead"]);
 
     let dead = at(
