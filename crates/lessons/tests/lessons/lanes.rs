@@ -84,7 +84,7 @@ fn the_lanes_of_an_open_question_end_at_it_and_have_no_scale() {
             open.bar_edges().iter().all(|at| *at <= pause.at),
             "{heading}"
         );
-        assert_ne!(open.describe(0), finished.describe(0), "{heading}");
+        assert_ne!(open.bar_edges(), finished.bar_edges(), "{heading}");
         assert!(
             finished.svg(0, 600).markup.contains("chart-time"),
             "{heading}"
