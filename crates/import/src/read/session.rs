@@ -117,7 +117,11 @@ impl Terminal {
             word.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
         let after_angle =
             (self.has_angle_prompt && line.is_quoted && starts_with_word).then_some(text);
-        after_mark.or(shell::strip_prompt(text)).or(after_angle)
+        let obvious = shell::obvious_command(text).filter(|_| Some(line.indent()) == self.margin);
+        after_mark
+            .or(shell::strip_prompt(text))
+            .or(after_angle)
+            .or(obvious)
     }
 
     fn starts_command(&self, line: &Line) -> bool {

@@ -11,6 +11,8 @@ const MAX_WORDS: usize = 1_000;
 /// A longer statement is not searched for programs, and counts as unknown.
 const MAX_STATEMENT_BYTES: usize = 2_000;
 
+/// The characters that end a prompt. The last is Powerline's arrow.
+const PROMPT_MARKS: [char; 8] = ['$', '#', '%', '>', '❯', '»', 'λ', '\u{e0b0}'];
 /// Parts of the options and names of other tools that take `--describe`.
 const OTHER_DESCRIBE_MARKERS: [&str; 4] = ["--group", "-groups", "--topic-list", "-log-dirs"];
 const STATE_OPTIONS: [&str; 4] = [
@@ -39,23 +41,49 @@ pub fn strip_prompt(line: &str) -> Option<&str> {
         return Some(command);
     }
     let mut start = line.char_indices().take(MAX_PROMPT_CHARACTERS);
-    let (end, mark) = start.find(|(_, c)| matches!(c, '$' | '#' | '%' | '>' | '❯' | '\t'))?;
+    let (end, mark) = start.find(|(_, c)| PROMPT_MARKS.contains(c) || *c == '\t')?;
     let (prompt, command) = (&line[..end], &line[end + mark.len_utf8()..]);
     let is_separate = command.is_empty() || command.starts_with(' ');
     let (user, _) = prompt.split_once('@').unwrap_or_default();
     let is_name = |text: &str| {
         text.starts_with(|c: char| c.is_ascii_lowercase() || c == '[') && !text.contains(' ')
     };
+    // SUSE's root prompt is `host:~ #`.
+    let is_directory = |text: &str| {
+        let after_host = text
+            .split_once(':')
+            .filter(|(host, rest)| is_name(host) && !rest.starts_with("//"));
+        after_host
+            .map_or(text, |(_, rest)| rest)
+            .starts_with(['/', '~'])
+    };
     let is_prompt = match mark {
         _ if mark == '\t' || prompt.contains(['=', '"']) => false,
         _ if is_name(user) => true,
         _ if prompt.contains(": ") => false,
         '>' => prompt.contains(":\\") || prompt.starts_with("PS "),
-        '#' => is_separate && (prompt.starts_with(['/', '~']) || prompt.ends_with(|c| c != ' ')),
+        '#' => is_separate && (is_directory(prompt) || prompt.ends_with(|c| c != ' ')),
         '%' => is_separate && (prompt.is_empty() || prompt.contains('@') || is_name(prompt)),
         _ => is_separate,
     };
     is_prompt.then_some(command)
+}
+
+/// The command on a line without a known prompt, if its program is one that no tool prints at the start of a line.
+pub fn obvious_command(line: &str) -> Option<&str> {
+    let command = line.strip_prefix("# ").unwrap_or(line);
+    let (program, _) = command.split_once(' ')?;
+    let is_obvious = [
+        "sudo",
+        "ssh",
+        "docker",
+        "kubectl",
+        "systemctl",
+        "kill",
+        "pkill",
+    ]
+    .contains(&program);
+    is_obvious.then_some(command)
 }
 
 /// Whether a line break between `before` and `after` is next to a word with a meaning here, and so replaced a space.

@@ -50,6 +50,9 @@ const PROMPTS: &[&str] = &[
     "/ # ",
     "bash-5.2# ",
     "bastion% ",
+    "kafka-1:~ # ",
+    "ops@kafka-1 ~ » ",
+    "~/kafka \u{e0b0} ",
     "ops@bastion:~$ ",
     "ops@bastion: ~$ ",
     "ops@bastion ~> ",
@@ -152,6 +155,16 @@ proptest! {
         position: Index,
     ) {
         lines.insert(2 + position.index(lines.len() - 1), format!("{prompt}{command}"));
+        prop_assert_eq!(are_safe(&lines), [false; 2], "{}", lines.join("\n"));
+    }
+
+    #[test]
+    fn a_stop_is_never_safe_although_its_prompt_differs_or_is_missing(
+        (_, mut lines) in healthy_paste(),
+        prompt in select(&["", "# ", "λ ", "kafka-3:/opt # "][..]),
+        command in select(&["sudo systemctl stop kafka", "docker stop kafka-3", "kill -9 4242"][..]),
+    ) {
+        lines.push(format!("{prompt}{command}"));
         prop_assert_eq!(are_safe(&lines), [false; 2], "{}", lines.join("\n"));
     }
 
