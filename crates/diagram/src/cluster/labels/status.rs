@@ -68,9 +68,9 @@ fn broker_role_labels(
     } else if parts.has(FigurePart::Isr) && is_in_isr {
         labels.push(Tone::Info.label("ISR").term("isr"));
     } else if parts.has(FigurePart::Controller) && is_elr_masked(snapshot, parts) {
-        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Quiet, "ELR", "elr")));
+        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Info, "ELR", "elr")));
     } else if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
-        labels.push(Tone::Quiet.label("ELR").term("elr"));
+        labels.push(Tone::Info.label("ELR").term("elr"));
     }
     if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
         let is_active =
@@ -253,10 +253,10 @@ fn isr_and_elr_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
         labels.push(Tone::Quiet.label(min_isr).term("min-isr"));
     }
     if is_elr_masked(snapshot, parts) {
-        labels.push(masked(Tone::Quiet, "ELR", "elr"));
+        labels.push(masked(Tone::Info, "ELR", "elr"));
     } else if !partition.elr.is_empty() {
         let elr = format!("ELR {}", broker_set(partition.elr.iter()));
-        labels.push(Tone::Quiet.label(elr).term("elr"));
+        labels.push(Tone::Info.label(elr).term("elr"));
     }
     labels
 }
