@@ -276,7 +276,7 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
     }
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
     let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
-    let with_reason = has_room && !parts.masks(Mask::Elr);
+    let with_reason = has_room && snapshot.controller_up && !parts.masks(Mask::Elr);
     labels.push(elected_leader_label(text, snapshot, with_reason).term("leader"));
     if parts.has(FigurePart::Epochs) && snapshot.has_epochs && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
