@@ -182,7 +182,8 @@ pub fn send_labels(
         let first = group[0].records.first;
         let mut label = send_label(text, Records { first, count }, group[0].state);
         if let Some(detail) = detail(&group[0]) {
-            label.text = say!(text, TimelineDetail, a = label.text, b = detail);
+            let state = label.text.trim_end_matches('…').to_owned();
+            label.text = say!(text, TimelineDetail, a = state, b = detail);
         }
         label
     }));
