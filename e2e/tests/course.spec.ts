@@ -117,7 +117,7 @@ for (const viewport of [
     await expect(button(page, "Restart")).toBeFocused();
     await button(page, "Skip to the result").click();
     const reason = page.locator(".challenge-report");
-    await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before move 1/);
+    await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before action 1/);
     await expect(reason).toBeInViewport({ ratio: 0.99 });
     await button(page, "Undo").click();
     await expect(reason).not.toContainText("Failed");

@@ -105,7 +105,7 @@ fn a_failed_goal_names_its_cause_and_the_move_to_undo() {
             "rolling-restart",
             "do=kill+1&do=start+1",
             1,
-            ["Broker 1 crashed", "before move 1"],
+            ["Broker 1 crashed", "before action 1"],
         ),
         (
             "rolling-restart",
@@ -117,19 +117,19 @@ fn a_failed_goal_names_its_cause_and_the_move_to_undo() {
             "rolling-restart",
             "do=stop+3&do=stop+2",
             1,
-            ["min.insync.replicas", "before move 2"],
+            ["min.insync.replicas", "before action 2"],
         ),
         (
             "recover-the-cluster",
             "do=start+1",
             1,
-            ["without m2 and m3", "before move 1"],
+            ["without m2 and m3", "before action 1"],
         ),
         (
             "three-different-logs",
             "do=produce&do=produce",
             2,
-            ["It is 2", "before move 2"],
+            ["It is 2", "before action 2"],
         ),
         ("survive-the-outage", "acks=0", 1, ["m3", "acks=0"]),
         (
