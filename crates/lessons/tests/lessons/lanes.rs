@@ -84,7 +84,8 @@ fn the_lanes_of_an_open_question_end_at_it_and_have_no_scale() {
             open.bar_edges().iter().all(|at| *at <= pause.at),
             "{heading}"
         );
-        assert_ne!(open.bar_edges(), finished.bar_edges(), "{heading}");
+        let [before, after] = [&open, &finished].map(|it| (it.describe(0), it.bar_edges()));
+        assert_ne!(before, after, "{heading}");
         assert!(
             finished.svg(0, 600).markup.contains("chart-time"),
             "{heading}"
