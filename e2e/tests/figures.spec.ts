@@ -177,6 +177,12 @@ test("a table's link wins over the draft and the stored rows, in its own languag
   await expect(dialog.getByRole("textbox", { name: "Title" })).toHaveValue("Published");
   await expect(preview(dialog).getByRole("rowheader")).toHaveText([/^acks=0/, /^acks=1/, /^acks=all/]);
   expect(await snippetOf(dialog)).toContain('lang="ko"');
+
+  await dialog.getByLabel("Label of row 1").fill("Edited");
+  await open(page, "?scenario=state-e&lang=en&v=1");
+  await openTable(page);
+  await expect(dialog.getByLabel("Label of row 1")).toHaveValue("Another table");
+  await expect(dialog.getByRole("textbox", { name: "Title" })).toHaveValue("");
 });
 
 test("a figure of a recording opens once the recording has loaded, and a new fragment replaces it", async ({ page }) => {

@@ -1,5 +1,6 @@
 //! Edits the rows of a table figure. The author's rows and title are saved in browser storage, so that a table can collect
-//! runs from several visits to the dialog. Choosing a suggested table deletes the rows from storage.
+//! runs from several visits to the dialog. Choosing a suggested table deletes the rows from storage. A table that a link or
+//! a picture reopened is another table, so it leaves the storage alone.
 
 use highwater_i18n::say;
 use highwater_lab::figure::TableEntry;
@@ -26,12 +27,19 @@ struct TableDraft {
     own: StoredValue<Vec<TableEntry>>,
     /// The table row for the run that the Share dialog was opened with.
     this_run: StoredValue<TableEntry>,
+    is_reopened: bool,
 }
 
 impl TableDraft {
+    fn store(self, key: &str, value: Option<&str>) {
+        if !self.is_reopened {
+            storage::write(key, value);
+        }
+    }
+
     fn save_as_own_rows(self, rows: Vec<TableEntry>) {
         let saved = TableEntry::save(&rows, &self.this_run.read_value());
-        storage::write(
+        self.store(
             ROWS_STORAGE_KEY,
             (!rows.is_empty()).then_some(saved.as_str()),
         );
@@ -80,13 +88,14 @@ pub fn TableRowsEditor() -> impl IntoView {
     if !own.is_empty() && own != first && share.form.read_untracked().figure.heading.is_empty() {
         share.form.write().figure.heading = storage::read(TITLE_STORAGE_KEY).unwrap_or_default();
     }
-    let title = Memo::new(move |_| share.form.read().figure.heading.clone());
-    Effect::new(move || storage::write(TITLE_STORAGE_KEY, Some(&title.get())));
     let draft = TableDraft {
         shown: RwSignal::new(if own.is_empty() { first } else { own.clone() }),
         own: StoredValue::new(own),
         this_run: StoredValue::new(this_run),
+        is_reopened: share.is_reopened,
     };
+    let title = Memo::new(move |_| share.form.read().figure.heading.clone());
+    Effect::new(move || draft.store(TITLE_STORAGE_KEY, Some(&title.get())));
     Effect::new(move || {
         let rows = TableEntry::format_all(&draft.shown.read());
         share.form.write().figure.rows = rows;
@@ -102,7 +111,7 @@ pub fn TableRowsEditor() -> impl IntoView {
     });
     let on_change = move |index: usize| match index.checked_sub(1) {
         Some(place) => {
-            storage::write(ROWS_STORAGE_KEY, None);
+            draft.store(ROWS_STORAGE_KEY, None);
             draft.shown.set(suggested.read_value()[place].clone());
         }
         None => draft.save_as_own_rows(draft.own.get_value()),
