@@ -11,8 +11,8 @@ const MAX_WORDS: usize = 1_000;
 /// A longer statement is not searched for programs, and counts as unknown.
 const MAX_STATEMENT_BYTES: usize = 2_000;
 
-/// The characters that end a prompt. The last is Powerline's arrow.
-const PROMPT_MARKS: [char; 8] = ['$', '#', '%', '>', '❯', '»', 'λ', '\u{e0b0}'];
+/// The characters that end a prompt. Normalizing has turned `»` into `"`, and the last is Powerline's arrow.
+const PROMPT_MARKS: [char; 8] = ['$', '#', '%', '>', '❯', '"', 'λ', '\u{e0b0}'];
 /// Parts of the options and names of other tools that take `--describe`.
 const OTHER_DESCRIBE_MARKERS: [&str; 4] = ["--group", "-groups", "--topic-list", "-log-dirs"];
 const STATE_OPTIONS: [&str; 4] = [
@@ -58,7 +58,8 @@ pub fn strip_prompt(line: &str) -> Option<&str> {
             .starts_with(['/', '~'])
     };
     let is_prompt = match mark {
-        _ if mark == '\t' || prompt.contains(['=', '"']) => false,
+        _ if mark == '\t' || prompt.contains('=') => false,
+        '"' => is_separate && is_name(user) && prompt.ends_with(' '),
         _ if is_name(user) => true,
         _ if prompt.contains(": ") => false,
         '>' => prompt.contains(":\\") || prompt.starts_with("PS "),
