@@ -173,7 +173,7 @@ impl Embed {
     }
 }
 
-/// Escapes Markdown and template syntax. It leaves harmless punctuation alone, as in `{1, 2}` and `NOT_LEADER`, because some
+/// Escapes Markdown and template syntax. It leaves harmless punctuation alone, as in `5%` and `NOT_LEADER`, because some
 /// parsers keep the backslash in a picture's alt text, and others drop the character.
 fn escape_markdown(words: &str) -> String {
     let mut escaped = String::new();
@@ -184,9 +184,9 @@ fn escape_markdown(words: &str) -> String {
                 !(before.ends_with(char::is_alphanumeric)
                     && after.starts_with(char::is_alphanumeric))
             }
-            '{' | '%' => before.ends_with('{'),
+            '%' => before.ends_with('{'),
             '&' => !after.starts_with(' '),
-            _ => "[]\\`*<$~|".contains(c),
+            _ => "[]\\`*<$~|{".contains(c),
         };
         escaped.extend(is_syntax.then_some('\\'));
         escaped.push(if c.is_control() { ' ' } else { c });

@@ -214,7 +214,7 @@ fn an_uploaded_picture_is_used_by_its_url() {
         }
         .code();
         let picture =
-            r"![\[a\] {1, 2} NOT_LEADER \_b\_ {\{\<c>}} & 5%](/up/a%20%281%29.png?w=1&h=2)";
+            r"![\[a\] \{1, 2} NOT_LEADER \_b\_ \{\{\<c>}} & 5%](/up/a%20%281%29.png?w=1&h=2)";
         let link = format!("{LAB}#answer=on");
         assert_eq!(
             code,
