@@ -6,13 +6,14 @@ import { expect, open, test } from "../helpers/page";
 const DESKTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 664 };
 
-/** The steps with the longest explanations, an order and a step without a question. */
+/** The steps with the longest explanations, an order, a long Next and a step without a question. */
 const SAMPLE = [
   "last-stable-offset/?step=1",
   "min-isr-is-a-threshold/?step=2",
   "leader-epochs/?step=1",
   "committed-but-not-yet-visible/?step=1",
   "what-an-operator-sees/?step=2",
+  "acks-on-one-script/?step=5",
   "first-ten-minutes/?step=6",
   "first-ten-minutes/?step=10",
 ];
@@ -23,6 +24,9 @@ const nextFrames = (page: Page) => page.evaluate(() => new Promise((done) => req
 async function playWrongly(page: Page): Promise<void> {
   const question = page.locator(".question");
   if (await question.count()) {
+    // The page moves when its scroll button goes, so that must not happen during a click.
+    await question.locator(".btn.main").scrollIntoViewIfNeeded();
+    await nextFrames(page);
     // An order starts shuffled, and a set in which every broker belongs is wrong with only one.
     const [wrong, any] = [question.locator("input:not([data-correct])"), question.locator("input")];
     if (await any.count()) await ((await wrong.count()) ? wrong : any).last().check();

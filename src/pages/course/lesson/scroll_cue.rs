@@ -54,10 +54,15 @@ pub fn ScrollCue(
     };
     let on_scroll = move || {
         measure();
-        // Remember that the content was read, so that scrolling back up does not replace Next with this button.
-        if target.get_untracked() == Some(ScrollCueTarget::Content) && !is_below.get_untracked() {
-            was_read.set_value(true);
-        }
+        // Measure again once Next has replaced this button, because a long label makes the pager taller.
+        request_animation_frame(move || {
+            measure();
+            // Remember that the content was read, so that scrolling back up does not replace Next with this button.
+            let is_content = target.try_get_untracked() == Some(Some(ScrollCueTarget::Content));
+            if is_content && is_below.try_get_untracked() == Some(false) {
+                was_read.set_value(true);
+            }
+        });
     };
     Effect::new(move || {
         target.track();
@@ -69,7 +74,7 @@ pub fn ScrollCue(
 
     let targets_question = move || target.get() == Some(ScrollCueTarget::Question);
     let press = move |_| {
-        scroll::down_by(distance().unwrap_or_default());
+        scroll::down_by(distance().unwrap_or_default().max(0.0));
         let successor = match untrack(targets_question) {
             true => format!("question-{number}-choices"),
             false => format!("next-{number}"),
