@@ -414,13 +414,14 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
 // Clients and frameworks
 
 /// The client software that may read a key that its host does not, such as `SPRING_KAFKA_PRODUCER_ACKS` in a container.
-pub const APPLICATIONS: [&Software; 7] = [
+pub const APPLICATIONS: [&Software; 8] = [
     &SPRING,
     &SPRING_CLOUD_STREAM,
     &QUARKUS,
     &CONNECT,
     &STREAMS,
     &MIRROR_MAKER,
+    &MIRROR_CONNECTOR,
     &CLIENT_LIBRARIES,
 ];
 
@@ -503,12 +504,18 @@ const STREAMS: Software = Software {
 pub const MIRROR_MAKER: Software = Software {
     name: "MirrorMaker",
     source: "apache/kafka: MirrorMakerConfig, MirrorSourceConfig",
-    keys: &["config.replication.factor"],
     client_keys: &["*.bootstrap.servers"],
     client_configs: &["*.producer"],
     defaults: &[(keys::REPLICATION_FACTOR, "2")],
     markers: &["clusters=", "clusters =", "MirrorSourceConnector"],
     ..EMPTY_BASE
+};
+
+/// MirrorMaker as a connector. Only then are its settings inside `config`.
+const MIRROR_CONNECTOR: Software = Software {
+    keys: &["config.replication.factor"],
+    markers: &["MirrorSourceConnector"],
+    ..MIRROR_MAKER
 };
 
 /// The Kafka client libraries. Their defaults are in `highwater_core::clients`.

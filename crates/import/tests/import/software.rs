@@ -64,6 +64,15 @@ fn healthy_files_of_known_software_are_safe() {
     }
 }
 
+#[test]
+fn no_healthy_file_is_safe_under_a_config_key() {
+    for (title, text) in healthy() {
+        for as_string in [false, true] {
+            assert!(!is_safe(&wrap(text, "config", as_string)), "{title}");
+        }
+    }
+}
+
 proptest! {
     #![proptest_config(seeded(128))]
 
