@@ -75,6 +75,11 @@ impl Release {
         Version::ALL.into_iter().map(Release::from)
     }
 
+    /// The last line of [`Release::all`]. Unlike [`Version::LATEST`], it changes when a release is added.
+    pub fn newest() -> Release {
+        Release::all().max().unwrap_or(Version::LATEST.into())
+    }
+
     /// The line of [`Release::all`] that this release runs as, which is its own line if the model knows it.
     ///
     /// ```

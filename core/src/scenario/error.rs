@@ -5,7 +5,7 @@
 use core::fmt;
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
-use crate::kafka::release::{Release, Version};
+use crate::kafka::release::Release;
 
 use super::time;
 use super::unmodelled::{self, Unmodelled};
@@ -253,7 +253,7 @@ impl fmt::Display for Expected {
                 write!(f, "a broker list that includes every replica ({replicas})")
             }
             Expected::KafkaVersion => {
-                let newest = Release::all().max().unwrap_or(Version::LATEST.into());
+                let newest = Release::newest();
                 write!(f, "a Kafka release from 0.10 to {newest}, such as 4.4.0")
             }
             Expected::Name => f.write_str("a name of 1 to 64 characters"),

@@ -1,7 +1,7 @@
 //! Translates script and setting errors.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::kafka::release::{Release, Version};
+use highwater_core::kafka::release::Release;
 use highwater_core::scenario::{Counted, Expected, ScriptError};
 
 use super::Text;
@@ -54,7 +54,7 @@ pub fn expected(text: &Text, expected: &Expected) -> String {
         Expected::Name => say!(text, ExpectName),
         Expected::Title => say!(text, ExpectTitle),
         Expected::KafkaVersion => {
-            let newest = Release::all().max().unwrap_or(Version::LATEST.into());
+            let newest = Release::newest();
             say!(text, ExpectKafkaVersion, newest = newest.to_string())
         }
         Expected::EndOfLine => say!(text, ExpectEndOfLine),

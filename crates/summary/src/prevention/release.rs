@@ -81,8 +81,7 @@ pub(super) fn cross_checks(script: &Script, change: &SettingsChange) -> Vec<Sett
     if !is_upgrade(change) {
         return Vec::new();
     }
-    let newest = Release::all().max().unwrap_or(Version::LATEST.into());
-    let newest = change.with(&upgrade(script, newest));
+    let newest = change.with(&upgrade(script, Release::newest()));
     let mut checks = vec![
         holding_settings(script, &newest),
         holding_settings(script, change),
