@@ -12,6 +12,9 @@ use highwater_diagram::cluster::{Cell, Replica, SendState, Sent};
 use highwater_i18n::{Text, say};
 use serde::{Deserialize, Serialize};
 
+use crate::query::eval::outcome_word;
+use crate::query::response_label;
+
 pub use exchange::{Exchange, ExchangeLine, ExchangeRow, field_values};
 pub use waiting::{WaitingFetch, waiting_fetches};
 
@@ -35,14 +38,10 @@ pub fn error_name(text: &Text, sent: &Sent) -> Option<String> {
     if sent.state == SendState::Waiting {
         return None;
     }
-    Some(match sent.outcome? {
-        Outcome::Ok(_) | Outcome::NoAnswerExpected => return None,
-        Outcome::Refused(error) => error.name().to_owned(),
-        Outcome::NoAnswer | Outcome::ResponseLost => say!(text, ClusterNoResponse),
-        Outcome::ConnectionClosed => say!(text, ClusterConnectionClosed),
-        Outcome::LeaderDown => say!(text, ChoiceLeaderDown),
-        Outcome::NoLeader => say!(text, ClusterNoLeader),
-    })
+    match sent.outcome? {
+        Outcome::Ok(_) | Outcome::NoAnswerExpected => None,
+        failure => Some(response_label(text, outcome_word(failure))),
+    }
 }
 
 /// The bands under the records that the broker's next power loss keeps and drops. The model has no flush, so a broker
