@@ -71,6 +71,7 @@ pub fn strip_prompt(line: &str) -> Option<&str> {
 }
 
 /// The command on a line without a known prompt, if its program is one that no tool prints at the start of a line.
+/// A leading `#` counts as root's prompt here: mistaking a comment for a command can only rule out "safe".
 pub fn obvious_command(line: &str) -> Option<&str> {
     let command = line.strip_prefix("# ").unwrap_or(line);
     let (program, _) = command.split_once(' ')?;

@@ -35,7 +35,7 @@ pub(super) fn choose_reasons(
     if reasons.is_empty() {
         reasons.extend((failures.first().cloned()).or_else(|| fallback_reason(facts, weakest)));
     }
-    // A loss has the answer to itself, because a failed send beside it would read as part of its cause.
+    // After a loss, the short answer omits failed sends, because a reader would take them for part of its cause.
     let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
     for failure in failures.into_iter().filter(|_| !has_loss) {
         let is_limit = matches!(
