@@ -212,16 +212,10 @@ pub fn RunCharts(
         );
         format!("top:{top}px;translate:{}px;width:{}px", x.start, x.len())
     };
-    let covered = Memo::new(move |_| {
-        handle
-            .get()
-            .map(|handle| drawing.read().markup_under(&handle))
+    let bottom_labels = Memo::new(move |_| {
+        let handle = handle.get();
+        drawing.read().bottom_labels_beside(handle.as_ref())
     });
-    let markup = move || {
-        let mut markup = drawing.read().markup.clone();
-        markup.replace_range(covered.get().unwrap_or_default(), "");
-        markup
-    };
     let label = move || {
         let charts = charts.get();
         let name = format!("{} {}", say!(text, TimelineCharts), charts.name(side));
@@ -265,8 +259,10 @@ pub fn RunCharts(
                     aria-hidden="true"
                     width=width
                     viewBox=move || format!("0 0 {} {}", width(), drawing.read().height)
-                    inner_html=markup
-                />
+                >
+                    <g inner_html=move || drawing.read().markup_without_bottom_labels() />
+                    <g inner_html=move || bottom_labels.get() />
+                </svg>
                 <VerticalLine class="tl-pointer" x=pointer_x drawing />
                 <VerticalLine class="tl-playhead" x=playhead_x drawing />
                 <Show when=move || handle.read().is_some()>

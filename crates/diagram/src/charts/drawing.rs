@@ -89,11 +89,24 @@ impl ChartDrawing {
         left..left + width
     }
 
-    /// The part of the markup that has the time labels under `handle`. It is empty if there are none.
-    pub fn markup_under(&self, handle: &Range<i32>) -> Range<usize> {
-        let labels = (self.texts.iter()).filter(|text| text.y.start > self.bottom_axis());
-        let covered = labels.filter(|text| text.is_near(handle.start, handle.end));
-        let bytes = covered.map(|text| text.bytes.clone());
-        bytes.reduce(|a, b| a.start..b.end).unwrap_or_default()
+    /// The markup without the labels of the last time axis, which the playhead's handle may cover.
+    pub fn markup_without_bottom_labels(&self) -> String {
+        let mut markup = self.markup.clone();
+        for label in self.bottom_labels().rev() {
+            markup.replace_range(label.bytes.clone(), "");
+        }
+        markup
+    }
+
+    /// The markup of the last time axis's labels, except those under `handle`.
+    pub fn bottom_labels_beside(&self, handle: Option<&Range<i32>>) -> String {
+        self.bottom_labels()
+            .filter(|label| handle.is_none_or(|handle| !label.is_near(handle.start, handle.end)))
+            .map(|label| &self.markup[label.bytes.clone()])
+            .collect()
+    }
+
+    fn bottom_labels(&self) -> impl DoubleEndedIterator<Item = &TextBox> {
+        (self.texts.iter()).filter(|text| text.y.start > self.bottom_axis())
     }
 }

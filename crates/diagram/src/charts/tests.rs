@@ -96,20 +96,23 @@ fn the_playhead_never_touches_a_text() {
         let run = sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {});
         let charts = charts(&run);
         for drawing in drawings(&charts, 340 + 20 * seed as u32) {
+            let rest = drawing.markup_without_bottom_labels();
+            let all_labels = drawing.bottom_labels_beside(None);
+            assert_eq!(drawing.markup.replace(&all_labels, ""), rest);
             for fraction in (0..=20).map(|step| f64::from(step) / 20.0) {
                 let x = drawing.x(fraction);
                 let line = drawing.line_at(x);
                 assert!(!line.is_empty(), "seed {seed}");
                 let handle = drawing.handle_at(x, &charts.time_label(charts.time(fraction)));
                 assert!(handle.contains(&x) && handle.end <= drawing.width as i32);
-                let removed = drawing.markup_under(&handle);
-                hidden_labels += drawing.markup[removed.clone()]
-                    .matches("chart-time")
-                    .count();
-                assert!(!drawing.markup[removed.clone()].contains("<path"));
-                for text in
-                    (drawing.texts.iter()).filter(|text| !removed.contains(&text.bytes.start))
-                {
+                let labels = drawing.bottom_labels_beside(Some(&handle));
+                for text in &drawing.texts {
+                    let element = &drawing.markup[text.bytes.clone()];
+                    if !rest.contains(element) && !labels.contains(element) {
+                        assert!(element.contains("chart-time"), "seed {seed}: {element}");
+                        hidden_labels += 1;
+                        continue;
+                    }
                     let is_struck = text.x.contains(&x)
                         && line
                             .iter()
@@ -117,7 +120,6 @@ fn the_playhead_never_touches_a_text() {
                     let is_covered = text.y.start > drawing.bottom_axis()
                         && handle.start < text.x.end
                         && text.x.start < handle.end;
-                    let element = &drawing.markup[text.bytes.clone()];
                     assert!(!is_struck && !is_covered, "seed {seed}: {element}");
                 }
             }
