@@ -326,7 +326,8 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
 ///
 /// The wait for a dead leader's session to expire counts as `NoEligibleLeader` if no replica could then replace the leader,
 /// because a shorter session timeout would not have helped. In a wait for a follower's session to expire, the time before a
-/// controller election counts as `ControllerDown`, because the new controller restarts the session.
+/// controller election counts as `ControllerDown`, because the new controller restarts the session. A follower that
+/// caught up while others still held the HW back is left out.
 fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
@@ -353,8 +354,11 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
                     Some(WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp)
                 )
         });
+        let absorbed = irreplaceable.or_else(|| {
+            deciding.pop_if(|previous| followers::have_some_caught_up(facts, previous, interval))
+        });
         deciding.push(Interval {
-            start: irreplaceable.map_or(interval.start, |previous| previous.start),
+            start: absorbed.map_or(interval.start, |previous| previous.start),
             ..interval.clone()
         });
     }

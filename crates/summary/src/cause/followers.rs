@@ -4,11 +4,12 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, IsrChange};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::sim::impact::Blocker;
 
 use super::clients::has_fetch_wait_expired;
 use super::leader::{session_limit, waited_for_session};
 use super::{FollowerFault, WaitCause, WaitReason};
-use crate::facts::Facts;
+use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
 use crate::limit::Limit;
 
@@ -51,6 +52,24 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         removed: removal.is_some(),
     };
     cause.limited_by(limit)
+}
+
+/// Whether some of the followers that held the HW back in `previous` caught up, while the rest went on holding it in `next`.
+/// Brief intervals do not count, because healthy followers never fetch at quite the same time.
+pub fn have_some_caught_up(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
+    let (Blocker::Followers(before), Blocker::Followers(after)) = (&previous.by, &next.by) else {
+        return false;
+    };
+    let (done, isr) = (
+        before.minus(after),
+        &facts.index.at(next.start).partition.isr,
+    );
+    previous.end == Some(next.start)
+        && previous.length().min(next.length()) >= NOTICEABLE
+        && !after.is_empty()
+        && after.minus(before).is_empty()
+        && !done.is_empty()
+        && done.minus(isr).is_empty()
 }
 
 /// Explains an interval in which the consumer's read replica had a lower HW than the leader.

@@ -162,6 +162,26 @@ fn an_outage_is_not_endless_while_a_new_leader_is_on_its_way() {
 }
 
 #[test]
+fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
+    let (outages, _) = outages(
+        "set replica.lag.time.max.ms=2000 / then freeze 3 / at 106ms produce / after 0ms lose-next 2 1",
+    );
+    let causes = &only(&outages.writes).causes;
+    let [
+        WaitCause {
+            cause: WaitReason::Followers { brokers, .. },
+            limit: Some(limit),
+            share: None,
+        },
+    ] = &causes[..]
+    else {
+        panic!("{causes:?}");
+    };
+    assert_eq!(Vec::from_iter(brokers.iter().map(|id| id.0)), [3]);
+    assert_eq!(limit.setting, "replica.lag.time.max.ms");
+}
+
+#[test]
 fn outages_are_in_order_and_no_client_is_served_during_one() {
     let mut checked = 0;
     for seed in 0..150 {
