@@ -88,6 +88,10 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
         return Ok(0);
     }
+    // Kafka refuses to start with these settings, because healthy followers would keep leaving the ISR.
+    if settings.replica_fetch_wait_max > settings.replica_lag_time_max {
+        return Ok(0);
+    }
     let Some(before) = SummarizedRun::simulate(scenario) else {
         return Ok(0);
     };
