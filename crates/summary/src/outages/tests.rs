@@ -182,6 +182,17 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
 }
 
 #[test]
+fn a_consumer_that_is_cut_from_the_leader_reads_from_its_follower_for_five_minutes() {
+    let reads = |send_at| {
+        let racks = "set broker.rack=1:a,2:b,3:c client.rack=b";
+        let script = format!("{racks} / at 1s cut consumer 1 / at {send_at} produce");
+        outages(&script).0.reads
+    };
+    assert_eq!(reads("240s"), []);
+    assert!(only(&reads("310s")).endless);
+}
+
+#[test]
 fn outages_are_in_order_and_no_client_is_served_during_one() {
     let mut checked = 0;
     for seed in 0..150 {
