@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_core::kafka::release::Version;
+use highwater_core::kafka::release::Release;
 
 use crate::entry::{Entry, Scope};
 use crate::keys::{self, ACKS, IDEMPOTENCE};
@@ -95,7 +95,9 @@ fn safety_rank(entry: &Entry) -> i64 {
         _ => value.parse().unwrap_or(0),
     };
     match entry.name {
-        keys::VERSION => Version::of_release(value).map_or(0, |version| version as i64),
+        keys::VERSION => Release::parse(value)
+            .and_then(|release| Release::all().position(|line| line == release.known_line()))
+            .map_or(0, |position| position as i64),
         keys::VOTERS => value.split(',').count() as i64,
         name if name == keys::UNCLEAN || keys::is_min_isr(name) => -number,
         _ => number,

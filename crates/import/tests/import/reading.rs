@@ -1,5 +1,6 @@
 //! Tests of the partitions and settings that are read from each format.
 
+use highwater_core::kafka::release::Release;
 use highwater_import::{
     ImportError, InputLimit, MAX_BYTES, Origin, Outage, Problem, looks_like_kafka_text, samples,
 };
@@ -334,4 +335,17 @@ fn aliases_that_multiply_the_input_are_refused() {
         try_import(&text, &[]),
         Err(ImportError::Exceeds(InputLimit::Values))
     );
+}
+
+#[test]
+fn the_older_of_two_release_lines_counts_in_either_order() {
+    let lines = Vec::from_iter(Release::all().map(|line| format!("{line}.0")));
+    for [older, newer] in lines.array_windows() {
+        for (first, second) in [(older, newer), (newer, older)] {
+            let found = document(&format!(
+                "Kafka version: {first}\nKafka version: {second}\nLeader: 1 Replicas: 1,2 Isr: 1,2"
+            ));
+            assert_eq!(found["kafka_version"], *older, "{first}, then {second}");
+        }
+    }
 }
