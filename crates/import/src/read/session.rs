@@ -106,6 +106,13 @@ fn subject_shown(line: &Line) -> Option<Subject> {
     Some(subject)
 }
 
+/// Splits off a leading mark such as root's `#`, which is the prompt if a Kafka command follows it.
+fn split_possible_prompt(line: &str) -> Option<(char, &str)> {
+    let (word, rest) = line.trim_start().split_once(' ')?;
+    let mark: char = word.parse().ok()?;
+    (mark == '#' || !mark.is_ascii()).then_some((mark, rest))
+}
+
 impl Terminal {
     fn strip_prompt<'a>(&self, line: &Line<'a>) -> Option<&'a str> {
         let text = line.text.trim_start();
@@ -150,10 +157,7 @@ impl Terminal {
         text = shell::with_double_dashes(&text);
         let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
         let is_bare = names_server && Some(first.indent()) == self.margin;
-        if let Some((word, rest)) = text.trim_start().split_once(' ').filter(|_| is_bare)
-            && let Ok(mark) = word.parse::<char>()
-            && (mark == '#' || !mark.is_ascii())
-        {
+        if let Some((mark, rest)) = split_possible_prompt(&text).filter(|_| is_bare) {
             self.prompt = Some(mark);
             text = rest.to_owned();
         }
@@ -178,9 +182,10 @@ impl Terminal {
         let is_output = subject_shown(next).is_some() && !is_open && !after.contains("grep ");
         // A shell also prints `>` before the rest of an open command.
         let is_new = self.strip_prompt(next).is_some() && !(next.is_quoted && is_open);
+        let may_be_new = !is_open && split_possible_prompt(after).is_some();
         let is_argument =
             after.starts_with("--") || (after == "describe" && !before.ends_with('-'));
-        if after.is_empty() || is_output || is_new {
+        if after.is_empty() || is_output || is_new || may_be_new {
             None
         } else if is_open || is_argument || after.starts_with('|') {
             Some(" ")

@@ -145,6 +145,18 @@ fn are_safe(lines: &[String]) -> [bool; 2] {
     [&report.assessment, &stop].map(|assessment| assessment.answer() == ImportAnswer::Safe)
 }
 
+#[test]
+fn the_first_query_does_not_continue_the_command_above_it() {
+    let (query, output) = TOPICS;
+    for prompt in PROMPTS {
+        for wrapper in WRAPPERS {
+            let above = wrapper.replace("{}", "virsh destroy kafka-3");
+            let paste = [format!("{prompt}sudo {above}\n{prompt}{query}\n{output}")];
+            assert_eq!(are_safe(&paste), [true; 2], "{}", paste[0]);
+        }
+    }
+}
+
 proptest! {
     #![proptest_config(seeded(256))]
 
