@@ -139,6 +139,12 @@ impl Terminal {
             || line.text.trim_end().ends_with(" \\")
     }
 
+    /// Whether `text` is a Kafka command at the margin, which counts as typed even without a known prompt.
+    fn is_kafka_command(&self, text: &str, indent: usize) -> bool {
+        let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
+        names_server && Some(indent) == self.margin
+    }
+
     /// The command that starts on the first line, if any.
     fn command(&mut self, lines: &[Line]) -> Option<Command> {
         let first = lines.first().filter(|line| self.starts_command(line))?;
@@ -155,8 +161,7 @@ impl Terminal {
             line_count += 1;
         }
         text = shell::with_double_dashes(&text);
-        let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
-        let is_bare = names_server && Some(first.indent()) == self.margin;
+        let is_bare = self.is_kafka_command(&text, first.indent());
         if let Some((mark, rest)) = split_possible_prompt(&text).filter(|_| is_bare) {
             self.prompt = Some(mark);
             text = rest.to_owned();
@@ -182,10 +187,12 @@ impl Terminal {
         let is_output = subject_shown(next).is_some() && !is_open && !after.contains("grep ");
         // A shell also prints `>` before the rest of an open command.
         let is_new = self.strip_prompt(next).is_some() && !(next.is_quoted && is_open);
-        let may_be_new = !is_open && split_possible_prompt(after).is_some();
+        let has_new_prompt = !is_open
+            && split_possible_prompt(after).is_some()
+            && self.is_kafka_command(after, next.indent());
         let is_argument =
             after.starts_with("--") || (after == "describe" && !before.ends_with('-'));
-        if after.is_empty() || is_output || is_new || may_be_new {
+        if after.is_empty() || is_output || is_new || has_new_prompt {
             None
         } else if is_open || is_argument || after.starts_with('|') {
             Some(" ")

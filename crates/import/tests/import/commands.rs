@@ -157,6 +157,15 @@ fn the_first_query_does_not_continue_the_command_above_it() {
     }
 }
 
+#[test]
+fn a_pipeline_that_root_may_have_run_after_a_harmless_command_is_not_safe() {
+    let (query, output) = TOPICS;
+    let mut paste = vec![format!("$ {query}\n{output}\n$ date")];
+    assert_eq!(are_safe(&paste), [true; 2]);
+    paste.push("# echo y | virsh destroy kafka-3".to_owned());
+    assert_eq!(are_safe(&paste), [false; 2]);
+}
+
 proptest! {
     #![proptest_config(seeded(256))]
 
