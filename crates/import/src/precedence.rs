@@ -96,7 +96,8 @@ fn safety_rank(entry: &Entry) -> i64 {
     };
     match entry.name {
         keys::VERSION => Release::parse(value)
-            .and_then(|release| Release::all().position(|line| line == release.known_line()))
+            .map(Release::known_line)
+            .and_then(|known| Release::all().position(|line| line == known))
             .map_or(0, |position| position as i64),
         keys::VOTERS => value.split(',').count() as i64,
         name if name == keys::UNCLEAN || keys::is_min_isr(name) => -number,
