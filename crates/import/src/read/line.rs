@@ -69,14 +69,22 @@ pub fn split<'a>(
     locate: impl Fn(usize) -> Location,
     reading: &mut Reading,
 ) -> Vec<Line<'a>> {
-    let mut lines = Vec::new();
+    let mut lines: Vec<Line> = Vec::new();
     for (index, text) in text
         .lines()
         .enumerate()
         .filter(|(_, text)| !text.trim().is_empty())
     {
-        let is_quoted = text.starts_with('>');
-        let text = without_prefix(text);
+        // A terminal can wrap inside the `) ->` of `kafka-broker-api-versions.sh`.
+        let ends_arrow = lines
+            .last()
+            .is_some_and(|above| !above.is_quoted && above.text.ends_with(") -"));
+        let is_quoted = text.starts_with('>') && !ends_arrow;
+        let text = if ends_arrow {
+            text
+        } else {
+            without_prefix(text)
+        };
         if !reading.check_limit(InputLimit::Lines, lines.len() + 1) {
             return Vec::new();
         }

@@ -1,7 +1,7 @@
 //! Evidence of trouble never improves the answer, and the layout of a paste never changes it.
 
 use highwater_import::text::ids;
-use highwater_import::{ImportAnswer, ImportReport, Source, assess_shutdown, import};
+use highwater_import::{ImportAnswer, ImportReport, NodeTrouble, Source, assess_shutdown, import};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
@@ -270,6 +270,25 @@ fn wrap_words(text: &str, width: usize) -> String {
         }
     }
     lines.join("\n") + "\n"
+}
+
+#[test]
+fn a_failed_broker_is_read_wherever_its_line_is_wrapped() {
+    let cluster = Cluster {
+        voters: QUORUMS[0],
+        replicas: vec![1, 2, 3],
+        min_isr: 2,
+    };
+    let text = cluster.describe(&cluster.replicas)
+        + &cluster.evidence(Sign::MarkedBy(Tool::ApiVersions), 3);
+    for width in 50..100 {
+        let troubles = report(&[wrap_anywhere(&text, width)]).cluster.troubles;
+        assert_eq!(
+            troubles,
+            [(3, NodeTrouble::Unreachable)].into(),
+            "{width} columns"
+        );
+    }
 }
 
 proptest! {
