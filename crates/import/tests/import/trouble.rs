@@ -307,7 +307,12 @@ proptest! {
             answers(&report(sources), &cluster)
         };
         let mut before = answers(&parts);
+        let mut has_shrunk = false;
         for (sign, broker, position) in signs {
+            // A second shrink from the full ISR shows that the first broker returned, which is good news.
+            if matches!(sign, Sign::LoggedShrink) && std::mem::replace(&mut has_shrunk, true) {
+                continue;
+            }
             parts.insert(position.index(parts.len() + 1), cluster.evidence(sign, broker));
             let after = answers(&parts);
             prop_assert!(after.iter().zip(&before).all(|(after, before)| after <= before), "{:?} {:?}\n{}", before, after, parts.concat());
