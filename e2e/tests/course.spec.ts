@@ -162,8 +162,7 @@ test("a wrong choice gets its author's sentence, and an order is corrected in pl
   await open(page, "lessons/en/the-first-fetch/?step=2");
   await page.getByRole("radio").nth(1).check();
   await submit(page);
-  await expect(status(page)).toContainText(/You chose “.*1”\. The answer is “.*2”\./);
-  await expect(status(page).getByRole("paragraph")).toHaveCount(1);
+  await expect(status(page)).toContainText(/You chose “[^”]*1”\. \S.+ The answer is “.*2”\.$/);
 
   await open(page, "lessons/en/the-first-fetch/?step=3");
   const events = page.locator(".question fieldset").getByRole("listitem");
@@ -331,7 +330,7 @@ test("a step opens on its question, waits, then plays the outcome @phone", async
   await radio(page, "HW 6").check();
   await page.keyboard.press("Enter");
   await button(page, "Skip to the result").click();
-  await expect(status(page)).toContainText("Not quite. You chose “HW 6”. The answer is “HW 5”.");
+  await expect(status(page)).toContainText(/Not quite\. You chose “HW 6”\. .*The answer is “HW 5”\./);
   await expect(status(page)).toBeFocused();
   await expect(status(page)).toBeInViewport();
   await expect(cluster(page)).toContainText("HW 5");

@@ -368,15 +368,21 @@ fn AnswerStatus(form: QuestionForm) -> impl IntoView {
             let mistakes = question.mistakes(&picks).into_iter();
             let reasons = mistakes
                 .filter_map(|index| question.choices.get(index))
-                .filter(|choice| !choice.reason.is_empty())
-                .map(|choice| view! { <p class="question-reason">{inline(&choice.reason)}</p> });
+                .map(|choice| choice.reason.clone())
+                .filter(|reason| !reason.is_empty());
+            let reasons = Vec::from_iter(reasons);
             let correct = question.is_correct(&picks);
             let chosen = (!correct && question.mode != Mode::Order)
                 .then(|| say!(text, QuestionChosen, answer = form.describe(&picks, text)));
+            if reasons.is_empty() {
+                return view! { <Grade correct /><SolutionText form chosen /> }.into_any();
+            }
+            // After the solution, a reply such as "That is the offset of m3" would seem to describe the solution.
+            let reply = text.sentences(chosen.into_iter().chain(reasons));
             view! {
                 <Grade correct />
-                <SolutionText form chosen />
-                {reasons.collect_view()}
+                <span>{inline(&reply)}" "</span>
+                <p class="question-reason"><SolutionText form /></p>
             }
             .into_any()
         }
