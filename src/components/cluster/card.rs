@@ -43,10 +43,10 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
     // Take the followers' role badges out of the tab order, because they would repeat the same glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
-    let class = board.select(move |snapshot, _| {
+    let class = board.select(move |snapshot, parts| {
         let log = if has_log.get() { " cl-broker" } else { "" };
         let tall = if has_status_line() { " cl-tall" } else { "" };
-        format!("{}{log}{tall}", labels::card_class(snapshot, node))
+        format!("{}{log}{tall}", labels::card_class(snapshot, node, parts))
     });
     view! {
         <div class=class role="group" aria-label=name.clone()>

@@ -169,7 +169,12 @@ impl Canvas<'_> {
         if let Some(replica) = snapshot.replica(node).filter(|replica| replica.has_log()) {
             bottom = self.draw_log(replica, bottom) + 4;
         }
-        self.insert_background(start, labels::card_class(snapshot, node), top, bottom);
+        self.insert_background(
+            start,
+            labels::card_class(snapshot, node, self.parts),
+            top,
+            bottom,
+        );
         bottom
     }
 

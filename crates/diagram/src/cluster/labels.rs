@@ -14,7 +14,7 @@ use super::clients::Records;
 use super::network::{Link, LinkState};
 use super::snapshot::ClusterSnapshot;
 use super::timer::{Timer, TimerKind};
-use crate::part::Parts;
+use crate::part::{Mask, Parts};
 
 pub use bands::{Band, band_rows, bands};
 pub use log::{CellLabel, OffsetMark, cell_labels, describe_log, legend_entries, offset_marks};
@@ -103,9 +103,11 @@ pub fn zone_name(text: &Text, snapshot: &ClusterSnapshot, index: usize) -> Strin
 }
 
 /// The classes of a node's box. Only a leader that is both elected and heard from has the leader's border.
-pub fn card_class(snapshot: &ClusterSnapshot, node: Node) -> &'static str {
+pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'static str {
+    let is_controller_down = !snapshot.controller_up && !parts.masks(Mask::Controller);
     let is_elected = snapshot.partition.leader.map(Node::Broker) == Some(node);
     match snapshot.replica(node) {
+        None if node == Node::Controller && is_controller_down => "cl-card cl-down",
         Some(replica) if !replica.is_up() => "cl-card cl-down",
         Some(replica) if replica.is_silent() => "cl-card cl-silent",
         Some(replica) if replica.leading.is_some() && is_elected => "cl-card cl-leading",

@@ -263,21 +263,16 @@ fn isr_and_elr_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
 }
 
 fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
-    let mut labels = Vec::new();
+    let voters = voters_label(text, snapshot);
+    // A controller that is down decides nothing, and "down leader 1" would read as if the leader were down.
     if !snapshot.controller_up {
-        labels.push(Tone::Offline.label(say!(text, ClusterDown)));
+        let down = Tone::Offline.label(say!(text, ClusterDown));
+        return [down].into_iter().chain(voters).collect();
     }
-    let voters = &snapshot.zones.voters;
-    if !voters.is_empty() {
-        let n = voters
-            .iter()
-            .filter(|(_, is_available)| *is_available)
-            .count();
-        labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
-    }
+    let mut labels = Vec::from_iter(voters);
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
     let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
-    let with_reason = has_room && snapshot.controller_up && !parts.masks(Mask::Elr);
+    let with_reason = has_room && !parts.masks(Mask::Elr);
     labels.push(elected_leader_label(text, snapshot, with_reason).term("leader"));
     if parts.has(FigurePart::Epochs) && snapshot.has_epochs && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
@@ -287,6 +282,26 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
         });
     }
     labels
+}
+
+/// "2 of 3 voters" or, for a controller that is down, "✓✕✕ 1 of 3 up, 2 needed". `None` if the script declares no voters.
+fn voters_label(text: &Text, snapshot: &ClusterSnapshot) -> Option<Label> {
+    let voters = snapshot.zones.voters.iter().map(|(_, is_up)| *is_up);
+    let (n, max) = (voters.clone().filter(|is_up| *is_up).count(), voters.len());
+    let marks = String::from_iter(voters.map(|is_up| if is_up { '✓' } else { '✕' }));
+    (max > 0).then(|| {
+        Tone::Quiet.label(match snapshot.controller_up {
+            true => say!(text, ClusterVoters, n, max),
+            false => say!(
+                text,
+                ClusterVotersNeeded,
+                marks,
+                n,
+                max,
+                needed = max / 2 + 1
+            ),
+        })
+    })
 }
 
 /// A label such as "leader 2" or "no leader". `with_reason` gives the longer "elected broker 2 from the ISR".

@@ -248,7 +248,10 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
         None,
     );
     assert_eq!(status(&dead, broker(1)), ["network silent", "fenced"]);
-    assert_eq!(labels::card_class(&dead, broker(1)), "cl-card cl-silent");
+    assert_eq!(
+        labels::card_class(&dead, broker(1), Parts::ALL),
+        "cl-card cl-silent"
+    );
     assert_eq!(target(&dead, Node::Producer), Some(broker(2)));
     let is_held_write = |from, state| from == Node::Producer && state == FlightState::Held;
     assert!(!(dead.flights.iter()).any(|flight| is_held_write(flight.message.from, flight.state)));
