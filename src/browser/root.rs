@@ -33,6 +33,10 @@ pub fn query() -> String {
 }
 
 pub fn prefers_reduced_motion() -> bool {
-    let query = leptos::prelude::window().match_media("(prefers-reduced-motion: reduce)");
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
+pub fn matches_media(query: &str) -> bool {
+    let query = leptos::prelude::window().match_media(query);
     query.ok().flatten().is_some_and(|query| query.matches())
 }

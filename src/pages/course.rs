@@ -52,3 +52,8 @@ pub fn CoursePage(
         Page::Recap(recap) => view! { <RecapPage recap /> }.into_any(),
     }
 }
+
+/// Whether a lesson or challenge has its picture within its text, instead of beside it. The width is that of `lesson.css`.
+fn has_one_column() -> bool {
+    crate::browser::root::matches_media("(max-width: 959px)")
+}

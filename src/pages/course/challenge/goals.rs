@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use super::state::Game;
 use crate::browser::scroll;
 use crate::i18n::use_text;
+use crate::pages::course::has_one_column;
 use crate::pages::course::prose::inline;
 
 #[component]
@@ -76,7 +77,8 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         !game.is_playing_move.get()
     };
     let reveal = move |is_idle: &bool, _: Option<&bool>, _| {
-        if *is_idle {
+        // In one column, scrolling would take the controls and the cluster off the screen.
+        if *is_idle && !has_one_column() {
             scroll::reveal(element);
         }
     };
