@@ -50,14 +50,14 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         ..ClusterOverrides::default()
     };
     let extras = cluster_extras(marks, false);
-    let solved = Signal::derive(move || game.is_solved());
+    let solved = game.was_solved;
     let prompt = Signal::derive(move || match game.decided.get() {
         Some((goal, moment)) if game.lab.playhead.get().at == moment.at => {
             let name = game.challenge.read_value().goals[goal].replace('`', "");
             Some(say!(text, ChallengeDecided, name = name))
         }
         _ if !game.is_at_end_of_move() => None,
-        _ if game.is_solved() => Some(String::new()),
+        _ if solved.get() => Some(String::new()),
         _ => Some(say!(text, ChallengeYourTurn)),
     });
     let error = move || {
@@ -82,7 +82,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                         <Prose html=task />
                         <p class="lesson-error lesson-without-app">{say!(text, ChallengeNeedsApp)}</p>
                     </div>
-                    <div class="question" class:challenge-solved=solved>
+                    <div class="question" class:challenge-solved=move || game.is_solved()>
                         <Goals game />
                         <AttemptReport game>
                             <Show when=move || solved.get()><Explanation game section=explanation.clone() /></Show>
@@ -113,7 +113,9 @@ fn Explanation(game: Game, section: (String, String)) -> impl IntoView {
         <div class="challenge-explanation">
             <h3>{inline(&heading)}</h3>
             <Prose html />
-            <CopyButton content=Signal::derive(move || game.url()) label=say!(use_text(), ChallengeShare) />
+            <Show when=move || game.is_solved()>
+                <CopyButton content=Signal::derive(move || game.url()) label=say!(use_text(), ChallengeShare) />
+            </Show>
         </div>
     }
 }

@@ -43,6 +43,7 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         match goals.iter().filter(|goal| goal.is_none()).count() {
             _ if game.is_playing_move.get() => say!(text, QuestionPlaying),
             n if n == goals.len() => say!(text, ChallengeSolved),
+            n if game.was_solved.get() => say!(text, ChallengeChanged, n = n, all = goals.len()),
             n => say!(text, ChallengeProgress, n = n, all = goals.len()),
         }
     };
@@ -58,7 +59,9 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         let items = goals.filter_map(|(_, (label, shortfall))| {
             // Once a goal has failed, the open ones no longer matter.
             let shortfall = shortfall.filter(|shortfall| relevant && shortfall.failed == failed)?;
-            let goal = if failed {
+            let goal = if game.was_solved.get() {
+                say!(text, ChallengeGoalChanged, name = *label)
+            } else if failed {
                 say!(text, ChallengeGoalFailed, name = *label)
             } else {
                 say!(text, ChallengeGoalOpen, name = *label)

@@ -23,6 +23,8 @@ pub struct Game {
     /// For each goal, why it is not met, or `None` if it is. While a move plays, the entries follow the playhead, so that
     /// they do not reveal the move's result early.
     pub goals: Memo<Vec<Option<Shortfall>>>,
+    /// Whether the current moves have solved the challenge. The reader may have changed a setting since, as an explanation invites.
+    pub was_solved: Signal<bool>,
     /// The missed goal that the picture is about, by index, and the moment that decides it.
     pub decided: Memo<Option<(usize, Instant)>>,
     /// Whether the latest move or the solution is still playing. It turns false early if the challenge is solved.
@@ -64,7 +66,18 @@ impl Game {
             });
             goals.collect()
         });
+        let solving_moves = Memo::new(move |before: Option<&Option<Vec<String>>>| {
+            let attempt = current.get();
+            if goals.read().iter().all(Option::is_none) {
+                return Some(attempt.moves);
+            }
+            let is_kept = |moves: &Vec<String>| {
+                *moves == attempt.moves && attempt != Attempt::default() && !is_playing_move.get()
+            };
+            before?.clone().filter(is_kept)
+        });
         let game = Game {
+            was_solved: Signal::derive(move || solving_moves.read().is_some()),
             challenge,
             attempt: current,
             lab,
