@@ -183,7 +183,7 @@ fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
 /// Replaces each `{claim}` with its value.
 fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
     let (mut output, mut rest) = (String::new(), line);
-    while let Some((piece, after)) = template::next(rest) {
+    while let Some((piece, mut after)) = template::next(rest) {
         match piece {
             Piece::Literal(literal) => output += literal,
             Piece::Slot { name, form } => {
@@ -193,6 +193,11 @@ fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
                     .ok_or_else(|| Mismatch::new(name, "the name of a claim"))?;
                 let starts_line = output.trim_start_matches(['>', ' ']).is_empty();
                 output += &inflect(value, form, text);
+                // Chinese sets a space after "16 ms", but none between 秒 and the next character.
+                let word = after.strip_prefix(' ').filter(|_| output.ends_with('秒'));
+                if let Some(word) = word.filter(|word| word.starts_with(|c: char| !c.is_ascii())) {
+                    after = word;
+                }
                 // "2. It has m2" would start a list.
                 if starts_line && after.starts_with(['.', ')']) {
                     output.push('\\');
@@ -205,7 +210,12 @@ fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
 }
 
 fn inflect(value: &Value, form: Form<'_>, text: &Text) -> String {
-    let word = value.localized(text);
+    let word = match (value, text.locale()) {
+        // Korean and Chinese prose spells out the unit that pictures abbreviate.
+        (Value::Millis(_), Locale::Ko) => value.localized(text).replace("\u{a0}s", "초"),
+        (Value::Millis(_), Locale::Zh) => value.localized(text).replace("\u{a0}s", "\u{a0}秒"),
+        _ => value.localized(text),
+    };
     match form {
         Form::Plain | Form::Capital => word,
         Form::Count(one, many) => if value.count() == 1 { one } else { many }.to_owned(),
