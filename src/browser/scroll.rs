@@ -3,7 +3,7 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{DomRect, Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 /// Scrolls just far enough to show an element, once pending changes have been rendered.
 pub fn reveal(node: NodeRef<Div>) {
@@ -17,12 +17,28 @@ pub fn reveal(node: NodeRef<Div>) {
 /// Scrolls the first match of `selector` into view in the next frame, unless the user has already scrolled past its top.
 pub fn reveal_unless_passed(selector: &'static str) {
     request_animation_frame(move || {
-        if let Ok(Some(element)) = document().query_selector(selector)
+        if let Some(element) = find(selector)
             && element.get_bounding_client_rect().top() > 0.0
         {
             bring_into_view(&element);
         }
     });
+}
+
+/// Scrolls just far enough to show the first match of each selector in turn. If they do not fit together, the last one wins.
+pub fn to_each(selectors: &[&str]) {
+    for element in selectors.iter().filter_map(|selector| find(selector)) {
+        bring_into_view(&element);
+    }
+}
+
+/// The place in the viewport of the first match of `selector`.
+pub fn bounds(selector: &str) -> Option<DomRect> {
+    Some(find(selector)?.get_bounding_client_rect())
+}
+
+fn find(selector: &str) -> Option<Element> {
+    document().query_selector(selector).ok()?
 }
 
 fn bring_into_view(element: &Element) {

@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Row, labels};
+use highwater_diagram::cluster::{Row, labels, wires};
 use highwater_diagram::marks::LegendEntry;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::{Text, say};
@@ -35,9 +35,6 @@ use self::zone::ZoneBox;
 use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
-
-/// The most cells that a log shows when it has half of the view's width, as in a comparison or the tree layout.
-const HALF_WIDTH_LOG_CELLS: u64 = 5;
 
 /// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.
 #[derive(Clone, Default)]
@@ -72,29 +69,21 @@ pub fn ClusterView(
     let extras = StoredValue::new(extras);
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
-            let columns = if compared.get() || parts.get().tree {
-                HALF_WIDTH_LOG_CELLS
-            } else {
-                COLUMNS
-            };
-            let result = lab.result(is_b);
-            // Longer record names need wider cells.
-            let extra_digits = result.verdict.records.len().clamp(1, 100).ilog10();
-            let mut snapshot = ClusterSnapshot::with_zones(
-                &result.script,
-                &result.run,
-                lab.playhead.get(),
-                columns - u64::from(extra_digits),
-            );
+            let is_half_width = compared.get() || parts.get().tree;
+            let mut snapshot = lab
+                .result(is_b)
+                .cluster_snapshot(lab.playhead.get(), is_half_width);
             if !shows_messages.get() {
                 snapshot.keep_only_held_messages();
             }
             snapshot
         });
+        let rows = Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get()));
         Board {
             is_b,
             snapshot,
-            rows: Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get())),
+            rows,
+            wires: Memo::new(move |_| wires(&snapshot.read().links, &rows.read())),
             parts,
             controls,
             hw_guess: hw_guess.filter(|_| !is_b),

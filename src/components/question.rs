@@ -113,6 +113,9 @@ pub fn Question(
     /// Replaces the label of the button that submits the answer.
     #[prop(optional_no_strip)]
     action: Option<String>,
+    /// Leaves it to the parent to scroll to the grade, and to offer another try.
+    #[prop(optional)]
+    grades_only: bool,
     /// More feedback, shown with the solution.
     #[prop(optional)]
     children: Option<ChildrenFn>,
@@ -133,7 +136,7 @@ pub fn Question(
     };
     let graded = Memo::new(move |_| form.shows_feedback());
     let reveal = move |graded: &bool, _: Option<&bool>, _| {
-        if *graded {
+        if *graded && !grades_only {
             scroll::reveal(form.status);
         }
     };
@@ -155,7 +158,7 @@ pub fn Question(
         view! {
             <AnswerStatus form />
             {move || graded.get().then(&explanation)}
-            <QuestionButtons form fieldset action />
+            <QuestionButtons form fieldset action offers_retry=!grades_only />
         }
         .into_any()
     } else {
@@ -321,6 +324,7 @@ fn QuestionButtons(
     form: QuestionForm,
     fieldset: NodeRef<html::Fieldset>,
     action: Option<String>,
+    offers_retry: bool,
 ) -> impl IntoView {
     let text = use_text();
     let check = action.unwrap_or_else(|| say!(text, QuestionCheck));
@@ -346,7 +350,7 @@ fn QuestionButtons(
         <div class="question-actions" hidden=move || !form.is_playing_outcome()>
             <button class="btn" on:click=skip>{say!(text, QuestionSkip)}</button>
         </div>
-        <div class="question-actions" hidden=move || !form.shows_feedback()>
+        <div class="question-actions" hidden=move || !offers_retry || !form.shows_feedback()>
             <button class="btn plain" on:click=retry>{say!(text, QuestionRetry)}</button>
         </div>
     }

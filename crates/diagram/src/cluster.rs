@@ -5,7 +5,7 @@
 
 mod clients;
 mod drawing;
-pub(crate) mod history;
+pub mod history;
 pub mod labels;
 mod log;
 mod network;

@@ -39,6 +39,8 @@ pub struct Address {
     pub step: usize,
     /// Whether the rest of the lesson is hidden.
     pub only: bool,
+    /// Whether the step opens at its question, after any sentences that lead up to it.
+    pub at_question: bool,
     /// The page to return to, if the reader is retrying this step's question.
     pub retry: Option<ReturnPage>,
     /// The message about a parameter that was ignored.
@@ -71,6 +73,7 @@ impl Address {
                 return Address {
                     step,
                     only: true,
+                    at_question: kind == "question",
                     retry: None,
                     error: None,
                 };
@@ -89,6 +92,7 @@ impl Address {
         Address {
             step: step.unwrap_or(1),
             only: false,
+            at_question: false,
             retry: get("retry").and_then(|name| ReturnPage::from_parameter_value(&name)),
             error,
         }

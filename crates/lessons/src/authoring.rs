@@ -26,10 +26,12 @@ mod prose;
 mod publish;
 mod question;
 mod recap;
+mod requests;
 mod results;
 mod search_index;
 mod spec;
 mod step;
+mod walkthrough;
 
 pub use challenge::Challenge;
 pub use course::Course;

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::lanes::StepLanes;
 use crate::marks::LessonMarks;
+use crate::walkthrough::Walkthrough;
 
 /// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many wall-clock ms.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
@@ -84,6 +85,7 @@ pub struct LessonClip {
     pub metrics: Vec<String>,
     /// Whether the producer is labelled as a consumer group, whose writes are offset commits.
     pub group: bool,
+    pub walkthrough: Option<Walkthrough>,
 }
 
 impl LessonClip {
@@ -97,8 +99,12 @@ impl LessonClip {
         self.play_from(self.pause.into(), session);
     }
 
-    /// Where a replay begins. A comparison that opens as a still picture plays from the start of its runs.
+    /// Where a replay begins. A comparison that opens as a still picture plays from the start of its runs. A walkthrough
+    /// has no replay, because its sentences lead back.
     pub fn replay_start(&self) -> Option<Instant> {
+        if self.walkthrough.is_some() {
+            return None;
+        }
         let is_still_comparison = self.scripts.len() == 2 && self.pause == self.outcome;
         let start = if is_still_comparison {
             Instant::default()

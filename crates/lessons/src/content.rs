@@ -97,7 +97,9 @@ pub struct Lesson {
 pub struct Step {
     pub heading: String,
     pub body_html: String,
-    /// The text that appears after playback. Empty in a step with a question or without playback.
+    /// The sentences of the walkthrough, except those that explain an answer.
+    pub sentences_html: Vec<String>,
+    /// The text that appears after those sentences, or after the playback of a step without a question.
     pub after_html: String,
     /// The label of the button that starts playback. `None` if the step has no playback. A step with a question has this
     /// button only if it sets `press` or labels the button.
@@ -126,7 +128,9 @@ pub struct Prediction {
     pub hw_choices: Vec<u64>,
     /// Whether the question is left out of the lesson's score.
     pub optional: bool,
-    /// The author's explanation.
+    /// The sentences of the walkthrough that explain the answer.
+    pub sentences_html: Vec<String>,
+    /// The rest of the author's explanation.
     pub feedback_html: String,
     /// The events behind the solution.
     pub trace: Vec<TraceLine>,

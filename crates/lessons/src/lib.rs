@@ -13,3 +13,4 @@ pub mod lanes;
 pub mod marks;
 pub mod progress;
 pub mod query;
+pub mod walkthrough;

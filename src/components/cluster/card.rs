@@ -48,8 +48,9 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         let tall = if has_status_line() { " cl-tall" } else { "" };
         format!("{}{log}{tall}", labels::card_class(snapshot, node, parts))
     });
+    let is_subject = move || board.extra(|extras| extras.is_subject(board, node)) == Some(true);
     view! {
-        <div class=class role="group" aria-label=name.clone()>
+        <div class=class data-subject=is_subject role="group" aria-label=name.clone()>
             <div class="cl-head">
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles focusable />

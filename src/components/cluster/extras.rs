@@ -18,8 +18,12 @@ pub trait ClusterExtras: Send + Sync {
     fn bands(&self, board: Board, replica: &Replica) -> Option<Vec<(Range<usize>, Band)>>;
     /// The last line of a broker's card.
     fn card_footer(&self, board: Board, node: Node) -> AnyView;
-    /// A row under the nodes.
+    /// Rows under the nodes, and marks on the wires.
     fn row(&self, board: Board) -> AnyView;
+    /// Whether the text beside the view is about `node`. Reactive.
+    fn is_subject(&self, board: Board, node: Node) -> bool;
+    /// The records in the log of `node` that the text is about. Reactive.
+    fn subject_records(&self, board: Board, node: Node) -> Vec<u64>;
     /// Another entry for the legend. Reactive.
     fn legend_entry(&self, board: Board) -> Option<LegendEntry>;
 }

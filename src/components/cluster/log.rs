@@ -63,10 +63,13 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
     // One effect for the whole row is much cheaper than several for each cell.
     let row = move || {
         let highlighted = lab.hovered.get().or(lab.selected.get());
+        let subjects = board
+            .extra(|extras| extras.subject_records(board, node))
+            .unwrap_or_default();
         cells
             .get()
             .into_iter()
-            .map(|cell| cell_view(cell, highlighted))
+            .map(|cell| cell_view(cell, highlighted, &subjects))
             .collect_view()
     };
     let select = move |event| {
@@ -105,11 +108,12 @@ fn record_at(event: &MouseEvent) -> Option<u64> {
     cell.get_attribute("data-record")?.parse().ok()
 }
 
-fn cell_view(cell: CellLabel, highlighted: Option<u64>) -> impl IntoView {
+fn cell_view(cell: CellLabel, highlighted: Option<u64>, subjects: &[u64]) -> impl IntoView + use<> {
+    let is_subject = cell.record.is_some_and(|record| subjects.contains(&record));
     let selected = highlighted.is_some() && cell.record == highlighted;
     let long_name = cell.name.chars().count() > 3;
     view! {
-        <span class=format!("cl-cell {}", cell.class) title=cell.tooltip data-record=cell.record data-selected=selected>
+        <span class=format!("cl-cell {}", cell.class) title=cell.tooltip data-record=cell.record data-selected=selected data-subject=is_subject>
             <b data-long=long_name>{cell.name}</b>
             <small>{cell.offset}</small>
         </span>

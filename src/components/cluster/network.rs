@@ -1,6 +1,7 @@
 //! Connections and the messages that travel along them.
 
-use highwater_diagram::cluster::{Flight, FlightState, Row, Wire, labels, wires};
+use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::{Flight, FlightState, Row, Wire, labels};
 use highwater_i18n::{arg, say};
 use leptos::prelude::*;
 
@@ -11,7 +12,6 @@ use crate::store::use_lab;
 #[component]
 pub fn Network(board: Board) -> impl IntoView {
     let text = use_text();
-    let wires = board.select(move |snapshot, _| wires(&snapshot.links, &board.rows.read()));
     let flights = select_flights(board, false);
     let wire = move |wire: Wire| {
         let class = format!("cl-wire cl-link {}", labels::link_class(wire.link.state));
@@ -19,25 +19,12 @@ pub fn Network(board: Board) -> impl IntoView {
         view! { <div class=class style=style aria-hidden="true"><span>{labels::link_label(text, &wire.link)}</span></div> }
     };
     let message = move |flight: Flight| {
-        let (from, to) = (flight.message.from, flight.message.to);
-        let row = |node| {
-            board
-                .rows
-                .read()
-                .iter()
-                .position(|row| *row == Row::Node(node))
-        };
-        let wire = wires
-            .read()
-            .iter()
-            .copied()
-            .find(|wire| wire.joins(from, to));
-        let connection_style = connection_style([row(from)?, row(to)?], wire.as_ref());
+        let connection_style = board.connection_style(flight.message.from, flight.message.to)?;
         Some(view! { <MessageInFlight board flight connection_style /> })
     };
     (
         move || flights.get().into_iter().filter_map(message).collect_view(),
-        move || wires.get().into_iter().map(wire).collect_view(),
+        move || board.wires.get().into_iter().map(wire).collect_view(),
     )
 }
 
@@ -64,6 +51,16 @@ fn select_flights(board: Board, held: bool) -> Memo<Vec<Flight>> {
         flights.retain(|flight| (flight.state == FlightState::Held) == held);
         flights
     })
+}
+
+impl Board {
+    /// The inline style of a `.cl-wire` from one node to another. `None` unless both are drawn. Reactive.
+    pub fn connection_style(self, from: Node, to: Node) -> Option<String> {
+        let (rows, wires) = (self.rows.get(), self.wires.get());
+        let row = |node| rows.iter().position(|row| *row == Row::Node(node));
+        let wire = wires.iter().find(|wire| wire.joins(from, to));
+        Some(connection_style([row(from)?, row(to)?], wire))
+    }
 }
 
 /// The inline style that stretches a connection from one row to another, along `wire` if the two nodes have one.

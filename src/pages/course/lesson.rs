@@ -6,7 +6,9 @@ mod lanes;
 mod metrics;
 mod navigation;
 mod pager;
+mod picture;
 mod player;
+mod question;
 mod reference;
 mod results;
 mod scroll_cue;
@@ -14,6 +16,7 @@ mod share;
 mod stage;
 mod step;
 mod views;
+pub(super) mod walkthrough;
 mod watch;
 
 use highwater_i18n::say;

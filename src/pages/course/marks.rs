@@ -9,24 +9,31 @@ use highwater_diagram::cluster::labels::Band;
 use highwater_diagram::cluster::{Replica, Sent};
 use highwater_diagram::marks::{LegendEntry, LegendSample};
 use highwater_i18n::{Text, say};
-use highwater_lessons::marks::{self, ExchangeLine, LessonMarks, WaitingFetch};
+use highwater_lessons::marks::{self, ExchangeLine, ExchangeRow, LessonMarks, WaitingFetch};
 use leptos::prelude::*;
 
+use super::lesson::walkthrough::{SubjectMarks, SubjectMessages};
 use crate::components::cluster::{Board, ClusterExtras};
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
 struct Extras {
     marks: LessonMarks,
+    subjects: Option<SubjectMarks>,
     is_asking: bool,
     lab: Lab,
     text: &'static Text,
 }
 
 /// Returns the drawing of `marks` for the [`Lab`] in the context. `is_asking` says whether the step's question is open.
-pub fn cluster_extras(marks: LessonMarks, is_asking: bool) -> Arc<dyn ClusterExtras> {
+pub fn cluster_extras(
+    marks: LessonMarks,
+    subjects: Option<SubjectMarks>,
+    is_asking: bool,
+) -> Arc<dyn ClusterExtras> {
     Arc::new(Extras {
         marks,
+        subjects,
         is_asking,
         lab: use_lab(),
         text: use_text(),
@@ -53,25 +60,23 @@ impl ClusterExtras for Extras {
     }
 
     fn row(&self, board: Board) -> AnyView {
-        let Extras {
-            lab,
-            text,
-            is_asking,
-            ..
-        } = *self;
-        let Some(row) = self.marks.request.clone() else {
-            return ().into_any();
-        };
-        let lines = Memo::new(move |_| {
-            let (result, side) = (lab.result(board.is_b), usize::from(board.is_b));
-            row.lines(text, &result.run, side, lab.playhead.get(), is_asking)
-        });
-        let row = move || {
-            lines
-                .get()
-                .map(|lines| view! { <div class="lesson-exchange">{lines.map(line_view)}</div> })
-        };
-        row.into_any()
+        let is_asking = self.is_asking;
+        let messages = self
+            .subjects
+            .map(|marks| view! { <SubjectMessages marks board /> });
+        let exchange = (self.marks.request.clone())
+            .map(|row| view! { <ExchangeBox board row=*row is_asking /> });
+        (messages, exchange).into_any()
+    }
+
+    fn is_subject(&self, board: Board, node: Node) -> bool {
+        let moment = self.subjects.and_then(|marks| marks.moment_on(board));
+        moment.is_some_and(|moment| moment.is_about_node(node))
+    }
+
+    fn subject_records(&self, board: Board, node: Node) -> Vec<u64> {
+        let moment = self.subjects.and_then(|marks| marks.moment_on(board));
+        moment.map_or_else(Vec::new, |moment| moment.records_on(node))
     }
 
     fn legend_entry(&self, board: Board) -> Option<LegendEntry> {
@@ -79,6 +84,21 @@ impl ClusterExtras for Extras {
         let mut cells = snapshot.brokers.iter().flat_map(|replica| &replica.cells);
         (cells.any(|cell| cell.record() == Some(selected)))
             .then(|| LegendEntry::new(LegendSample::Ring, say!(self.text, ClusterKeyRing)))
+    }
+}
+
+/// The request that the step is about, and its response.
+#[component]
+fn ExchangeBox(board: Board, row: ExchangeRow, is_asking: bool) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let lines = Memo::new(move |_| {
+        let (result, side) = (lab.result(board.is_b), usize::from(board.is_b));
+        row.lines(text, &result.run, side, lab.playhead.get(), is_asking)
+    });
+    move || {
+        lines
+            .get()
+            .map(|lines| view! { <div class="lesson-exchange">{lines.map(line_view)}</div> })
     }
 }
 

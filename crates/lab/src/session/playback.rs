@@ -6,6 +6,8 @@ pub(super) mod pace;
 pub mod player;
 mod waits;
 
+use std::ops::RangeInclusive;
+
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
@@ -271,9 +273,12 @@ impl Session {
         if !elapsed.is_finite() {
             return;
         }
-        let (stop, mut left) = (self.next_button_target(), elapsed * self.player.speed);
+        let (stop, mut left) = (
+            self.next_button_target(),
+            elapsed * self.player.speed * self.player.time_scale,
+        );
         while self.player.playing && left > 0.0 {
-            let duration = self.base_frame_ms().max(self.min_frame_ms());
+            let duration = self.frame_ms();
             let progress = self.player.progress.unwrap_or(0.0);
             if progress + left / duration < 1.0 && self.playhead < self.playback_end() {
                 return self.player.progress = Some(progress + left / duration);
@@ -289,12 +294,26 @@ impl Session {
     /// The real time in ms until playback stops by itself, or 0 if it is not running. Excludes the
     /// [slowdowns](pace) at events such as leader changes, so playback can take longer.
     pub fn remaining_playback_ms(&self) -> f64 {
+        self.sum_remaining_frames(Session::base_frame_ms)
+    }
+
+    fn sum_remaining_frames(&self, frame_ms: fn(&Session) -> f64) -> f64 {
         let (mut copy, mut total) = (self.clone(), 0.0);
         while copy.player.playing && copy.playhead < copy.playback_end() {
-            total += copy.base_frame_ms() * (1.0 - copy.player.progress.unwrap_or(0.0));
+            total += frame_ms(&copy) * (1.0 - copy.player.progress.unwrap_or(0.0));
             copy.move_to_next_frame();
         }
         total / self.player.speed
+    }
+
+    /// Plays from the playhead to `to` in a real time within `limits`, slowdowns included. Returns that time in ms.
+    pub fn play_within(&mut self, to: Instant, limits: RangeInclusive<f64>) -> f64 {
+        self.play(None, Some(to));
+        self.speed_up_to_fit(*limits.end());
+        let unscaled = self.sum_remaining_frames(Session::frame_ms);
+        let duration = unscaled.clamp(*limits.start(), *limits.end());
+        self.player.time_scale = unscaled.max(1.0) / duration;
+        duration
     }
 
     /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback_ms`] is at most `limit`.
@@ -316,6 +335,10 @@ impl Session {
             self.playhead = self.clamp_to_playback_range(end.max(self.playhead));
             self.player.stop(true);
         }
+    }
+
+    fn frame_ms(&self) -> f64 {
+        self.base_frame_ms().max(self.min_frame_ms())
     }
 
     /// The current frame's minimum real duration in ms, which [slows playback](pace) at events such as leader changes.

@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Scenario, Script};
 use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Impact, Instant, Run};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
@@ -18,6 +19,9 @@ use super::editing::insert;
 use super::playback::hops::Hops;
 use super::playback::moments::Moments;
 use super::playback::pace::PlaybackSlowdowns;
+
+/// The most cells that a log shows when it has half of the view's width, as in a comparison or the tree layout.
+const HALF_WIDTH_LOG_CELLS: u64 = 5;
 
 /// A simulated run, with its verdict and the data needed to play it back.
 #[derive(Clone, Debug)]
@@ -144,6 +148,23 @@ impl RunResult {
 
     pub fn end(&self) -> Instant {
         self.run.end()
+    }
+
+    /// The values that a page's cluster view shows at `instant`.
+    pub fn cluster_snapshot(&self, instant: Instant, is_half_width: bool) -> ClusterSnapshot {
+        let columns = if is_half_width {
+            HALF_WIDTH_LOG_CELLS
+        } else {
+            COLUMNS
+        };
+        // Longer record names need wider cells.
+        let extra_digits = self.verdict.records.len().clamp(1, 100).ilog10();
+        ClusterSnapshot::with_zones(
+            &self.script,
+            &self.run,
+            instant,
+            columns - u64::from(extra_digits),
+        )
     }
 
     /// The instant after all events at time `at`, clamped to the end of the run.

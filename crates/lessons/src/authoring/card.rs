@@ -40,6 +40,7 @@ impl SettingsCard {
                 source.error("the card has no questions (`### `)");
             }
             for section in sections {
+                section.check_sentence_counts([0, 0], source);
                 section.annotations.check_names(|_| Vec::new(), source);
             }
         });

@@ -160,6 +160,7 @@ impl Challenge {
                     (0, AnnotationKind::Label) => setting_names.clone(),
                     _ => Vec::new(),
                 };
+                section.check_sentence_counts([0, 0], source);
                 section.annotations.check_names(offered, source);
             }
         });

@@ -231,6 +231,10 @@ fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source
     let mut earlier = sections.iter().rev().skip(1);
     let refutes = earlier.any(|section| !section.quote.is_empty() && section.prompt.is_some());
     for (index, (section, step)) in sections.iter().zip(&spec.steps).enumerate() {
+        section.check_sentence_counts(
+            [step.walkthrough.len(), step.answer_sentences().len()],
+            source,
+        );
         let message = match (&section.prompt, &step.ask) {
             (None, Some(_)) => "this step has `ask` in lesson.toml, but no question (`### `)",
             (Some(_), None) => "this step has a question (`### `), but no `ask` in lesson.toml",

@@ -1,6 +1,7 @@
 //! The Markdown file of one language: `# Title`, `> Description`, then `## ` sections with at most one `### ` question.
 
 use std::collections::BTreeMap;
+use std::iter::once;
 use std::path::Path;
 
 use highwater_i18n::template::{self, Form, Piece};
@@ -11,6 +12,9 @@ use super::diagnostic::{Diagnostics, Source};
 use super::markdown::{self, Marked, Terms};
 use super::numbers::{self, Allowed};
 use crate::query::{Mismatch, Value};
+
+/// Starts a line that is a sentence of a walkthrough.
+pub const SENTENCE_MARKER: &str = "@then";
 
 /// The inputs that all lessons share.
 pub struct Context<'a> {
@@ -38,12 +42,38 @@ pub struct Section {
     pub line: usize,
     pub heading: String,
     pub body: String,
+    /// The walkthrough's sentences above the question, or all of them if there is none.
+    pub sentences: Vec<String>,
+    /// The text under those sentences.
+    pub after_sentences: String,
     pub prompt: Option<String>,
-    /// The text under the question.
+    /// The walkthrough's sentences under the question.
+    pub answer_sentences: Vec<String>,
+    /// The other text under the question.
     pub feedback: String,
     /// The text of the section's block quotes. In a lesson's last section, this is the takeaway that the recap lists.
     pub quote: String,
     pub annotations: Annotations,
+}
+
+impl Section {
+    /// Checks the numbers of walkthrough sentences above and below the question against those of the TOML file.
+    pub fn check_sentence_counts(&self, [above, below]: [usize; 2], source: &mut Source) {
+        for (written, expected, list) in [
+            (&self.sentences, above, "the step's `walkthrough`"),
+            (
+                &self.answer_sentences,
+                below,
+                "the question's `walkthrough`",
+            ),
+        ] {
+            if written.len() != expected {
+                let found = format!("{} × {SENTENCE_MARKER}", written.len());
+                let expected = format!("{expected}, one for each entry of {list}");
+                source.error_on_line(self.line, Mismatch::new(found, expected));
+            }
+        }
+    }
 }
 
 /// Loads the prose of a folder in every language. `check` reports a structure that does not fit the TOML file.
@@ -133,14 +163,25 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
                     source.error_on_line(number, "a step has at most one question (`### `)");
                 }
             }
+            (SENTENCE_MARKER, Some(section)) => {
+                if rest.is_empty() {
+                    source.error_on_line(number, Mismatch::new(marker, "`@then SENTENCE`"));
+                }
+                match section.prompt {
+                    Some(_) => section.answer_sentences.push(rest),
+                    None => section.sentences.push(rest),
+                }
+            }
             (_, Some(section)) => {
                 if let Some(quoted) = line.trim_start().strip_prefix('>') {
                     section.quote += quoted;
                 }
                 let block = if section.prompt.is_some() {
                     &mut section.feedback
-                } else {
+                } else if section.sentences.is_empty() {
                     &mut section.body
+                } else {
+                    &mut section.after_sentences
                 };
                 block.extend([&line, "\n"]);
             }
@@ -167,10 +208,14 @@ fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
         let refuted = Some(("misconception", misconception.as_str()));
         let opening = refuted.filter(|_| index == 0);
         let mut marked = Marked::new();
-        for (block, quote) in [
-            (&mut section.body, opening.or(closing)),
-            (&mut section.feedback, closing.or(refuted)),
-        ] {
+        let above = once(&mut section.body)
+            .chain(&mut section.sentences)
+            .chain([&mut section.after_sentences])
+            .map(|block| (block, opening.or(closing)));
+        let below = (section.answer_sentences.iter_mut())
+            .chain([&mut section.feedback])
+            .map(|block| (block, closing.or(refuted)));
+        for (block, quote) in above.chain(below) {
             match markdown::render(block, quote, terms, &mut marked) {
                 Ok(html) => *block = html,
                 Err(error) => source.error_on_line(section.line, error),

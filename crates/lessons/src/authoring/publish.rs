@@ -231,6 +231,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         question: narration::question(text, result, key, written),
         hw_choices: hw_choices(step, key, result),
         optional: step.optional,
+        sentences_html: section.answer_sentences.clone(),
         feedback_html: section.feedback.clone(),
         trace: [
             // Move the step's trace lines into the solution, because they could reveal the answer.
@@ -241,8 +242,8 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
     });
     let plays = prediction.is_none() && step.clip.pause != step.clip.outcome;
     let (body, after) = (section.body.split_once("<hr />"))
-        .filter(|_| plays)
-        .unwrap_or((&section.body, ""));
+        .filter(|_| plays && section.sentences.is_empty())
+        .unwrap_or((&section.body, &section.after_sentences));
     let press = step
         .press
         .as_ref()
@@ -250,6 +251,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
     content::Step {
         heading: section.heading.clone(),
         body_html: body.to_owned(),
+        sentences_html: section.sentences.clone(),
         after_html: after.to_owned(),
         action: written
             .get(AnnotationKind::Label, annotation::BUTTON)

@@ -47,9 +47,14 @@ fn lesson_document(page: &Page) -> Option<Document> {
         Page::Lesson(lesson) => {
             let parts = lesson.steps.iter().flat_map(|step| {
                 let question = step.prediction.iter();
-                let question = question.flat_map(|one| [&one.prompt, &one.feedback_html]);
+                let question = question.flat_map(|one| {
+                    [&one.prompt, &one.feedback_html]
+                        .into_iter()
+                        .chain(&one.sentences_html)
+                });
                 [&step.heading, &step.body_html, &step.after_html]
                     .into_iter()
+                    .chain(&step.sentences_html)
                     .chain(question)
             });
             (&lesson.entry, parts.collect())

@@ -69,7 +69,40 @@ pub struct Step {
     pub request: Option<Request>,
     pub narrate: Option<bool>,
     pub because: Vec<Expression>,
+    pub walkthrough: Vec<Spanned<Sentence>>,
     pub ask: Option<Spanned<Ask>>,
+}
+
+impl Step {
+    /// The sentences that explain the answer to the step's question.
+    pub fn answer_sentences(&self) -> &[Spanned<Sentence>] {
+        self.ask
+            .as_ref()
+            .map_or(&[], |ask| &ask.get_ref().walkthrough)
+    }
+
+    /// All sentences of the step's walkthrough, in order.
+    pub fn sentences(&self) -> impl Iterator<Item = &Spanned<Sentence>> {
+        self.walkthrough.iter().chain(self.answer_sentences())
+    }
+}
+
+/// The moment and the subject of a sentence: `at` with `subject`, or one message.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Sentence {
+    pub at: Option<Expression>,
+    pub subject: Option<Expression>,
+    pub request: Option<RequestName>,
+    pub response: Option<RequestName>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RequestName {
+    pub api: Expression,
+    pub from: Expression,
+    pub at: Option<Expression>,
 }
 
 #[derive(Deserialize)]
@@ -110,5 +143,6 @@ pub struct Ask {
     pub reveal: Option<Expression>,
     pub hide: Option<Expression>,
     pub optional: bool,
+    pub walkthrough: Vec<Spanned<Sentence>>,
     pub because: Vec<Expression>,
 }

@@ -9,6 +9,7 @@ use super::diagnostic::Source;
 use super::press::ActionButton;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
+use super::walkthrough::{self, StepRuns};
 use super::{lanes, marks, masks};
 use crate::clip::{LessonClip, View};
 use crate::marks::LessonMarks;
@@ -103,18 +104,29 @@ impl Step {
             masked.extend(masks::of_question(ask, &runs[&key.run], moment, key.at));
         }
         let views = resolve_views(spec, show.len() == 2, source);
-        let (pause, outcome, end) = match &question {
-            Some(key) => (
+        let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
+        let step_runs = StepRuns {
+            names: &show,
+            results: &shown,
+        };
+        let (opening, asked_at) = (from.unwrap_or_default(), ask.map(|_| moment));
+        let walkthrough = walkthrough::resolve(spec, &step_runs, opening, asked_at, source);
+        let last_moment = (walkthrough.as_ref())
+            .filter(|own| own.tells_outcome())
+            .and_then(|own| Some(own.moments.last()?.instant()));
+        let (pause, outcome, end) = match (&question, last_moment) {
+            (Some(key), Some(last)) => (moment, last, key.reveal.max(last)),
+            (None, Some(last)) => (opening, last, last),
+            (Some(key), None) => (
                 moment,
                 key.at.min(key.reveal).min(runs[&key.run].end()),
                 key.reveal,
             ),
-            None => {
+            (None, None) => {
                 let start = from.filter(|_| views.first() == Some(&View::Cluster));
                 (start.unwrap_or(moment), moment, moment)
             }
         };
-        let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
         let lanes = spec.lanes.as_ref().and_then(|lanes| {
             if views.first() != Some(&View::Cluster) {
                 source.error_at(&lanes.show, "`lanes` needs \"cluster\" as the first view");
@@ -147,14 +159,16 @@ impl Step {
             spoilers,
             masks: masked,
             narrate: spec.narrate.unwrap_or(true),
-            hops: spec.hops,
+            hops: spec.hops && last_moment.is_none(),
             metrics: spec
                 .metrics
                 .iter()
                 .map(|name| name.get_ref().clone())
                 .collect(),
             group: spec.group,
+            walkthrough,
         };
+        walkthrough::check_subjects(spec, &clip, &shown, source);
         Some(Step {
             show,
             clip,

@@ -51,6 +51,10 @@ impl Navigator {
         self.address.read().step
     }
 
+    pub fn opens_at_question(self) -> bool {
+        self.address.read_untracked().at_question
+    }
+
     pub fn error(self) -> Option<String> {
         self.address.read().error.clone()
     }
@@ -73,6 +77,7 @@ impl Navigator {
         self.address.set(Address {
             step,
             only: false,
+            at_question: false,
             retry,
             error: None,
         });

@@ -8,6 +8,7 @@ use leptos::prelude::*;
 
 use super::navigation::Navigator;
 use super::scroll_cue::{ScrollCue, ScrollCueTarget};
+use super::walkthrough::WalkthroughPlayer;
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target_attribute};
 
@@ -18,9 +19,10 @@ pub fn Pager(
     current: usize,
     /// Whether the step's playback has reached its outcome.
     finished: Signal<bool>,
-    can_skip: bool,
+    can_skip: Signal<bool>,
     /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,
+    walkthrough: Option<WalkthroughPlayer>,
     /// The buttons that play the step.
     children: Children,
 ) -> impl IntoView {
@@ -50,12 +52,21 @@ pub fn Pager(
     });
     let target = link_target_attribute().filter(|_| next_step.is_none());
     let pager = NodeRef::new();
+    let on_key = move |event| {
+        if let Some(walkthrough) = walkthrough {
+            walkthrough.handle_key(&event);
+        }
+    };
+    let read_label = match walkthrough {
+        Some(_) => say!(text, WalkthroughContinue),
+        None => say!(text, LessonReadOn),
+    };
     view! {
-        <div class="lesson-pager" node_ref=pager>
+        <div class="lesson-pager" node_ref=pager on:keydown=on_key>
             {back}
             {children()}
-            {cfg!(target_arch = "wasm32").then(|| view! { <ScrollCue target=cue pager number=current /> })}
-            <a id=format!("next-{current}") class="btn" class:main=finished hidden=move || !can_skip && !finished.get() href=next.href target=target on:click=advance>
+            {cfg!(target_arch = "wasm32").then(|| view! { <ScrollCue target=cue pager read_label number=current /> })}
+            <a id=format!("next-{current}") class="btn" class:main=finished hidden=move || !can_skip.get() && !finished.get() href=next.href target=target on:click=advance>
                 <span>{inline(&next.label)}</span>
             </a>
         </div>

@@ -5,44 +5,64 @@ use highwater_lab::session::Command;
 use highwater_lessons::clip::LessonClip;
 use leptos::prelude::*;
 
+use super::walkthrough::WalkthroughPlayer;
 use crate::browser::root::prefers_reduced_motion;
 use crate::store::Lab;
 
 #[derive(Clone, Copy)]
 pub struct StepPlayer {
     pub lab: Lab,
-    /// Whether playback is waiting for the reader to answer or to press the button that starts it.
+    /// Whether playback is waiting for the reader to answer or, without a walkthrough, to press the button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether playback has started and has not yet reached the step's outcome. It stays true while playback is paused.
+    /// Whether playback in one go has started and has not yet reached the step's outcome. It stays true while playback is paused.
     pub playing_outcome: Signal<bool>,
     /// Whether playback has reached [`LessonClip::outcome`]. Rewinding does not reset it, but clearing the answer does.
     pub finished: Signal<bool>,
     /// Notifies when the reader replays the step.
     pub replayed: Trigger,
     pub clip: StoredValue<LessonClip>,
+    pub walkthrough: Option<WalkthroughPlayer>,
 }
 
 impl StepPlayer {
-    pub fn new(clip: StoredValue<LessonClip>, waiting: Signal<bool>) -> StepPlayer {
+    /// With `skips_walkthrough`, the step opens with every sentence that its question allows.
+    pub fn new(
+        clip: StoredValue<LessonClip>,
+        waiting: Signal<bool>,
+        skips_walkthrough: bool,
+    ) -> StepPlayer {
         let answered = !waiting.get_untracked();
         let lab = Lab::new(clip.read_value().session(answered));
-        let outcome = Instant::from(clip.read_value().outcome);
-        // Keep `reached` true when the reader rewinds, so that the step's explanation does not disappear.
-        let reached = Memo::new(move |before: Option<&bool>| {
-            !waiting.get() && (before == Some(&true) || lab.playhead.get() >= outcome)
+        let [pause, outcome, end] =
+            clip.with_value(|clip| [clip.pause, clip.outcome, clip.end].map(Instant::from));
+        let walkthrough = clip.read_value().walkthrough.clone();
+        let walkthrough = walkthrough.map(|own| WalkthroughPlayer::new(own, lab, pause, waiting));
+        if let Some(walkthrough) = walkthrough.filter(|_| skips_walkthrough) {
+            walkthrough.skip();
+            lab.dispatch(Command::Seek(if answered { outcome } else { pause }));
+        }
+        let told = walkthrough.filter(|walkthrough| walkthrough.tells_outcome());
+        let reached = Memo::new(move |before: Option<&bool>| match told {
+            _ if waiting.get() => false,
+            Some(walkthrough) => walkthrough.cursor.get().is_complete,
+            // Stay true when the reader rewinds, so that the step's explanation does not disappear.
+            None => before == Some(&true) || lab.playhead.get() >= outcome,
         });
-        let playing_outcome = Memo::new(move |_| !reached.get() && !waiting.get());
+        let playing_outcome =
+            Memo::new(move |_| told.is_none() && !reached.get() && !waiting.get());
         let on_change = move |waiting: &bool, _: Option<&bool>, _| {
-            let clip = clip.read_value();
-            lab.update(|session| {
-                if *waiting {
-                    return session.set_until(Some(clip.pause.into()));
+            lab.update(|session| session.set_until(Some(if *waiting { pause } else { end })));
+            if let Some(walkthrough) = walkthrough {
+                walkthrough.go_to_question();
+            }
+            match told {
+                _ if *waiting => {}
+                Some(walkthrough) => walkthrough.advance(),
+                None if !clip.read_value().is_animated() || prefers_reduced_motion() => {
+                    lab.dispatch(Command::Seek(outcome));
                 }
-                clip.play_outcome(session);
-                if !clip.is_animated() || prefers_reduced_motion() {
-                    session.apply(Command::Seek(outcome));
-                }
-            });
+                None => lab.update(|session| clip.read_value().play_outcome(session)),
+            }
         };
         Effect::watch(move || waiting.get(), on_change, false);
         StepPlayer {
@@ -52,7 +72,18 @@ impl StepPlayer {
             finished: reached.into(),
             replayed: Trigger::new(),
             clip,
+            walkthrough,
         }
+    }
+
+    /// The step's walkthrough, unless all of its sentences precede the question.
+    pub fn outcome_walkthrough(self) -> Option<WalkthroughPlayer> {
+        self.walkthrough.filter(|own| own.tells_outcome())
+    }
+
+    /// Whether the step's question is still to appear. Reactive.
+    pub fn is_leading_up(self) -> bool {
+        self.walkthrough.is_some_and(|own| own.is_leading_up.get())
     }
 
     pub fn replay(self) {
@@ -61,8 +92,11 @@ impl StepPlayer {
         self.replayed.notify();
     }
 
-    /// Jumps to [`LessonClip::outcome`], if playback is on its way there.
+    /// Jumps to [`LessonClip::outcome`] or to a sentence's moment, if playback is on its way there.
     pub fn skip_to_outcome(self) {
+        if let Some(walkthrough) = self.walkthrough {
+            walkthrough.finish_sentence();
+        }
         let outcome = Instant::from(self.clip.read_value().outcome);
         let is_replaying =
             self.lab.playing.get_untracked() && self.lab.playhead.get_untracked() < outcome;

@@ -28,8 +28,9 @@ impl ScrollCueTarget {
             // buttons are in view.
             ScrollCueTarget::Question => bottom_of(".question-actions") - scroll::window_height(),
             ScrollCueTarget::Content => {
-                let parts = ".lesson-text .lesson-prose > *, .question > *, .lesson-afterword, .lesson-ending, \
-                    .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view)";
+                let parts = ".lesson-text .lesson-prose > *, .question > :not(.question-actions, details), .lesson-afterword, .lesson-ending, \
+                    .walk-sentences, .walk-conclusion > .lesson-prose > *, \
+                    .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view, .walk-stage)";
                 bottom_of(parts) - pager.top()
             }
         })
@@ -43,6 +44,8 @@ pub fn ScrollCue(
     /// The content to scroll to. `None` until a step's start button is pressed, and during playback.
     target: Signal<Option<ScrollCueTarget>>,
     pager: NodeRef<html::Div>,
+    /// The label for [`ScrollCueTarget::Content`].
+    read_label: String,
     /// The number of the lesson step, counted from 1.
     number: usize,
 ) -> impl IntoView {
@@ -84,10 +87,10 @@ pub fn ScrollCue(
     };
     let label = move || match targets_question() {
         true => say!(text, LessonToQuestion),
-        false => say!(text, LessonReadOn),
+        false => read_label.clone(),
     };
     view! {
-        <button class="btn main lesson-cue" hidden=move || !is_below.get() on:click=press>
+        <button id=format!("cue-{number}") class="btn main lesson-cue" hidden=move || !is_below.get() on:click=press>
             {label}<span aria-hidden="true">"↓"</span>
         </button>
     }

@@ -5,21 +5,18 @@ use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
 use highwater_lessons::clip::View;
 use leptos::context::Provider;
-use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::lanes::LanesView;
-use super::metrics::MetricTiles;
+use super::picture::StepPicture;
 use super::player::StepPlayer;
-use super::results::RunResults;
-use super::views::{ClipView, FoldedView, StepFigure};
-use crate::browser::{focus, scroll};
+use super::views::{FoldedView, StepFigure};
+use crate::browser::focus;
 use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::playback::Playback;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::use_text;
-use crate::pages::course::more::{MoreSection, PlaybackCaption};
+use crate::pages::course::more::MoreSection;
 use crate::route::use_route;
 use crate::store::Lab;
 
@@ -33,6 +30,8 @@ pub fn SimulationColumn(
     overrides: ClusterOverrides,
     /// The lines under two runs.
     results: Option<[String; 2]>,
+    /// Whether "Try it yourself" stands under the picture, instead of in "More".
+    offers_sandbox: bool,
     children: ChildrenFn,
 ) -> impl IntoView {
     let (text, in_sandbox) = (use_text(), RwSignal::new(false));
@@ -40,6 +39,9 @@ pub fn SimulationColumn(
         move || {
             player.waiting.track();
             player.replayed.track();
+            if let Some(walkthrough) = player.walkthrough {
+                walkthrough.cursor.track();
+            }
         },
         move |_, _, _| {
             if in_sandbox.get_untracked() {
@@ -50,14 +52,16 @@ pub fn SimulationColumn(
     );
     // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in "More" must take the focus.
     let was_in_sandbox = StoredValue::new(false);
+    let toggle = move || view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> };
     let authored = move || {
         let (overrides, results, children) = (overrides.clone(), results.clone(), children.clone());
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=overrides><LessonRunView figure player results /></Provider>
-                <MoreSection open=was_in_sandbox.get_value()>
-                    {IS_IN_BROWSER.then(|| view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> })}
+                <Provider value=overrides><StepPicture figure player results /></Provider>
+                {offers_sandbox.then(|| view! { <div class="lesson-try lesson-live">{toggle()}</div> })}
+                <MoreSection open=was_in_sandbox.get_value() && !offers_sandbox>
+                    {(IS_IN_BROWSER && !offers_sandbox).then(toggle)}
                     {children()}
                     {folded.into_iter().map(|kind| view! { <FoldedView figure kind /> }).collect_view()}
                 </MoreSection>
@@ -72,77 +76,18 @@ pub fn SimulationColumn(
             untrack(&authored).into_any()
         }
     };
-    view! { <div class="lesson-column lesson-stage">{content}</div> }
-}
-
-#[component]
-fn LessonRunView(
-    figure: StepFigure,
-    player: StepPlayer,
-    results: Option<[String; 2]>,
-) -> impl IntoView {
-    let clip = figure.clip.get_value();
-    let element = NodeRef::<Div>::new();
-    Effect::new(move || {
-        if player.playing_outcome.get() {
-            scroll::reveal(element);
-        }
-    });
-    Effect::watch(
-        move || player.replayed.track(),
-        move |_, _, _| scroll::reveal(element),
-        false,
-    );
-    let outcome = (!IS_IN_BROWSER && player.waiting.get_untracked())
-        .then(|| view! { <StaticOutcome figure results=results.clone() /> });
-    // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
-    let playback_end = match clip.pause == clip.outcome {
-        true => player.lab.playhead.get_untracked(),
-        false => clip.outcome.into(),
-    };
-    let compares = clip.scripts.len() == 2;
-    let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
-    let captioned =
-        move || narrate && !player.waiting.get() && player.lab.playhead.get() != playback_end;
-    let is_locked = clip.gives_answer_away(View::Timelines);
-    let lanes = move || {
-        let lanes = figure.clip.read_value().lanes.clone()?;
-        let is_withheld = is_locked && figure.waiting.get();
-        (!is_withheld).then(
-            || view! { <LanesView lanes is_asking=figure.waiting is_finished=player.finished /> },
-        )
-    };
-    view! {
-        <div class="lesson-picture" class:lesson-played=player.finished node_ref=element on:click=move |_| player.skip_to_outcome()>
-            <ClipView figure kind />
-            {lanes}
-            <MetricTiles metrics=clip.metrics />
-            {move || results.clone().filter(|_| player.finished.get()).map(|lines| view! { <RunResults lines /> })}
-            <Show when=captioned><PlaybackCaption /></Show>
-        </div>
-        {outcome}
-    }
-}
-
-/// A still picture of the cluster and lanes at the step's outcome, for readers whose browser cannot run the app. CSS keeps it hidden
-/// until the step's question, if any, is answered.
-#[component]
-fn StaticOutcome(figure: StepFigure, results: Option<[String; 2]>) -> impl IntoView {
-    let lab = Lab::new(figure.clip.read_value().session(true));
-    let figure = StepFigure {
-        waiting: false.into(),
-        ..figure
-    };
-    let lanes = figure.clip.read_value().lanes.clone();
-    view! {
-        <div class="lesson-outcome lesson-played">
-            <Provider value=lab>
-                <ClipView figure kind=View::Cluster />
-                {lanes.map(|lanes| view! { <LanesView lanes is_asking=figure.waiting is_finished=Signal::stored(true) /> })}
-                {results.map(|lines| view! { <RunResults lines /> })}
-            </Provider>
-        </div>
-    }
+    // The wires get the room that the logs leave.
+    let outcome = figure.clip.read_value().outcome.into();
+    let snapshot = player
+        .lab
+        .run
+        .get_untracked()
+        .cluster_snapshot(outcome, false);
+    let cells = snapshot
+        .brokers
+        .first()
+        .map_or(0, |first| first.cells.len());
+    view! { <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>{content}</div> }
 }
 
 /// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the question.
@@ -184,5 +129,5 @@ fn SandboxToggle(in_sandbox: RwSignal<bool>, label: String) -> impl IntoView {
         in_sandbox.update(|on| *on = !*on);
         focus::after_render(BUTTON_ID);
     };
-    view! { <button class="btn" id=BUTTON_ID on:click=switch>{label}</button> }
+    view! { <button class="btn" id=BUTTON_ID disabled=!IS_IN_BROWSER on:click=switch>{label}</button> }
 }

@@ -1,7 +1,8 @@
 //! One lesson step: its text and question beside its simulation.
 
 use highwater_i18n::say;
-use highwater_lessons::content::{self, Prediction};
+use highwater_lessons::content;
+use highwater_lessons::walkthrough::Walkthrough;
 use leptos::prelude::*;
 
 use super::answer::StepAnswer;
@@ -9,14 +10,17 @@ use super::ending::Ending;
 use super::navigation::{Navigator, StepList};
 use super::pager::Pager;
 use super::player::StepPlayer;
+use super::question::StepQuestion;
 use super::reference::ReferenceSection;
 use super::scroll_cue::ScrollCueTarget;
 use super::share::ShareStepButton;
 use super::stage::SimulationColumn;
 use super::views::StepFigure;
+use super::walkthrough::{
+    Announcer, Conclusion, Sentences, SubjectMarks, WalkthroughButtons, follow_walkthrough,
+};
 use super::watch::{OutcomeExplanation, ReplayButton, WatchButton};
 use crate::components::cluster::ClusterOverrides;
-use crate::components::question::{OutcomePlayback, Question};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Prose, Trace, inline};
 
@@ -28,6 +32,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let content::Step {
         heading,
         body_html,
+        sentences_html,
         after_html,
         action,
         clip,
@@ -44,46 +49,91 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let answer = asked.as_ref().map(|(_, answer)| *answer);
     let unanswered =
         Memo::new(move |_| answer.is_some_and(|answer| answer.response.read().is_none()));
-    let watch_label = action.clone().filter(|_| asked.is_none());
-    let has_watch_button = watch_label.is_some();
-    let started = RwSignal::new(!has_watch_button);
+    let has_watch_button = asked.is_none() && action.is_some();
+    let started = RwSignal::new(!has_watch_button || clip.walkthrough.is_some());
     let is_still_comparison = comparison.is_some() && !has_watch_button;
+    let has_message = clip
+        .walkthrough
+        .as_ref()
+        .is_some_and(Walkthrough::has_message);
     let overrides = ClusterOverrides {
         run_names: comparison.map(|names| names.map(|name| name.replace('`', ""))),
         producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
         ..ClusterOverrides::default()
     };
     let clip = StoredValue::new(clip);
+    let is_answered = answer.is_some() && !unanswered.get_untracked();
+    let player = StepPlayer::new(
+        clip,
+        Memo::new(move |_| unanswered.get() || !started.get()).into(),
+        is_answered || navigator.opens_at_question(),
+    );
+    let StepPlayer {
+        finished,
+        walkthrough,
+        ..
+    } = player;
+    if let Some(walkthrough) = walkthrough {
+        follow_walkthrough(walkthrough, number);
+    }
+    let is_question_open = Memo::new(move |_| unanswered.get() && !player.is_leading_up());
+    let hw_guess = (asked.as_ref())
+        .and_then(|(prediction, answer)| answer.hw_guess_callback(prediction.hw_choices.clone()));
     let figure = StepFigure {
         clip,
         number,
         waiting: unanswered.into(),
-        hw_guess: asked.as_ref().and_then(|(prediction, answer)| {
-            answer.hw_guess_callback(prediction.hw_choices.clone())
+        hw_guess: Signal::derive(move || {
+            hw_guess.filter(|_| IS_IN_BROWSER && is_question_open.get())
         }),
+        subjects: walkthrough.map(SubjectMarks::following),
     };
-    let player = StepPlayer::new(
-        clip,
-        Memo::new(move |_| unanswered.get() || !started.get()).into(),
-    );
-    let finished = player.finished;
-    let can_skip = !IS_IN_BROWSER
-        || asked
-            .as_ref()
-            .is_some_and(|(prediction, _)| prediction.optional);
+    let is_optional = asked
+        .as_ref()
+        .is_some_and(|(prediction, _)| prediction.optional);
+    let can_skip =
+        Signal::derive(move || !IS_IN_BROWSER || (is_optional && is_question_open.get()));
     let cue = Signal::derive(move || {
-        if unanswered.get() {
+        if is_question_open.get() {
             return Some(ScrollCueTarget::Question);
         }
         finished.get().then_some(ScrollCueTarget::Content)
     });
-    let ending = (number == lesson.steps.len()).then(|| view! { <Ending navigator finished /> });
+    let sentences = (walkthrough.filter(|_| !sentences_html.is_empty()))
+        .map(|player| view! { <Sentences player first=0 html=sentences_html /> });
+    let start_label = action.clone().filter(|_| has_watch_button);
+    let buttons = match walkthrough {
+        Some(player) => {
+            let start_label = start_label.unwrap_or_else(|| say!(use_text(), LessonWatch));
+            view! { <WalkthroughButtons player start_label number /> }.into_any()
+        }
+        None => {
+            let watch = start_label.map(|label| view! { <WatchButton label started player /> });
+            view! { {watch}<ReplayButton player /> }.into_any()
+        }
+    };
+    let rest = match (asked, walkthrough) {
+        (Some((prediction, answer)), _) => {
+            view! { <StepQuestion prediction answer action intro_html=after_html player number /> }
+                .into_any()
+        }
+        (None, Some(player)) => {
+            view! { <Conclusion player><Prose html=after_html /></Conclusion> }.into_any()
+        }
+        (None, None) => has_watch_button
+            .then(|| view! { <OutcomeExplanation html=after_html player /> })
+            .into_any(),
+    };
+    let is_last = number == lesson.steps.len();
     view! {
         <section
             class="lesson-step"
-            class:lesson-asking=move || answer.is_some() && !finished.get()
+            class:lesson-asking=move || is_question_open.get() || (answer.is_some() && player.playing_outcome.get())
             class:lesson-comparison=is_still_comparison
             class:lesson-watch=has_watch_button
+            class:lesson-walk=walkthrough.is_some()
+            class:walk-messages=has_message
+            class:walk-stepping=move || walkthrough.is_some_and(|own| own.is_stepping.get())
             id=format!("step-{number}")
             aria-labelledby=format!("heading-{number}")
         >
@@ -93,65 +143,18 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                     <h2 id=format!("heading-{number}") tabindex="-1">{inline(&heading)}</h2>
                     <Prose html=body_html />
                 </div>
-                {asked.map(|(prediction, answer)| view! { <StepQuestion prediction answer action player number /> })}
-                {has_watch_button.then(|| view! { <OutcomeExplanation html=after_html player /> })}
-                {ending}
-                <Pager navigator current=number finished can_skip cue>
-                    {watch_label.map(|label| view! { <WatchButton label started player /> })}
-                    <ReplayButton player />
-                </Pager>
+                {sentences}
+                {rest}
+                {is_last.then(|| view! { <Ending navigator finished /> })}
+                <Pager navigator current=number finished can_skip cue walkthrough>{buttons}</Pager>
+                {walkthrough.map(|player| view! { <Announcer player /> })}
             </div>
-            <SimulationColumn figure player overrides results>
+            <SimulationColumn figure player overrides results offers_sandbox=is_last>
                 {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
                 {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
                 {IS_IN_BROWSER.then(|| view! { <ReferenceSection navigator /> })}
                 <Trace lines=trace.clone() />
             </SimulationColumn>
         </section>
-    }
-}
-
-#[component]
-fn StepQuestion(
-    prediction: Prediction,
-    answer: StepAnswer,
-    action: Option<String>,
-    player: StepPlayer,
-    number: usize,
-) -> impl IntoView {
-    let text = use_text();
-    let Prediction {
-        prompt,
-        question,
-        hw_choices,
-        optional,
-        feedback_html,
-        trace,
-    } = prediction;
-    let hint = (IS_IN_BROWSER && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
-    let outcome = OutcomePlayback {
-        playing: player.playing_outcome,
-        skip: Callback::new(move |()| player.skip_to_outcome()),
-    };
-    let prompt = move || {
-        let tag = optional.then(
-            || view! { <small class="lesson-optional">{say!(text, LessonOptional)}</small>" " },
-        );
-        view! { {tag}{inline(&prompt)} }
-    };
-    view! {
-        <Question
-            id=format!("question-{number}")
-            question
-            prompt
-            response=answer.response
-            picks=answer.picks
-            action
-            hint
-            outcome
-        >
-            <Prose html=feedback_html.clone() />
-            <Trace lines=trace.clone() />
-        </Question>
     }
 }

@@ -3,8 +3,10 @@
 use highwater_core::kafka::ids::Offset;
 use highwater_i18n::say;
 use highwater_lessons::clip::{LessonClip, View};
+use highwater_lessons::lanes::StepLanes;
 use leptos::prelude::*;
 
+use super::walkthrough::SubjectMarks;
 use crate::components::cluster::ClusterView;
 use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
@@ -22,7 +24,24 @@ pub struct StepFigure {
     pub number: usize,
     /// Whether its question is still open.
     pub waiting: Signal<bool>,
-    pub hw_guess: Option<Callback<Offset>>,
+    /// Set while the reader can answer by dragging the HW.
+    pub hw_guess: Signal<Option<Callback<Offset>>>,
+    pub subjects: Option<SubjectMarks>,
+}
+
+impl StepFigure {
+    /// The figure as a still picture of the walkthrough's sentence at `index`, or of none.
+    pub fn resting_at(self, index: Option<usize>) -> StepFigure {
+        let subjects = self.subjects.map(|marks| marks.resting_at(index));
+        StepFigure { subjects, ..self }
+    }
+
+    /// The step's lanes, unless they would answer its open question. Reactive.
+    pub fn shown_lanes(self) -> Option<StepLanes> {
+        let clip = self.clip.read_value();
+        let is_withheld = clip.gives_answer_away(View::Timelines) && self.waiting.get();
+        clip.lanes.clone().filter(|_| !is_withheld)
+    }
 }
 
 /// Renders the cluster, timelines, messages or inspector for the run of the [`Lab`](crate::store::Lab) in the context.
@@ -53,8 +72,8 @@ fn StepClusterView(figure: StepFigure) -> impl IntoView {
     move || {
         let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
         let parts = clip.cluster_parts(waiting);
-        let extras = cluster_extras(clip.marks.clone(), waiting);
-        let hw_guess = figure.hw_guess.filter(|_| IS_IN_BROWSER && waiting);
+        let extras = cluster_extras(clip.marks.clone(), figure.subjects, waiting);
+        let hw_guess = figure.hw_guess.get();
         view! { <ClusterView parts hw_guess extras /> }.into_any()
     }
 }

@@ -22,6 +22,8 @@ pub(in crate::session) struct Player {
     /// An extra speed factor that fits playback into a time limit. It does not affect the [slowdowns](super::pace) at events
     /// such as leader changes. Seeking resets it to 1.
     pub speedup: f64,
+    /// Like `speedup`, but it scales the slowdowns too, and may be below 1.
+    pub time_scale: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
@@ -40,6 +42,7 @@ impl Default for Player {
             playing: false,
             speed: 1.0,
             speedup: 1.0,
+            time_scale: 1.0,
             positioned: false,
             stop_at: None,
             waits_after: None,

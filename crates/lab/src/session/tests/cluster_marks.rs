@@ -329,3 +329,13 @@ fn a_log_has_at_most_one_empty_slot() {
         }
     }
 }
+
+#[test]
+fn a_controller_without_a_majority_looks_down_and_counts_its_voters() {
+    let snapshot = at("set voters=1,2,3\nat 1s kill 2\nat 1s kill 3", None);
+    let class = labels::card_class(&snapshot, Node::Controller, Parts::ALL);
+    assert_eq!(class, "cl-card cl-down");
+    let status = labels::status_labels(&Text::english(), &snapshot, Node::Controller, Parts::ALL);
+    let words = Vec::from_iter(status.into_iter().map(|label| label.text));
+    assert_eq!(words, ["down", "voters ✓✕✕ 1 of 3 up, 2 needed"]);
+}

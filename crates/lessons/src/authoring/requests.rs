@@ -1,0 +1,102 @@
+//! Finds the request that a lesson names by its API, its sender and an instant.
+
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::map::Map;
+use highwater_core::kafka::message::{Body, Node};
+use highwater_core::sim::{Instant, MessageRecord, Run};
+
+use super::diagnostic::Source;
+use super::spec::Expression;
+use crate::marks::Exchange;
+use crate::query::Mismatch;
+
+const APIS: [&str; 5] = [
+    "fetch",
+    "produce",
+    "offsets-for-leader-epoch",
+    "alter-partition",
+    "heartbeat",
+];
+
+/// The requests of one API from one sender.
+pub struct Requests<'a> {
+    api: &'a str,
+    sender: Node,
+    sender_name: &'a str,
+}
+
+impl<'a> Requests<'a> {
+    pub fn parse(api: &'a Expression, from: &'a Expression, source: &mut Source) -> Option<Self> {
+        if !APIS.contains(&api.get_ref().as_str()) {
+            let expected = format!("one of {}", APIS.join(", "));
+            source.error_at(api, Mismatch::new(api.get_ref(), expected));
+            return None;
+        }
+        Some(Requests {
+            api: api.get_ref(),
+            sender: source.take(from, sender(from.get_ref()))?,
+            sender_name: from.get_ref(),
+        })
+    }
+
+    /// The first request whose response has not arrived before `at`. An unanswered one counts until the next is sent.
+    pub fn find(&self, run: &Run, at: Instant) -> Option<Exchange> {
+        let mut responses = Map::new();
+        for record in &run.messages {
+            if let (Some(request), Some(_)) = (record.message.reply_to, record.arrived_at)
+                && record.message.body != Body::Disconnected
+            {
+                responses.insert(request, record);
+            }
+        }
+        let is_wanted = |record: &&MessageRecord| {
+            record.message.from == self.sender && api_of(&record.message.body) == Some(self.api)
+        };
+        let requests = Vec::from_iter(run.messages.iter().filter(is_wanted));
+        requests.iter().enumerate().find_map(|(index, request)| {
+            let response = responses.get(&request.id);
+            let is_current = match response {
+                Some(response) => response.arrived_at >= Some(at.at),
+                None => (requests.get(index + 1)).is_none_or(|next| next.sent_at > at.at),
+            };
+            is_current.then(|| Exchange {
+                request: request.id.0 as usize,
+                response: response.map(|response| response.id.0 as usize),
+            })
+        })
+    }
+
+    /// The error for a run in which [`Requests::find`] finds nothing.
+    pub fn not_found(&self) -> Mismatch {
+        let api = self.api;
+        let expected = format!("a sender whose {api} request is open at `at` or follows it");
+        Mismatch::new(self.sender_name, expected)
+    }
+}
+
+/// The response that is sent to `request`, whether or not it arrives.
+pub fn response_to<'a>(run: &'a Run, request: &MessageRecord) -> Option<&'a MessageRecord> {
+    run.messages.iter().find(|record| {
+        record.message.reply_to == Some(request.id) && record.message.body != Body::Disconnected
+    })
+}
+
+fn sender(name: &str) -> Result<Node, Mismatch> {
+    match (name, name.parse()) {
+        ("producer", _) => Ok(Node::Producer),
+        ("consumer", _) => Ok(Node::Consumer),
+        (_, Ok(id)) => Ok(Node::Broker(BrokerId(id))),
+        _ => Err(Mismatch::new(name, "a broker's id, producer or consumer")),
+    }
+}
+
+fn api_of(body: &Body) -> Option<&'static str> {
+    match body {
+        Body::FetchRequest(_) => Some(APIS[0]),
+        Body::ProduceRequest(_) => Some(APIS[1]),
+        Body::OffsetsForLeaderEpochRequest(_) => Some(APIS[2]),
+        Body::AlterPartitionRequest(_) => Some(APIS[3]),
+        Body::HeartbeatRequest(_) => Some(APIS[4]),
+        _ => None,
+    }
+}

@@ -1,0 +1,249 @@
+//! Resolves and checks the `walkthrough` lists of a step.
+
+use highwater_core::sim::Instant;
+use highwater_diagram::cluster::history;
+use highwater_lab::session::RunResult;
+use toml::Spanned;
+
+use super::diagnostic::Source;
+use super::requests::{Requests, response_to};
+use super::spec::{self, Expression};
+use crate::clip::LessonClip;
+use crate::query::{Mismatch, anchor};
+use crate::walkthrough::{Item, MAX_SENTENCES, Moment, Subject, Walkthrough};
+
+/// The one or two runs of a step.
+pub struct StepRuns<'a> {
+    pub names: &'a [String],
+    pub results: &'a [&'a RunResult],
+}
+
+/// Resolves the sentences of a step that opens at `opening`, and asks its question, if any, at `question`.
+pub fn resolve(
+    spec: &spec::Step,
+    runs: &StepRuns<'_>,
+    opening: Instant,
+    question: Option<Instant>,
+    source: &mut Source,
+) -> Option<Walkthrough> {
+    let last = spec.sentences().last()?;
+    if let Some(excess) = spec.sentences().nth(MAX_SENTENCES) {
+        let found = format!("{} sentences", spec.sentences().count());
+        let expected = format!("at most {MAX_SENTENCES} in a step");
+        source.error_at(excess, Mismatch::new(found, expected));
+    }
+    if let (Some(until), None) = (&spec.until, &spec.ask) {
+        source.error_at(until, "the last sentence of `walkthrough` replaces `until`");
+    }
+    let lead_up = question.map_or(0, |_| spec.walkthrough.len());
+    let opening = question.filter(|_| lead_up == 0).unwrap_or(opening);
+    let mut earliest = (opening, "the step's opening");
+    let mut moments = Vec::new();
+    for (index, sentence) in spec.sentences().enumerate() {
+        if let Some(question) = question.filter(|_| index == lead_up) {
+            earliest = (question, "the question");
+        }
+        let mut moment = runs.moment(sentence, earliest.0, source)?;
+        let at = moment.instant();
+        if runs.settle(at) < earliest.0 {
+            source.error_at(sentence, misplaced(at, "earlier", earliest));
+            return None;
+        }
+        let mut at = runs.settle(at);
+        if let Some(question) = question.filter(|_| index < lead_up) {
+            if at > runs.settle(question) {
+                source.error_at(sentence, misplaced(at, "later", (question, "the question")));
+                return None;
+            }
+            at = at.min(question);
+        }
+        moment.at = at.into();
+        earliest = (at, "the previous sentence");
+        moments.push(moment);
+    }
+    if lead_up < moments.len() && earliest.0 == question.unwrap_or(opening) {
+        let found = format!("{}ms", earliest.0.at.0);
+        let expected = "a last moment after the one at which the step waits";
+        source.error_at(last, Mismatch::new(found, expected));
+    }
+    Some(Walkthrough {
+        opening: opening.into(),
+        moments,
+        lead_up,
+    })
+}
+
+fn misplaced(found: Instant, side: &str, (limit, name): (Instant, &str)) -> Mismatch {
+    let [found, limit] = [found, limit].map(|instant| match found.at == limit.at {
+        true if instant == Instant::end_of(instant.at) => format!("the end of {}ms", instant.at.0),
+        true => format!("event {} of {}ms", instant.position, instant.at.0),
+        false => format!("{}ms", instant.at.0),
+    });
+    Mismatch::new(found, format!("a moment no {side} than {name}, at {limit}"))
+}
+
+/// Reports each sentence whose subject the step's picture does not show at its moment.
+pub fn check_subjects(
+    spec: &spec::Step,
+    clip: &LessonClip,
+    runs: &[&RunResult],
+    source: &mut Source,
+) {
+    let Some(walkthrough) = &clip.walkthrough else {
+        return;
+    };
+    for (index, (sentence, moment)) in spec.sentences().zip(&walkthrough.moments).enumerate() {
+        if !clip.is_animated() {
+            return source.error_at(
+                sentence,
+                "`walkthrough` needs \"cluster\" as the first view",
+            );
+        }
+        let parts = clip.cluster_parts(index < walkthrough.lead_up);
+        let mut own = (runs.iter().enumerate()).filter(|(side, _)| moment.is_in(*side));
+        let is_drawn = own.all(|(_, result)| {
+            let snapshot = result.cluster_snapshot(moment.instant(), runs.len() > 1);
+            moment.is_drawn(&result.run, &snapshot, parts)
+        });
+        if !is_drawn {
+            let (found, rule) = match &sentence.get_ref().subject {
+                Some(subject) => (
+                    subject.get_ref().as_str(),
+                    "a node needs its part, and a record needs a cell of its own",
+                ),
+                None => (
+                    "a message",
+                    "it needs `messages` and both of its nodes in `parts`, and must not show a value that the question hides",
+                ),
+            };
+            let at = moment.instant().at.0;
+            let expected = format!("a subject that is drawn at {at}ms: {rule}");
+            source.error_at(sentence, Mismatch::new(found, expected));
+        }
+    }
+}
+
+impl StepRuns<'_> {
+    fn moment(
+        &self,
+        sentence: &Spanned<spec::Sentence>,
+        previous: Instant,
+        source: &mut Source,
+    ) -> Option<Moment> {
+        let spec::Sentence {
+            at,
+            subject,
+            request,
+            response,
+        } = sentence.get_ref();
+        match (at, subject, request, response) {
+            (Some(at), Some(subject), None, None) => {
+                let (side, at) = source.take(at, self.instant(at))?;
+                let names = subject.get_ref().split(' ');
+                let items = source.take(subject, names.map(item).collect::<Result<_, _>>())?;
+                Some(Moment {
+                    at: at.into(),
+                    side,
+                    subject: Subject::Items(items),
+                })
+            }
+            (None, None, Some(name), None) | (None, None, None, Some(name)) => {
+                self.message(name, response.is_some(), previous, source)
+            }
+            _ => {
+                let message =
+                    "a sentence needs `at` with `subject`, or `request` alone, or `response` alone";
+                source.error_at(sentence, message);
+                None
+            }
+        }
+    }
+
+    /// The arrival or loss of a request, or of the response to it.
+    fn message(
+        &self,
+        name: &spec::RequestName,
+        is_response: bool,
+        previous: Instant,
+        source: &mut Source,
+    ) -> Option<Moment> {
+        let requests = Requests::parse(&name.api, &name.from, source)?;
+        let (side, at) = match &name.at {
+            Some(at) => source.take(at, self.instant(at))?,
+            None => (None, previous),
+        };
+        let side = side.unwrap_or(0);
+        let run = &self.results[side].run;
+        let exchange = requests.find(run, at).ok_or_else(|| requests.not_found());
+        let request = &run.messages[source.take(&name.from, exchange)?.request];
+        let (record, expected) = match is_response {
+            true => (
+                response_to(run, request),
+                "one whose response arrives or is lost",
+            ),
+            false => (Some(request), "one that arrives or is lost"),
+        };
+        let end = record.and_then(|record| Some((record.id, record.end_event?)));
+        let found = format!("the request sent at {}ms", request.sent_at.0);
+        let (id, end) = source.take(&name.api, end.ok_or(Mismatch::new(found, expected)))?;
+        Some(Moment {
+            at: run.after(end).into(),
+            side: Some(side),
+            subject: Subject::Message(id.0 as usize),
+        })
+    }
+
+    /// Reads `truncated 2` or `B: truncated 2`. Returns the index of the run if it is named.
+    fn instant(&self, expression: &Expression) -> Result<(Option<usize>, Instant), Mismatch> {
+        let text = expression.get_ref().as_str();
+        let (side, name) = match text.split_once(':') {
+            Some((run, name)) => {
+                let expected = format!("a run of this step: {}", self.names.join(", "));
+                let side = self.names.iter().position(|shown| shown == run.trim());
+                (Some(side.ok_or(Mismatch::new(run, expected))?), name)
+            }
+            None => (None, text),
+        };
+        let instant = anchor::instant(self.results[side.unwrap_or(0)], name)?;
+        let ends = self.results.iter().map(|result| result.run.end);
+        let end = ends.max().unwrap_or_default();
+        if instant.at > end {
+            let expected = format!("a moment of the run, which ends at {}ms", end.0);
+            return Err(Mismatch::new(text, expected));
+        }
+        Ok((side, instant))
+    }
+
+    /// Moves an instant past the events that its picture already shows, so that instants with one picture are equal.
+    fn settle(&self, instant: Instant) -> Instant {
+        match self.results {
+            [result] => {
+                let last = history::events(&result.run, instant).last();
+                let settled = last.map_or(instant, |event| result.run.after(event.id));
+                settled.max(instant).min(result.end())
+            }
+            // Two runs may order the events of one millisecond differently.
+            _ => {
+                let end = self.results.iter().map(|result| result.end()).max();
+                Instant::end_of(instant.at).min(end.unwrap_or(instant))
+            }
+        }
+    }
+}
+
+fn item(name: &str) -> Result<Item, Mismatch> {
+    let item = match (name, name.split_once('@')) {
+        ("producer", _) => Some(Item::Producer),
+        ("consumer", _) => Some(Item::Consumer),
+        ("controller", _) => Some(Item::Controller),
+        (_, Some((record, broker))) => (anchor::record_number(record).zip(broker.parse().ok()))
+            .map(|(number, broker)| Item::Record(number, Some(broker))),
+        (_, None) => match anchor::record_number(name) {
+            Some(number) => Some(Item::Record(number, None)),
+            None => name.parse().ok().map(Item::Broker),
+        },
+    };
+    let expected =
+        "producer, consumer, controller, a broker's id, or a record such as `m2` or `m2@3`";
+    item.ok_or_else(|| Mismatch::new(name, expected))
+}

@@ -1,0 +1,138 @@
+//! The picture of a step's own run: its cluster, lanes, metrics and results.
+
+use highwater_core::sim::Instant;
+use highwater_lab::session::{Command, Session};
+use highwater_lessons::clip::View;
+use leptos::context::Provider;
+use leptos::html::Div;
+use leptos::prelude::*;
+
+use super::lanes::LanesView;
+use super::metrics::MetricTiles;
+use super::player::StepPlayer;
+use super::results::RunResults;
+use super::views::{ClipView, StepFigure};
+use super::walkthrough::WalkthroughPlayer;
+use crate::browser::scroll;
+use crate::pages::course::more::PlaybackCaption;
+use crate::store::{Lab, use_lab};
+
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
+
+#[component]
+pub fn StepPicture(
+    figure: StepFigure,
+    player: StepPlayer,
+    results: Option<[String; 2]>,
+) -> impl IntoView {
+    let clip = figure.clip.get_value();
+    let element = NodeRef::<Div>::new();
+    Effect::new(move || {
+        if player.playing_outcome.get() {
+            scroll::reveal(element);
+        }
+    });
+    Effect::watch(
+        move || player.replayed.track(),
+        move |_, _, _| scroll::reveal(element),
+        false,
+    );
+    let is_leading_up = Memo::new(move |_| player.is_leading_up());
+    let has_static_question = !IS_IN_BROWSER && is_leading_up.get_untracked();
+    let question = has_static_question.then(|| {
+        view! { <div class="lesson-picture walk-later"><StaticPicture figure answered=false /></div> }
+    });
+    // A walkthrough marks its own subjects, in place of the step's record.
+    let rings_record = player.outcome_walkthrough().is_none();
+    let outcome = (!IS_IN_BROWSER && !player.finished.get_untracked()).then(|| {
+        let results = results.clone().map(|lines| view! { <RunResults lines is_shown=true /> });
+        view! { <div class="lesson-outcome" class:lesson-played=rings_record><StaticPicture figure answered=true />{results}</div> }
+    });
+    // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
+    let playback_end: Instant = match clip.pause == clip.outcome {
+        true => player.lab.playhead.get_untracked(),
+        false => clip.outcome.into(),
+    };
+    let narrate = clip.narrate && clip.scripts.len() == 1 && clip.walkthrough.is_none();
+    let captioned =
+        move || narrate && !player.waiting.get() && player.lab.playhead.get() != playback_end;
+    let shows_results = Memo::new(move |_| {
+        player.finished.get() && player.lab.playhead.get().at == playback_end.at
+    });
+    let lanes = move || {
+        let lanes = figure.shown_lanes().filter(|_| !is_leading_up.get())?;
+        Some(view! { <LanesView lanes is_asking=figure.waiting is_finished=player.finished /> })
+    };
+    let main_view = match player.walkthrough {
+        Some(player) => view! { <WalkthroughStage figure player /> }.into_any(),
+        None => view! { <ClipView figure kind=clip.views[0] /> }.into_any(),
+    };
+    view! {
+        <div
+            class="lesson-picture"
+            class:lesson-played=move || rings_record && player.finished.get()
+            class:walk-opening=has_static_question
+            node_ref=element
+            on:click=move |_| player.skip_to_outcome()
+        >
+            {main_view}
+            {lanes}
+            <MetricTiles metrics=clip.metrics />
+            {results.map(|lines| view! { <RunResults lines is_shown=shows_results /> })}
+            <Show when=captioned><PlaybackCaption /></Show>
+        </div>
+        {question}
+        {outcome}
+    }
+}
+
+/// The cluster, over a hidden copy for each sentence. The copies reserve the height of the tallest, so that nothing below
+/// the picture moves from one sentence to the next.
+#[component]
+fn WalkthroughStage(figure: StepFigure, player: WalkthroughPlayer) -> impl IntoView {
+    let lab = use_lab();
+    let count = Memo::new(move |_| match player.is_stepping.get() {
+        true => player.available(),
+        false => 0,
+    });
+    let copy = move |index: usize| {
+        let mut session = lab.peek(Session::clone);
+        let moment = player.walkthrough.read_value().moments[index].instant();
+        session.apply(Command::Seek(moment));
+        let figure = figure.resting_at(Some(index));
+        view! { <Provider value=Lab::new(session)><StageLayer figure is_spacer=true /></Provider> }
+    };
+    view! {
+        <div class="walk-stage">
+            <StageLayer figure is_spacer=false />
+            <For each=move || 0..count.get() key=|index| *index children=copy />
+        </div>
+    }
+}
+
+#[component]
+fn StageLayer(figure: StepFigure, is_spacer: bool) -> impl IntoView {
+    let side = move || figure.subjects?.moment()?.side;
+    view! {
+        <div class:walk-spacer=is_spacer class:walk-about-b=move || side() == Some(1)>
+            <ClipView figure kind=View::Cluster />
+        </div>
+    }
+}
+
+/// The cluster and lanes at the step's question or at its outcome, for readers whose browser cannot run the app.
+#[component]
+fn StaticPicture(figure: StepFigure, answered: bool) -> impl IntoView {
+    let lab = Lab::new(figure.clip.read_value().session(answered));
+    let figure = StepFigure {
+        waiting: (!answered).into(),
+        ..figure.resting_at(None)
+    };
+    let lanes = untrack(|| figure.shown_lanes());
+    view! {
+        <Provider value=lab>
+            <ClipView figure kind=View::Cluster />
+            {lanes.map(|lanes| view! { <LanesView lanes is_asking=figure.waiting is_finished=Signal::stored(answered) /> })}
+        </Provider>
+    }
+}

@@ -1,0 +1,74 @@
+//! The question of a lesson step, and the explanation of its answer.
+
+use highwater_i18n::say;
+use highwater_lessons::content::Prediction;
+use leptos::prelude::*;
+
+use super::answer::StepAnswer;
+use super::player::StepPlayer;
+use super::walkthrough::{Conclusion, Sentences};
+use crate::components::question::{OutcomePlayback, Question};
+use crate::i18n::use_text;
+use crate::pages::course::prose::{Prose, Trace, inline};
+
+const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
+
+#[component]
+pub fn StepQuestion(
+    prediction: Prediction,
+    answer: StepAnswer,
+    action: Option<String>,
+    /// The text between the sentences that lead up to the question and the question itself.
+    intro_html: String,
+    player: StepPlayer,
+    number: usize,
+) -> impl IntoView {
+    let text = use_text();
+    let Prediction {
+        prompt,
+        question,
+        hw_choices,
+        optional,
+        sentences_html,
+        feedback_html,
+        trace,
+    } = prediction;
+    let hint = (IS_IN_BROWSER && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
+    let outcome = OutcomePlayback {
+        playing: player.playing_outcome,
+        skip: Callback::new(move |()| player.skip_to_outcome()),
+    };
+    let prompt = move || {
+        let tag = optional.then(
+            || view! { <small class="lesson-optional">{say!(text, LessonOptional)}</small>" " },
+        );
+        view! { {tag}{inline(&prompt)} }
+    };
+    let walkthrough = player.outcome_walkthrough();
+    let explanation = Callback::new(move |()| {
+        let feedback = view! { <Prose html=feedback_html.clone() /><Trace lines=trace.clone() /> };
+        let Some(player) = walkthrough else {
+            return feedback.into_any();
+        };
+        let first = player.walkthrough.read_value().lead_up;
+        let retry = IS_IN_BROWSER.then(|| {
+            view! { <button class="btn plain" on:click=move |_| answer.response.set(None)>{say!(text, QuestionRetry)}</button> }
+        });
+        view! {
+            <Sentences player first html=sentences_html.clone() />
+            <Conclusion player>{feedback}{retry}</Conclusion>
+        }
+        .into_any()
+    });
+    // A walkthrough stands outside the question's box, so that a narrow screen can put the picture between the two.
+    let grades_only = IS_IN_BROWSER && walkthrough.is_some();
+    view! {
+        <div class="lesson-question" class:walk-later=move || player.is_leading_up()>
+            {(!intro_html.is_empty()).then(|| view! { <Prose html=intro_html /> })}
+            <Question id=format!("question-{number}") question prompt response=answer.response picks=answer.picks action hint outcome grades_only>
+                {(!grades_only).then(|| explanation.run(()))}
+            </Question>
+        </div>
+        <Show when=move || grades_only && !player.waiting.get()>{explanation.run(())}</Show>
+    }
+}

@@ -1,0 +1,168 @@
+//! Moves a step's run from sentence to sentence.
+
+use std::time::Duration;
+
+use highwater_core::sim::Instant;
+use highwater_lab::session::{Command, Session};
+use highwater_lessons::walkthrough::{Cursor, Phase, Walkthrough};
+use leptos::ev;
+use leptos::prelude::*;
+
+use crate::browser::root::prefers_reduced_motion;
+use crate::store::Lab;
+
+#[derive(Clone, Copy)]
+pub struct WalkthroughPlayer {
+    pub walkthrough: StoredValue<Walkthrough>,
+    pub cursor: RwSignal<Cursor>,
+    /// The index of the sentence that the picture shows.
+    pub marked: Memo<Option<usize>>,
+    /// Whether the question is still to appear.
+    pub is_leading_up: RwSignal<bool>,
+    /// Whether the reader is taking the sentences one by one, and has neither skipped them nor reopened the step.
+    pub is_stepping: RwSignal<bool>,
+    /// Whether the step has a question without an answer.
+    pub unanswered: Signal<bool>,
+    /// The instant of the question.
+    question: Instant,
+    lab: Lab,
+}
+
+impl WalkthroughPlayer {
+    /// Starts before the first sentence.
+    pub fn new(
+        walkthrough: Walkthrough,
+        lab: Lab,
+        question: Instant,
+        unanswered: Signal<bool>,
+    ) -> Self {
+        lab.dispatch(Command::Seek(walkthrough.opening.into()));
+        let is_leading_up = RwSignal::new(walkthrough.lead_up > 0);
+        let (walkthrough, cursor) = (
+            StoredValue::new(walkthrough),
+            RwSignal::new(Cursor::default()),
+        );
+        let player = WalkthroughPlayer {
+            walkthrough,
+            cursor,
+            marked: Memo::new(move |_| {
+                (cursor.get()).marked(&walkthrough.read_value(), lab.playhead.get())
+            }),
+            is_leading_up,
+            is_stepping: RwSignal::new(false),
+            unanswered,
+            question,
+            lab,
+        };
+        Effect::new(move || {
+            let Some(duration) = cursor.get().phase.duration_ms() else {
+                return;
+            };
+            let end_phase = move || player.update(Cursor::end_phase);
+            if let Ok(timer) =
+                set_timeout_with_handle(end_phase, Duration::from_millis(duration as u64))
+            {
+                on_cleanup(move || timer.clear());
+            }
+        });
+        player
+    }
+
+    pub fn tells_outcome(self) -> bool {
+        self.walkthrough.read_value().tells_outcome()
+    }
+
+    /// The number of sentences that the reader may see so far. Reactive.
+    pub fn available(self) -> usize {
+        let walkthrough = self.walkthrough.read_value();
+        match self.unanswered.get() {
+            true => walkthrough.lead_up,
+            false => walkthrough.moments.len(),
+        }
+    }
+
+    /// Whether Continue has somewhere to go: a new sentence, or the open question. Reactive.
+    pub fn can_continue(self) -> bool {
+        let cursor = self.cursor.get();
+        match self.unanswered.get() {
+            true => self.is_leading_up.get() || cursor.sentence.is_some(),
+            false => self.tells_outcome() && !cursor.is_complete,
+        }
+    }
+
+    /// Finishes the sentence that is playing, or else goes on to the next one or to the question.
+    pub fn advance(self) {
+        let cursor = self.cursor.get_untracked();
+        if cursor.phase != Phase::Resting {
+            return self.finish_sentence();
+        }
+        let next = match cursor.sentence {
+            Some(_) => self.marked.get_untracked().map_or(0, |index| index + 1),
+            None => cursor.shown,
+        };
+        if next < untrack(|| self.available()) {
+            if next == cursor.shown {
+                self.is_stepping.set(true);
+            }
+            match prefers_reduced_motion() {
+                true => self.jump(next),
+                false => self.update(|cursor, all, session| cursor.play(all, next, session)),
+            }
+        } else if self.unanswered.get_untracked() {
+            self.go_to_question();
+        }
+    }
+
+    pub fn finish_sentence(self) {
+        let cursor = self.cursor.get_untracked();
+        if let Some(index) = cursor.sentence.filter(|_| cursor.phase != Phase::Resting) {
+            self.jump(index);
+        }
+    }
+
+    pub fn jump(self, index: usize) {
+        self.update(|cursor, all, session| cursor.jump(all, index, session));
+    }
+
+    /// Shows every sentence up to the open question, or else up to the end.
+    pub fn skip(self) {
+        self.go_to_question();
+        if !self.unanswered.get_untracked() && self.tells_outcome() {
+            self.jump(untrack(|| self.available()) - 1);
+        }
+    }
+
+    pub fn go_to_question(self) {
+        self.is_leading_up.set(false);
+        self.is_stepping.set(false);
+        self.update(|cursor, all, session| {
+            *cursor = Cursor::at_question(all);
+            session.apply(Command::Seek(self.question));
+        });
+    }
+
+    /// Moves by one sentence for an arrow key.
+    pub fn handle_key(self, event: &ev::KeyboardEvent) {
+        if event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key() {
+            return;
+        }
+        match event.key().as_str() {
+            "ArrowRight" | "ArrowDown" => self.advance(),
+            "ArrowLeft" | "ArrowUp" => {
+                let shown = self.cursor.get_untracked().shown;
+                if let Some(previous) = self.marked.get_untracked().unwrap_or(shown).checked_sub(1)
+                {
+                    self.jump(previous);
+                }
+            }
+            _ => return,
+        }
+        event.prevent_default();
+    }
+
+    fn update(self, change: impl FnOnce(&mut Cursor, &Walkthrough, &mut Session)) {
+        let mut cursor = self.cursor.get_untracked();
+        (self.lab).update(|session| change(&mut cursor, &self.walkthrough.read_value(), session));
+        self.cursor.set(cursor);
+    }
+}
