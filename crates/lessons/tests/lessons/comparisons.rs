@@ -21,7 +21,8 @@ fn prose_and_traces_call_the_runs_of_every_step_a_and_b() {
         let pages = COURSE.pages(&text);
         let steps = lessons(&pages).flat_map(|lesson| &lesson.steps);
         for step in steps.filter(|step| step.comparison.is_some()) {
-            let prose = step.body_html.split(|c: char| !c.is_ascii_alphanumeric());
+            let html = super::prose(step);
+            let prose = html.split(|c: char| !c.is_ascii_alphanumeric());
             let labels = step.trace.iter().flat_map(|line| line.label.split(' '));
             for word in prose.chain(labels) {
                 assert!(!matches!(word, "C" | "D" | "E" | "F"), "{}", step.heading);

@@ -5,7 +5,7 @@ use highwater_diagram::view::Panel;
 use highwater_i18n::Text;
 use highwater_lessons::content::Step;
 
-use super::{PAGES, lesson, lessons};
+use super::{PAGES, lesson, lessons, prose};
 
 /// The labels of the lanes of run A (`side` 0) or B, once the step has played.
 fn finished_labels(step: &Step, side: usize) -> String {
@@ -24,9 +24,7 @@ fn the_opening_lesson_names_each_timeline_as_it_arrives_and_ends_with_all_three(
         };
         let arrivals = Panel::ALL.map(|panel| {
             let index = steps.iter().position(|step| has(step, panel)).unwrap();
-            let step = &steps[index];
-            let feedback = step.prediction.iter().map(|asked| &asked.feedback_html);
-            let html: String = feedback.chain([&step.body_html]).cloned().collect();
+            let html = prose(&steps[index]);
             let words: String = (html.split('<'))
                 .filter_map(|tag| Some(tag.split_once('>')?.1))
                 .collect();
@@ -53,7 +51,7 @@ fn a_number_in_the_text_is_the_number_on_the_bar() {
         let step = &lesson(slug).steps[number - 1];
         let labels = finished_labels(step, side);
         assert!(labels.contains(&format!("{bar}{in_text}")), "{labels}");
-        let prose = format!("{}{}", step.body_html, step.after_html).replace('\u{a0}', " ");
+        let prose = prose(step).replace('\u{a0}', " ");
         assert!(prose.contains(in_text), "{prose}");
     }
 }

@@ -12,6 +12,7 @@ mod marks;
 mod pacing;
 mod questions;
 mod search;
+mod walkthroughs;
 
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -20,7 +21,7 @@ use highwater_core::clients::Client;
 use highwater_i18n::Text;
 use highwater_i18n::warnings::{WarningSeverity, warnings};
 use highwater_lessons::authoring::Course;
-use highwater_lessons::content::{Chapter, Lesson, Page};
+use highwater_lessons::content::{Chapter, Lesson, Page, Step};
 
 static COURSE: LazyLock<Course> =
     LazyLock::new(|| Course::load(&root(), None).unwrap_or_else(|errors| panic!("\n{errors}")));
@@ -41,6 +42,18 @@ fn lesson(slug: &str) -> &'static Lesson {
     lessons(&PAGES)
         .find(|lesson| lesson.entry.slug == slug)
         .unwrap()
+}
+
+/// All of a step's rendered prose.
+fn prose(step: &Step) -> String {
+    let answer = (step.prediction.iter())
+        .flat_map(|asked| asked.sentences_html.iter().chain([&asked.feedback_html]));
+    let blocks = [&step.body_html, &step.after_html].into_iter();
+    blocks
+        .chain(&step.sentences_html)
+        .chain(answer)
+        .cloned()
+        .collect()
 }
 
 fn chapters() -> &'static [Chapter] {

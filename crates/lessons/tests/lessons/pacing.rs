@@ -40,7 +40,7 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
 #[test]
 fn every_comparison_can_be_played_to_its_picture() {
     let steps = lessons(&PAGES).flat_map(|lesson| &lesson.steps);
-    for step in steps.filter(|step| step.comparison.is_some()) {
+    for step in steps.filter(|step| step.comparison.is_some() && step.clip.walkthrough.is_none()) {
         let mut session = step.clip.session(true);
         let picture = session.playhead();
         step.clip.replay(&mut session);
@@ -91,7 +91,13 @@ fn the_text_of_a_step_that_plays_ends_with_an_explanation() {
         let mut playing = 0;
         for step in lessons(&pages).flat_map(|lesson| &lesson.steps) {
             let plays = step.prediction.is_none() && step.action.is_some();
-            assert_eq!(plays, !step.after_html.is_empty(), "{}", step.heading);
+            let explains = !step.after_html.is_empty() || !step.sentences_html.is_empty();
+            assert_eq!(
+                plays,
+                explains && step.prediction.is_none(),
+                "{}",
+                step.heading
+            );
             playing += usize::from(plays);
         }
         assert!(playing >= 5, "{playing}");

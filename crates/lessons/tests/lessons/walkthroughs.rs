@@ -1,0 +1,210 @@
+//! Every walkthrough of the course, taken as a reader takes it, and the mistakes that an author can make in one.
+
+use std::fs;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Instant;
+use highwater_diagram::cluster::labels;
+use highwater_diagram::part::Mask;
+use highwater_i18n::Text;
+use highwater_lab::session::{Command, Session};
+use highwater_lessons::authoring::Course;
+use highwater_lessons::content::Step;
+use highwater_lessons::walkthrough::{Cursor, SubjectMessage, Walkthrough};
+
+use super::broken::{LESSON, repository};
+use super::{PAGES, lesson, lessons};
+
+fn walkthroughs() -> impl Iterator<Item = (&'static Step, &'static Walkthrough)> {
+    let steps = lessons(&PAGES).flat_map(|lesson| &lesson.steps);
+    steps.filter_map(|step| Some((step, step.clip.walkthrough.as_ref()?)))
+}
+
+fn assert_rests_at(step: &Step, index: usize, cursor: Cursor, session: &Session) {
+    let walkthrough = step.clip.walkthrough.as_ref().unwrap();
+    let (moment, place) = (&walkthrough.moments[index], (&step.heading, index));
+    assert!(!session.playing(), "{place:?}");
+    assert_eq!(session.playhead(), moment.instant(), "{place:?}");
+    assert_eq!(cursor.marked(walkthrough, session.playhead()), Some(index));
+    let result = session.runs().nth(moment.side.unwrap_or(0)).unwrap();
+    let snapshot = result.cluster_snapshot(session.playhead(), step.comparison.is_some());
+    let parts = step.clip.cluster_parts(index < walkthrough.lead_up);
+    assert!(moment.is_drawn(&result.run, &snapshot, parts), "{place:?}");
+}
+
+/// Plays a sentence frame by frame, as the page does. Returns the real time that it takes, in ms.
+fn play(
+    walkthrough: &Walkthrough,
+    index: usize,
+    cursor: &mut Cursor,
+    session: &mut Session,
+) -> f64 {
+    const FRAME_MS: f64 = 16.0;
+    let (mut total, mut playhead) = (0.0, session.playhead());
+    cursor.play(walkthrough, index, session);
+    while let Some(duration) = cursor.phase.duration_ms() {
+        for _ in 0..(duration / FRAME_MS) as u32 {
+            session.apply(Command::Tick(FRAME_MS));
+            let allowed = playhead..=walkthrough.moments[index].instant();
+            playhead = session.playhead();
+            assert!(allowed.contains(&playhead), "{allowed:?} {playhead:?}");
+        }
+        total += duration;
+        cursor.end_phase(walkthrough, session);
+    }
+    total
+}
+
+#[test]
+fn every_walkthrough_rests_at_each_moment_forwards_and_backwards() {
+    assert!(walkthroughs().count() > 10);
+    for (step, walkthrough) in walkthroughs() {
+        let (mut cursor, mut session) = (Cursor::default(), step.clip.session(false));
+        session.apply(Command::Seek(walkthrough.opening.into()));
+        for (index, moment) in walkthrough.moments.iter().enumerate() {
+            if index == walkthrough.lead_up {
+                session.set_until(Some(step.clip.end.into()));
+                session.apply(Command::Seek(step.clip.pause.into()));
+            }
+            assert!(!cursor.is_complete);
+            let moves = session.playhead() < moment.instant() || moment.message().is_some();
+            let time = play(walkthrough, index, &mut cursor, &mut session);
+            assert_eq!((1_000.0..=3_000.0).contains(&time), moves, "{time}");
+            assert_rests_at(step, index, cursor, &session);
+        }
+        for index in (0..walkthrough.moments.len()).rev() {
+            cursor.jump(walkthrough, index, &mut session);
+            assert_rests_at(step, index, cursor, &session);
+            assert!(cursor.is_complete && cursor.shown == walkthrough.moments.len());
+        }
+    }
+}
+
+#[test]
+fn sentences_before_a_question_stay_before_it_and_keep_its_masks() {
+    let (text, mut masked) = (Text::english(), 0);
+    for (step, walkthrough) in walkthroughs() {
+        let (session, parts) = (step.clip.session(false), step.clip.cluster_parts(true));
+        for moment in &walkthrough.moments[..walkthrough.lead_up] {
+            assert!(
+                moment.instant() <= step.clip.pause.into(),
+                "{}",
+                step.heading
+            );
+            let result = session.result();
+            let snapshot = result.cluster_snapshot(moment.instant(), false);
+            let mut picture = labels::describe_cluster(&text, &snapshot, parts);
+            let label = |index| SubjectMessage::new(&result.run, index).label(&text, parts);
+            picture.extend(moment.message().map(label));
+            for (mask, name) in [
+                (Mask::LeaderHw, "HW "),
+                (Mask::LeaderLeo, "LEO "),
+                (Mask::Lso, "LSO "),
+                (Mask::Epochs, "epoch "),
+                (Mask::Isr, "ISR {"),
+                (Mask::Elr, "ELR {"),
+            ] {
+                let has_value =
+                    (picture.split(name).skip(1)).any(|rest| rest.starts_with(char::is_numeric));
+                assert!(!(parts.masks(mask) && has_value), "{picture}");
+                masked += usize::from(parts.masks(mask));
+            }
+        }
+    }
+    assert!(masked > 0);
+}
+
+#[test]
+fn a_moved_playhead_marks_the_last_sentence_that_has_passed() {
+    let clip = &lesson("first-ten-minutes").steps[9].clip;
+    let (walkthrough, mut cursor) = (clip.walkthrough.as_ref().unwrap(), Cursor::default());
+    cursor.jump(walkthrough, 2, &mut clip.session(true));
+    let marked = [2_001, 3_000, 14_000, 16_000]
+        .map(|at| cursor.marked(walkthrough, Instant::end_of(Millis(at))));
+    assert_eq!(marked, [None, Some(0), Some(1), Some(2)]);
+}
+
+#[test]
+fn a_lost_response_and_a_lost_request_are_told_apart() {
+    let clip = &lesson("unknown-outcome").steps[0].clip;
+    let (session, moments) = (
+        clip.session(true),
+        &clip.walkthrough.as_ref().unwrap().moments,
+    );
+    let labels = moments.iter().filter_map(|moment| {
+        let message = SubjectMessage::new(&session.result().run, moment.message()?);
+        (message.is_lost()).then(|| message.label(&Text::english(), clip.parts))
+    });
+    assert_eq!(Vec::from_iter(labels), ["ack of m2", "m3"]);
+}
+
+const SPEC: &str = r#"introduction = true
+runs = { A = "scenario.hw", B = "scenario.hw acks=1" }
+[[step]]
+parts = "producer followers messages hw controller"
+until = "m2.sent"
+walkthrough = [
+  { at = "m1.appended", subject = "m1@1" },
+  { response = { api = "produce", from = "producer", at = "m1.sent" } },
+]
+[step.ask]
+offset = "hw of 1"
+walkthrough = [
+  { at = "m2.committed", subject = "2 3" },
+  { request = { api = "heartbeat", from = "2" } },
+]
+[[step]]
+show = "A B"
+walkthrough = [{ at = "B: m1.answered", subject = "producer" }]
+"#;
+const PROSE: &str = "# Title\n> About.\n## First\n@then One.\n@then Two.\n### Question?\n@then Three.\n@then Four.\n\
+    ## Last\n@then Five.\n> Takeaway.\n";
+
+/// One mistake per line: file, original text, replacement, and a part of the expected error.
+const MISTAKES: &str = r#"
+lesson.toml | "m1.appended" | "500ms" | lesson.toml:8: found `16ms`, expected a moment no earlier than the previous sentence, at 500ms
+lesson.toml | "m1.sent" | "m2.appended" | lesson.toml:8: found `616ms`, expected a moment no later than the question, at 600ms
+lesson.toml | "m2.committed" | "20ms" | lesson.toml:13: found `20ms`, expected a moment no earlier than the question
+lesson.toml | "m2.committed" | "m2.lost" | lesson.toml:13: found `m2.lost`, expected an event that happens
+lesson.toml | "m2.committed" | "end + 1s" | lesson.toml:13: found `end + 1s`, expected a moment of the run
+lesson.toml | "heartbeat" | "alter-partition" | lesson.toml:14: found `2`, expected a sender whose alter-partition request
+lesson.toml | "m1@1" | "m1@2" | lesson.toml:7: found `m1@2`, expected a subject that is drawn at 4ms
+lesson.toml | "2 3" | "2 consumer" | lesson.toml:13: found `2 consumer`, expected a subject that is drawn
+lesson.toml | "2 3" | "leader" | lesson.toml:13: found `leader`, expected producer, consumer
+lesson.toml | hw controller | hw | lesson.toml:14: found `a message`, expected a subject that is drawn
+lesson.toml | offset = | hide = "producer"\noffset = | lesson.toml:8: found `a message`, expected a subject that is drawn
+lesson.toml | , subject = "2 3" |  | lesson.toml:13: a sentence needs `at` with `subject`
+lesson.toml | "B: m1 | "C: m1 | lesson.toml:18: found `C`, expected a run of this step: A, B
+lesson.toml | show = | until = "end"\nshow = | lesson.toml:17: the last sentence of `walkthrough` replaces `until`
+lesson.toml | { at = "m2.c | { at = "601ms", subject = "1" }, { at = "602ms", subject = "1" }, { at = "m2.c | lesson.toml:14: found `6 sentences`, expected at most 5
+ko.md | @then Two. | Two. | ko.md:3: found `1 × @then`, expected 2, one for each entry of the step's
+zh.md | @then Four. | @then Four.\n@then More. | zh.md:3: found `3 × @then`, expected 2, one for each entry of the question's
+en.md | Five. | At offset 7. | en.md:10: the number `7` is unchecked
+"#;
+
+#[test]
+fn each_mistake_in_a_walkthrough_is_reported_with_its_file_and_line() {
+    let repository = repository("walkthroughs");
+    fs::remove_file(repository.join("lessons/beliefs.toml")).unwrap();
+    let folder = repository.join("lessons").join(LESSON);
+    let script = "set link.latency=4ms\nat 0ms produce\nat 600ms produce\nat 5s check";
+    let files = [("scenario.hw", script), ("lesson.toml", SPEC)];
+    for (file, text) in files
+        .into_iter()
+        .chain(["en.md", "ko.md", "zh.md"].map(|file| (file, PROSE)))
+    {
+        fs::write(folder.join(file), text).unwrap();
+    }
+    Course::load(&repository, Some(LESSON)).unwrap();
+    for case in MISTAKES.trim().lines() {
+        let [file, from, to, expected] = case.split(" | ").collect::<Vec<_>>()[..] else {
+            panic!("{case}")
+        };
+        let path = folder.join(file);
+        let original = fs::read_to_string(&path).unwrap();
+        fs::write(&path, original.replacen(from, &to.replace("\\n", "\n"), 1)).unwrap();
+        let errors = Course::load(&repository, Some(LESSON)).err().expect(case);
+        assert!(errors.to_string().contains(expected), "{case}\n{errors}");
+        fs::write(path, original).unwrap();
+    }
+}
