@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::message::{Body, Node};
+use highwater_core::kafka::rules::Truncation;
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::labels::{self, MASKED};
 use highwater_i18n::{Text, say};
@@ -57,7 +58,13 @@ impl ExchangeRow {
         let asked = asked.and_then(|query| query.split_once('.'));
         let content = |kind: &str, names: &[String], body: Option<&Body>, missing: String| {
             let asked = asked.filter(|asked| asked.0 == kind).map(|asked| asked.1);
-            let values = body.map(field_values).unwrap_or_default();
+            let mut values = body.map(field_values).unwrap_or_default();
+            // The model fills in this field in every release, but it is sent only since KIP-279.
+            if matches!(body, Some(Body::OffsetsForLeaderEpochResponse(_)))
+                && run.scenario.settings.rules.truncation == Truncation::LeaderEpoch
+            {
+                values.retain(|(name, _)| *name != "leaderEpoch");
+            }
             let field = |name: &String| {
                 let value = match values.iter().find(|(own, _)| own == name) {
                     _ if asked == Some(name.as_str()) => MASKED.to_owned(),

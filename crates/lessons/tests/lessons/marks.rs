@@ -191,3 +191,18 @@ fn a_produce_request_has_a_sequence_number_only_with_idempotence() {
     let expected = ["-1", "1"].map(|value| ("baseSequence".to_owned(), value.to_owned()));
     assert_eq!(Vec::from_iter(sequences), expected);
 }
+
+#[test]
+fn an_epoch_response_names_its_epoch_only_since_kip_279() {
+    let clip = &lesson("leader-epochs").steps[3].clip;
+    let (session, row) = (clip.session(true), clip.marks.request.as_ref().unwrap());
+    let names = session.runs().enumerate().map(|(side, result)| {
+        let lines = row.lines(&Text::english(), &result.run, side, result.run.end(), false);
+        let [_, response] = lines.unwrap();
+        Vec::from_iter(response.content.unwrap().into_iter().map(|(name, _)| name)).join(" ")
+    });
+    assert_eq!(
+        Vec::from_iter(names),
+        ["endOffset", "leaderEpoch endOffset"]
+    );
+}
