@@ -14,7 +14,7 @@ use highwater_lab::session::RunResult;
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
 use serde::{Deserialize, Serialize};
 
-use crate::query::{self, Mismatch};
+use crate::query::{Condition, Mismatch};
 
 /// The controls and goals of a challenge.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -30,7 +30,7 @@ pub struct Rules {
     /// The script lines that follow every move.
     pub after_move: Vec<String>,
     /// The conditions that must hold at the last step.
-    pub goals: Vec<String>,
+    pub goals: Vec<Condition>,
 }
 
 /// The learner's choices.
@@ -164,14 +164,14 @@ impl Rules {
 
     pub fn is_goal_met_at(&self, index: usize, result: &RunResult, at: Instant) -> bool {
         let goal = self.goals.get(index);
-        goal.is_some_and(|goal| query::holds(result, at, goal) == Ok(true))
+        goal.is_some_and(|goal| goal.holds(result, at) == Ok(true))
     }
 
     /// Returns whether each goal is met at the script's last step. A goal about a record that was never sent is not met.
     /// A run that was cut off by a simulator limit meets no goal.
     pub fn grade(&self, result: &RunResult) -> Vec<bool> {
-        let met = |goal: &String| {
-            !result.run.cut_off && query::holds(result, present(result), goal) == Ok(true)
+        let met = |goal: &Condition| {
+            !result.run.cut_off && goal.holds(result, present(result)) == Ok(true)
         };
         self.goals.iter().map(met).collect()
     }

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::lanes::StepLanes;
 use crate::marks::LessonMarks;
+use crate::query::Query;
 use crate::walkthrough::Walkthrough;
 
 /// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many wall-clock ms.
@@ -81,8 +82,8 @@ pub struct LessonClip {
     /// Whether playback advances one captioned event (a "hop"), such as a request or an append, at a time. Such a step is not
     /// sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
     pub hops: bool,
-    /// The metrics shown under the picture, such as `IsrShrinksPerSec of 1`.
-    pub metrics: Vec<String>,
+    /// The metrics shown under the picture, such as `metric IsrShrinksPerSec of 1`.
+    pub metrics: Vec<Query>,
     /// Whether the producer is labelled as a consumer group, whose writes are offset commits.
     pub group: bool,
     pub walkthrough: Option<Walkthrough>,

@@ -3,11 +3,15 @@
 pub mod anchor;
 mod condition;
 pub mod eval;
+mod fact;
 pub mod fetch;
 mod mismatch;
 mod operator;
+mod syntax;
 pub mod value;
 
-pub use condition::{Condition, holds};
+pub use condition::Condition;
+pub use fact::Fact;
 pub use mismatch::Mismatch;
+pub use syntax::{ClusterValue, Direction, Quantity, Query, ReplicaValue, RunValue};
 pub use value::{Value, response_label};

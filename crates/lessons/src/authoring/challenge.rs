@@ -19,7 +19,7 @@ use super::spec::{Expression, Translated};
 use super::{lesson, marks, step};
 use crate::challenge::{Attempt, Rules, present};
 use crate::marks::LessonMarks;
-use crate::query::{self, Mismatch};
+use crate::query::{Condition, Mismatch};
 
 /// Long enough for the controller to notice a dead broker.
 const DEFAULT_AFTER_MOVE: &str = "after 15s check";
@@ -109,7 +109,12 @@ impl Challenge {
             goals: spec
                 .goal
                 .iter()
-                .map(|goal| goal.check.get_ref().clone())
+                .filter_map(|goal| {
+                    source.take(
+                        &goal.check,
+                        Condition::try_from(goal.check.get_ref().clone()),
+                    )
+                })
                 .collect(),
         };
         for action in &spec.actions {
@@ -207,12 +212,11 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
     let mut first = None;
     for example in &spec.solution {
         let result = source.take(example, run(example))?;
-        for (Goal { check, .. }, met) in spec.goal.iter().zip(rules.grade(&result)) {
+        for ((Goal { check, .. }, goal), met) in
+            spec.goal.iter().zip(&rules.goals).zip(rules.grade(&result))
+        {
             let valid = source
-                .take(
-                    check,
-                    query::holds(&result, present(&result), check.get_ref()),
-                )
+                .take(check, goal.holds(&result, present(&result)))
                 .is_some();
             if valid && !met {
                 source.error_at(

@@ -37,7 +37,11 @@ fn check(runs: &Runs, claim: &str) -> Result<Value, Mismatch> {
     let (scope, query) = left.split_once(':').unwrap_or(("", left));
     let (name, when) = scope.split_once(',').unwrap_or((scope, "end"));
     let result = run(runs, name.trim())?;
-    let actual = eval::value(result, anchor::instant(result, when)?, query.trim())?;
+    let actual = eval::value(
+        result,
+        anchor::instant(result, when)?,
+        &query.trim().parse()?,
+    )?;
     if !actual.matches(claimed) {
         return Err(Mismatch::new(
             claimed,

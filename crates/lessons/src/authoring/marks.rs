@@ -8,7 +8,7 @@ use super::diagnostic::Source;
 use super::requests::Requests;
 use super::spec::{self, Expression};
 use crate::marks::{Exchange, ExchangeRow, LessonMarks, field_values};
-use crate::query::{Mismatch, anchor};
+use crate::query::{Mismatch, Query, anchor};
 
 /// Parses names such as `waiting errors`.
 pub fn named(names: Option<&Expression>, source: &mut Source) -> LessonMarks {
@@ -28,7 +28,7 @@ pub fn named(names: Option<&Expression>, source: &mut Source) -> LessonMarks {
 /// Finds the request of a step in each of its runs. `opening` is the instant at which the step opens.
 pub fn exchange_row(
     spec: &spec::Request,
-    ask: Option<&spec::Ask>,
+    asked: Option<&Query>,
     runs: &[&RunResult],
     opening: Instant,
     source: &mut Source,
@@ -62,11 +62,10 @@ pub fn exchange_row(
         names(&spec.fields, |exchange| Some(exchange.request))?,
         names(&spec.response, |exchange| exchange.response)?,
     ];
-    let query = ask.and_then(|ask| ask.offset.as_ref().or(ask.value.as_ref()));
     Some(ExchangeRow {
         runs: exchanges,
         fields,
-        asked: query.and_then(|query| Some(query.get_ref().split_once(" of ")?.0.to_owned())),
+        asked: asked.cloned(),
     })
 }
 

@@ -6,8 +6,7 @@ use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_diagram::part::{FigurePart, Mask};
 use highwater_lab::session::RunResult;
 
-use super::spec::Ask;
-use crate::query::eval;
+use crate::query::{ClusterValue, Direction, Fact, Quantity, Query, ReplicaValue, eval};
 
 /// The masks for a part that `hide` names. Empty if the part has no value to mask, and is left out instead.
 pub fn of_part(part: FigurePart) -> &'static [Mask] {
@@ -27,17 +26,13 @@ pub fn of_part(part: FigurePart) -> &'static [Mask] {
 /// The masks for the values that already show the answer at `asked`, such as the HW for `hw of 1`. If the value changes by
 /// `outcome`, the view shows only the old one, so nothing is masked.
 pub fn of_question(
-    ask: &Ask,
+    query: &Query,
     result: &RunResult,
     asked: Instant,
     outcome: Instant,
 ) -> &'static [Mask] {
-    let queries = [&ask.offset, &ask.brokers, &ask.value, &ask.record];
-    let Some(query) = queries.into_iter().flatten().next() else {
-        return &[];
-    };
-    let query = query.get_ref();
-    if query.contains("duplicated") {
+    let set = query.counted().unwrap_or(query.quantity());
+    if matches!(set, Quantity::Records(facts) if facts.contains(&Fact::Duplicated)) {
         return match ClusterSnapshot::new(&result.run, asked, COLUMNS).has_duplicates() {
             true => &[Mask::Duplicates],
             false => &[],
@@ -46,21 +41,42 @@ pub fn of_question(
     if eval::value(result, asked, query) != eval::value(result, outcome, query) {
         return &[];
     }
-    let (name, owner) = query.split_once(" of ").unwrap_or((query, ""));
     // The followers usually share their offsets, so they are masked together. The leader's are the premise of such a question.
-    let is_follower = owner.parse().is_ok_and(|id| {
+    let is_follower = |id: &BrokerId| {
         let state = result.run.at(asked);
-        (state.cluster().broker(BrokerId(id))).is_some_and(|broker| broker.leader().is_none())
-    });
-    match name {
-        "hw" if is_follower => &[Mask::FollowerHw],
-        "hw" | "consumer_end" | "response.highWatermark" => of_part(FigurePart::Hw),
-        "lso" => &[Mask::Lso],
-        "leo" if is_follower => &[Mask::FollowerLeo],
-        "leo" => of_part(FigurePart::Leo),
-        "isr" => of_part(FigurePart::Isr),
-        "elr" => &[Mask::Elr],
-        "leader_epoch" => &[Mask::Epochs],
-        _ => &[],
+        (state.cluster().broker(*id)).is_some_and(|broker| broker.leader().is_none())
+    };
+    // No arm is a wildcard, so that a new query does not compile until it has its masks.
+    match query.quantity() {
+        Quantity::Replica(value, id) => match value {
+            ReplicaValue::Hw if is_follower(id) => &[Mask::FollowerHw],
+            ReplicaValue::Hw => of_part(FigurePart::Hw),
+            ReplicaValue::Leo if is_follower(id) => &[Mask::FollowerLeo],
+            ReplicaValue::Leo => of_part(FigurePart::Leo),
+            ReplicaValue::Lso => &[Mask::Lso],
+            ReplicaValue::EpochCache | ReplicaValue::Log => &[],
+        },
+        Quantity::Cluster(value) => match value {
+            ClusterValue::ConsumerEnd => of_part(FigurePart::Hw),
+            ClusterValue::Isr => of_part(FigurePart::Isr),
+            ClusterValue::Elr => &[Mask::Elr],
+            ClusterValue::LeaderEpoch => &[Mask::Epochs],
+            ClusterValue::LastKnownElr
+            | ClusterValue::MaximalIsr
+            | ClusterValue::Leader
+            | ClusterValue::PartitionEpoch
+            | ClusterValue::EffectiveMinIsr
+            | ClusterValue::Running
+            | ClusterValue::Fenced => &[],
+        },
+        Quantity::FetchField(Direction::Response, name, _) if name == "highWatermark" => {
+            of_part(FigurePart::Hw)
+        }
+        Quantity::FetchField(..)
+        | Quantity::Records(_)
+        | Quantity::Count(_)
+        | Quantity::Outcome(_)
+        | Quantity::Metric(..)
+        | Quantity::Run(_) => &[],
     }
 }

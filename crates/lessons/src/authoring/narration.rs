@@ -11,7 +11,7 @@ use highwater_lab::session::RunResult;
 use super::annotation::{AnnotationKind, Annotations};
 use super::question::{AnswerKey, ChoiceValue, QuestionKind};
 use crate::content::{Link, TraceLine};
-use crate::query::{Value, response_label};
+use crate::query::{ClusterValue, Quantity, Query, ReplicaValue, Value, response_label};
 
 /// An event with its cause, labelled with its time.
 pub fn event(text: &Text, result: &RunResult, id: EventId) -> TraceLine {
@@ -85,10 +85,20 @@ fn choice_label(
 }
 
 /// The display name of the offset that a query returns: `LEO`, `fetchOffset`.
-fn offset_name(query: &str) -> &str {
-    match query.split_once(" of ").map_or(query, |(key, _)| key) {
-        "leo" => "LEO",
-        "lso" => "LSO",
-        key => key.split_once('.').map_or("HW", |(_, field)| field),
+fn offset_name(query: &Query) -> &str {
+    match query.quantity() {
+        Quantity::Replica(ReplicaValue::Hw, _) | Quantity::Cluster(ClusterValue::ConsumerEnd) => {
+            "HW"
+        }
+        Quantity::Replica(ReplicaValue::Leo, _) => "LEO",
+        Quantity::Replica(ReplicaValue::Lso, _) => "LSO",
+        Quantity::FetchField(_, name, _) => name,
+        Quantity::Replica(ReplicaValue::EpochCache | ReplicaValue::Log, _)
+        | Quantity::Cluster(_)
+        | Quantity::Records(_)
+        | Quantity::Count(_)
+        | Quantity::Outcome(_)
+        | Quantity::Metric(..)
+        | Quantity::Run(_) => "HW",
     }
 }

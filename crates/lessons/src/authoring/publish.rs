@@ -21,6 +21,7 @@ use crate::content::{
     self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
 };
 use crate::lanes::RUN_LETTERS;
+use crate::query::{Quantity, ReplicaValue};
 
 /// Settings that configure the simulator and are not Kafka configs. [`settings_caption`] omits them.
 const SIMULATOR_SETTINGS: [&str; 14] = [
@@ -310,7 +311,8 @@ fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
         .partition
         .leader;
     let draggable = !step.clip.has_spoilers()
-        && leader.is_some_and(|id| key.kind == QuestionKind::Offset(format!("hw of {id}")));
+        && matches!((&key.kind, leader), (QuestionKind::Offset(query), Some(id))
+            if *query.quantity() == Quantity::Replica(ReplicaValue::Hw, id));
     let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
         ChoiceValue::Offset(offset) if draggable => Some(offset),
         _ => None,

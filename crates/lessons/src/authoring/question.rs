@@ -16,15 +16,15 @@ use super::claim::{self, Runs};
 use super::diagnostic::Source;
 use super::offset_choices::offset_choices;
 use super::spec::{Ask, Expression};
-use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
-use crate::query::{Mismatch, Value, anchor, fetch, value};
+use crate::query::eval::{self, OUTCOMES, outcome_word};
+use crate::query::{Fact, Mismatch, Query, Value, anchor, fetch, value};
 
 /// The kind of value that a question asks the reader to predict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuestionKind {
     /// The offset that this query returns.
-    Offset(String),
-    Record,
+    Offset(Query),
+    Record(Query),
     Fate,
     /// The response to a produce request.
     Answer,
@@ -32,9 +32,27 @@ pub enum QuestionKind {
     Reply,
     Order,
     Broker,
-    Brokers,
+    Brokers(Query),
     Duration,
-    Value,
+    Value(Query),
+}
+
+impl QuestionKind {
+    /// The query for the answer, if the step's picture could print it.
+    pub fn query(&self) -> Option<&Query> {
+        match self {
+            Self::Offset(query)
+            | Self::Record(query)
+            | Self::Brokers(query)
+            | Self::Value(query) => Some(query),
+            Self::Fate
+            | Self::Answer
+            | Self::Reply
+            | Self::Order
+            | Self::Broker
+            | Self::Duration => None,
+        }
+    }
 }
 
 /// The meaning of a choice.
@@ -89,7 +107,7 @@ impl AnswerKey {
     pub fn mode(&self) -> Mode {
         match self.kind {
             QuestionKind::Order => Mode::Order,
-            QuestionKind::Brokers => Mode::Many,
+            QuestionKind::Brokers(_) => Mode::Many,
             _ => Mode::One,
         }
     }
@@ -217,17 +235,14 @@ impl Builder<'_> {
         given.pop()?
     }
 
-    fn offset_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
-        let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
-            return Err(Mismatch::new(query, "a query for an offset"));
+    fn offset_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
+        let query = text.parse()?;
+        let Value::Number(actual) = eval::value(self.result, self.at, &query)? else {
+            return Err(Mismatch::new(text, "a query for an offset"));
         };
         let offsets = offset_choices(&self.result.run).into_iter();
         let choices = offsets.map(|guess| candidate(ChoiceValue::Offset(guess), guess == actual));
-        Ok((
-            QuestionKind::Offset(query.to_owned()),
-            choices.collect(),
-            self.at,
-        ))
+        Ok((QuestionKind::Offset(query), choices.collect(), self.at))
     }
 
     fn which_record_question(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
@@ -238,19 +253,17 @@ impl Builder<'_> {
                 .map(|name| anchor::record(self.result, name.get_ref()))
                 .collect::<Result<_, _>>()?,
         };
-        if !eval::FACTS.contains(&fact) {
-            return Err(Mismatch::new(fact, eval::FACTS.join(", ")));
-        }
-        let holds = |record: &RecordVerdict| has_fact(record, fact, self.at.at);
+        let (fact, query): (Fact, Query) = (fact.parse()?, fact.parse()?);
+        let holds = |record: &RecordVerdict| fact.holds(record, self.at.at);
         let actual = records.iter().find(|record| holds(record));
-        let event = actual.and_then(|record| event_of_fact(record, fact));
+        let event = actual.and_then(|record| Some(fact.since(record)?.event));
         let choices = records
             .iter()
             .map(|record| candidate(ChoiceValue::Record(Some(record.record)), holds(record)));
         let none = candidate(ChoiceValue::Record(None), actual.is_none());
         let decided = event.map_or(self.at, |event| self.result.run.after(event));
         Ok((
-            QuestionKind::Record,
+            QuestionKind::Record(query),
             choices.chain([none]).collect(),
             decided,
         ))
@@ -303,9 +316,10 @@ impl Builder<'_> {
         ))
     }
 
-    fn number_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
-        let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
-            return Err(Mismatch::new(query, "a query for a number"));
+    fn number_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
+        let query = text.parse()?;
+        let Value::Number(actual) = eval::value(self.result, self.at, &query)? else {
+            return Err(Mismatch::new(text, "a query for a number"));
         };
         let choices = self.literals(&actual.to_string(), |word| {
             let number = word.parse::<u64>();
@@ -313,13 +327,14 @@ impl Builder<'_> {
                 .map(drop)
                 .map_err(|_| Mismatch::new(word, "a number"))
         })?;
-        Ok((QuestionKind::Value, choices, self.at))
+        Ok((QuestionKind::Value(query), choices, self.at))
     }
 
     /// The choice that is nearest to the duration is correct.
-    fn duration_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
-        let Value::Millis(actual) = eval::value(self.result, self.at, query)? else {
-            return Err(Mismatch::new(query, "a query for a duration"));
+    fn duration_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
+        let query = text.parse()?;
+        let Value::Millis(actual) = eval::value(self.result, self.at, &query)? else {
+            return Err(Mismatch::new(text, "a query for a duration"));
         };
         let read = |word: &String| {
             time::read(word).ok_or_else(|| Mismatch::new(word, "a time such as `2s`"))
@@ -397,9 +412,10 @@ impl Builder<'_> {
         ))
     }
 
-    fn leader_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
-        let Value::Broker(actual) = eval::value(self.result, self.at, query)? else {
-            return Err(Mismatch::new(query, "`leader`"));
+    fn leader_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
+        let query = text.parse()?;
+        let Value::Broker(actual) = eval::value(self.result, self.at, &query)? else {
+            return Err(Mismatch::new(text, "`leader`"));
         };
         let settings = &self.result.run.scenario.settings;
         let read = |word: &String| {
@@ -422,30 +438,16 @@ impl Builder<'_> {
         Ok((QuestionKind::Broker, choices.collect(), self.at))
     }
 
-    fn broker_set_question(&self, query: &str) -> Result<BuiltQuestion, Mismatch> {
-        let Value::Brokers(actual) = eval::value(self.result, self.at, query)? else {
-            return Err(Mismatch::new(query, "`isr` or `elr`"));
+    fn broker_set_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
+        let query = text.parse()?;
+        let Value::Brokers(actual) = eval::value(self.result, self.at, &query)? else {
+            return Err(Mismatch::new(text, "`isr` or `elr`"));
         };
         let replicas = self.result.run.scenario.settings.replicas.iter();
         let choices =
             replicas.map(|id| candidate(ChoiceValue::Broker(Some(*id)), actual.contains(*id)));
-        Ok((QuestionKind::Brokers, choices.collect(), self.at))
+        Ok((QuestionKind::Brokers(query), choices.collect(), self.at))
     }
-}
-
-/// The event at which `fact` becomes true of a record.
-fn event_of_fact(record: &RecordVerdict, fact: &str) -> Option<EventId> {
-    let since = match fact {
-        "acknowledged" => record.acknowledged,
-        "committed" => record.committed,
-        "visible" => record.visible,
-        "lost" => record.lost,
-        "refused" => record.refused.map(|(_, since)| since),
-        "duplicated" => record.appended.last().map(|a| a.since),
-        "unknown" => record.last_outcome.map(|(_, since)| since),
-        _ => None,
-    };
-    since.map(|s| s.event)
 }
 
 fn check_response(word: &str, others: &[&str]) -> Result<(), Mismatch> {

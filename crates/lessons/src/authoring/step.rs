@@ -13,7 +13,7 @@ use super::walkthrough::{self, StepRuns};
 use super::{lanes, marks, masks};
 use crate::clip::{LessonClip, View};
 use crate::marks::LessonMarks;
-use crate::query::{Mismatch, anchor, eval};
+use crate::query::{Mismatch, Query, anchor, eval};
 
 pub struct Step {
     /// The names of the one or two runs shown.
@@ -81,10 +81,12 @@ impl Step {
                 Mismatch::new(late_start.get_ref(), "an instant before `until`"),
             );
         }
-        for metric in &spec.metrics {
-            let query = format!("metric {}", metric.get_ref());
-            source.take(metric, eval::value(result, moment, &query));
-        }
+        let metrics = Vec::from_iter(spec.metrics.iter().filter_map(|metric| {
+            let query: Query =
+                source.take(metric, format!("metric {}", metric.get_ref()).parse())?;
+            source.take(metric, eval::value(result, moment, &query))?;
+            Some(query)
+        }));
         let mut shown_parts = visible_parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
         let panels = parse_figure_parts(spec.panel.as_ref(), &[PartView::Timelines], source);
         if !panels.is_empty() {
@@ -100,8 +102,9 @@ impl Step {
                 .copied(),
         );
         spoilers.retain(|part| masks::of_part(*part).is_empty());
-        if let Some((ask, key)) = ask.zip(question.as_ref()) {
-            masked.extend(masks::of_question(ask, &runs[&key.run], moment, key.at));
+        let asked = question.as_ref().and_then(|key| key.kind.query());
+        if let Some((query, key)) = asked.zip(question.as_ref()) {
+            masked.extend(masks::of_question(query, &runs[&key.run], moment, key.at));
         }
         let views = resolve_views(spec, show.len() == 2, source);
         let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
@@ -138,7 +141,7 @@ impl Step {
             .map_or(end, |lanes| end.max(lanes.end.into()));
         let marks = LessonMarks {
             request: (spec.request.as_ref())
-                .and_then(|request| marks::exchange_row(request, ask, &shown, pause, source))
+                .and_then(|request| marks::exchange_row(request, asked, &shown, pause, source))
                 .map(Box::new),
             ..marks::named(spec.marks.as_ref(), source)
         };
@@ -160,11 +163,7 @@ impl Step {
             masks: masked,
             narrate: spec.narrate.unwrap_or(true),
             hops: spec.hops && last_moment.is_none(),
-            metrics: spec
-                .metrics
-                .iter()
-                .map(|name| name.get_ref().clone())
-                .collect(),
+            metrics,
             group: spec.group,
             walkthrough,
         };

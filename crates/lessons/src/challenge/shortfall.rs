@@ -14,7 +14,10 @@ use highwater_lab::session::RunResult;
 
 use super::{Attempt, Rules, present};
 use crate::query::eval::{self, outcome_word};
-use crate::query::{Condition, Value, anchor, response_label};
+use crate::query::{
+    ClusterValue, Condition, Fact, Quantity, Query, ReplicaValue, RunValue, Value, anchor,
+    response_label,
+};
 
 /// An explanation of why an attempt misses one of the challenge's goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +55,7 @@ impl Rules {
         };
         let move_steps = self.move_steps(attempt);
         let can_move = !self.actions.is_empty() && attempt.moves.len() < self.max_moves;
-        let shortfall = |goal: &str| {
+        let shortfall = |goal: &Condition| {
             let Explanation {
                 reason,
                 failed_at,
@@ -112,33 +115,36 @@ struct Explainer<'a> {
 }
 
 impl Explainer<'_> {
-    fn explain(&self, goal: &str) -> Option<Explanation> {
+    fn explain(&self, condition: &Condition) -> Option<Explanation> {
         let Explainer { result, now, .. } = *self;
         if result.run.cut_off {
             return None;
         }
-        let condition = Condition::parse(goal).ok()?;
-        let Condition {
-            query,
-            ordering,
-            target,
-        } = condition;
+        let (query, target) = (&condition.query, condition.target.as_str());
         let actual = eval::value(result, now, query).ok()?;
-        let (name, of) = query.split_once(" of ").unwrap_or((query, ""));
+        let target_quantity = condition.target_query.as_ref().map(Query::quantity);
         let mut records = result.verdict.records.iter();
-        match (name, of, target, &actual) {
-            ("lost" | "acknowledged and lost", _, "none", Value::Records(lost)) => self.loss(
-                records.find(|record| lost.contains(&record.record))?,
-                &actual,
-            ),
-            ("count", "acknowledged", "records", _) => {
+        match (query.quantity(), &actual) {
+            (Quantity::Records(facts), Value::Records(lost))
+                if is_loss(facts) && target == "none" =>
+            {
+                self.loss(
+                    records.find(|record| lost.contains(&record.record))?,
+                    &actual,
+                )
+            }
+            _ if counts(query, Fact::Acknowledged)
+                && target_quantity == Ok(&Quantity::Run(RunValue::RecordCount)) =>
+            {
                 self.unacknowledged(records.find(|record| record.acknowledged.is_none())?)
             }
-            ("outcome", _, "ok", _) => self.unacknowledged(anchor::record(result, of).ok()?),
-            ("downtime", ..) if ordering == Ordering::Less => {
+            (Quantity::Outcome(name), _) if target == "ok" => {
+                self.unacknowledged(anchor::record(result, name).ok()?)
+            }
+            (Quantity::Run(RunValue::Downtime), _) if condition.ordering == Ordering::Less => {
                 self.downtime(&actual, time::read(target))
             }
-            ("leader", ..) => {
+            (Quantity::Cluster(ClusterValue::Leader), _) => {
                 let election = self.past().iter().rfind(|event| {
                     matches!(&event.kind, EventKind::PartitionChanged { before, after, .. } if before.leader != after.leader)
                 });
@@ -192,7 +198,8 @@ impl Explainer<'_> {
 
     /// Says which brokers have a record when it is acknowledged.
     fn copies(&self, record: &RecordVerdict, ack: Instant) -> Option<String> {
-        let logs = replay::observe(&self.result.run.at(ack).simulation).logs;
+        let state = self.result.run.at(ack);
+        let logs = replay::observe(&state.simulation).logs;
         let holders = logs.into_iter().filter_map(|(broker, log)| {
             let mut entries = log.into_iter();
             entries
@@ -200,9 +207,8 @@ impl Explainer<'_> {
                 .then_some(broker)
         });
         let brokers = Vec::from_iter(holders);
-        let isr = eval::value(self.result, ack, "isr")
-            .ok()?
-            .localized(self.text);
+        let isr =
+            Value::Brokers(state.cluster().controller.partition.isr.clone()).localized(self.text);
         let record = format!("m{}", record.record);
         Some(say!(
             self.text,
@@ -280,43 +286,61 @@ impl Explainer<'_> {
     }
 
     /// When a LEO or HW passed its target.
-    fn overshoot(&self, condition: Condition<'_>, actual: &Value) -> Option<Millis> {
-        let (name, of) = condition.query.split_once(" of ")?;
-        let (id, target): (u32, u64) = (of.parse().ok()?, condition.target.parse().ok()?);
-        let passed = self.past().iter().find(|event| match (name, &event.kind) {
-            (
-                "leo",
-                EventKind::Appended {
-                    broker, leo: to, ..
-                },
-            )
-            | ("hw", EventKind::HwChanged { broker, to, .. }) => broker.0 == id && to.0 > target,
-            _ => false,
-        })?;
+    fn overshoot(&self, condition: &Condition, actual: &Value) -> Option<Millis> {
+        let Quantity::Replica(offset, id) = condition.query.quantity() else {
+            return None;
+        };
+        let target: u64 = condition.target.parse().ok()?;
+        let passed = self
+            .past()
+            .iter()
+            .find(|event| match (offset, &event.kind) {
+                (
+                    ReplicaValue::Leo,
+                    EventKind::Appended {
+                        broker, leo: to, ..
+                    },
+                )
+                | (ReplicaValue::Hw, EventKind::HwChanged { broker, to, .. }) => {
+                    broker == id && to.0 > target
+                }
+                _ => false,
+            })?;
         (actual.count() > target).then_some(passed.at)
     }
 
-    /// The present value of a goal's query.
-    fn state(&self, condition: Condition<'_>, actual: &Value) -> String {
-        let (text, value) = (self.text, actual.localized(self.text));
-        match (condition.query, actual.count()) {
-            ("isr", _) => say!(text, GoalIsr, isr = value),
-            ("restarted", 0) => say!(text, GoalNoRestart),
-            ("restarted", _) => say!(text, GoalRestarted, list = value),
-            ("count of running", 0) => say!(text, GoalAllDown),
-            ("count of truncated", 0) => say!(text, GoalNoTruncation),
-            ("count of duplicated", 0) => say!(text, GoalNoDuplicate),
-            ("count of lost" | "count of acknowledged and lost", 0) => say!(text, GoalNoLoss),
-            ("count of acknowledged", _) if condition.target == "count of visible" => {
-                let [a, b] = ["acknowledged", "visible"].map(|query| {
-                    let records = eval::value(self.result, self.now, query);
-                    records
-                        .map(|records| records.localized(text))
-                        .unwrap_or_default()
-                });
-                say!(text, GoalReadable, a = a, b = b)
+    /// The present value of a goal's query. A query without a sentence of its own gets "It is 3 now."
+    fn state(&self, condition: &Condition, actual: &Value) -> String {
+        let (text, value, query) = (self.text, actual.localized(self.text), &condition.query);
+        let target = condition.target_query.as_ref();
+        if counts(query, Fact::Acknowledged)
+            && target.is_ok_and(|target| counts(target, Fact::Visible))
+        {
+            let [a, b] = [Fact::Acknowledged, Fact::Visible]
+                .map(|fact| eval::records_with(self.result, self.now, &[fact]).localized(text));
+            return say!(text, GoalReadable, a, b);
+        }
+        let is_empty = actual.count() == 0;
+        match (query.quantity(), query.counted().filter(|_| is_empty)) {
+            (Quantity::Cluster(ClusterValue::Isr), _) => say!(text, GoalIsr, isr = value),
+            (Quantity::Run(RunValue::Restarted), _) if is_empty => say!(text, GoalNoRestart),
+            (Quantity::Run(RunValue::Restarted), _) => say!(text, GoalRestarted, list = value),
+            (_, Some(Quantity::Cluster(ClusterValue::Running))) => say!(text, GoalAllDown),
+            (_, Some(Quantity::Run(RunValue::Truncated))) => say!(text, GoalNoTruncation),
+            (_, Some(Quantity::Records(facts))) if facts == &[Fact::Duplicated] => {
+                say!(text, GoalNoDuplicate)
             }
+            (_, Some(Quantity::Records(facts))) if is_loss(facts) => say!(text, GoalNoLoss),
             _ => say!(text, GoalValue, value = value),
         }
     }
+}
+
+/// Whether `query` counts the records that have `fact`.
+fn counts(query: &Query, fact: Fact) -> bool {
+    query.counted() == Some(&Quantity::Records(vec![fact]))
+}
+
+fn is_loss(facts: &[Fact]) -> bool {
+    matches!(facts, [Fact::Lost] | [Fact::Acknowledged, Fact::Lost])
 }

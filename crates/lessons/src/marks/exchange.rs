@@ -9,6 +9,8 @@ use highwater_i18n::{Text, say};
 use highwater_lab::message_fields::{self, describe_payload, or_minus_one};
 use serde::{Deserialize, Serialize};
 
+use crate::query::{Direction, Quantity, Query};
+
 /// The request that a step is about, and the fields to show.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExchangeRow {
@@ -16,8 +18,8 @@ pub struct ExchangeRow {
     pub runs: Vec<Option<Exchange>>,
     /// The names of the request's fields, and those of the response's.
     pub fields: [Vec<String>; 2],
-    /// The field that the step's question asks for, such as `request.fetchOffset`.
-    pub asked: Option<String>,
+    /// The query of the step's question. If it reads a field, that is masked.
+    pub asked: Option<Query>,
 }
 
 /// A request and its response, as indices into [`Run::messages`].
@@ -54,32 +56,37 @@ impl ExchangeRow {
         let request = run.messages.get(exchange.request)?;
         let response = exchange.response.and_then(|index| run.messages.get(index));
         let has_happened = |event: EventId| (event.0 as usize) < run.events_before(now);
-        let asked = self.asked.as_deref().filter(|_| is_asking);
-        let asked = asked.and_then(|query| query.split_once('.'));
-        let content = |kind: &str, names: &[String], body: Option<&Body>, missing: String| {
-            let asked = asked.filter(|asked| asked.0 == kind).map(|asked| asked.1);
-            let mut values = body.map(field_values).unwrap_or_default();
-            // The model fills in this field in every release, but it is sent only since KIP-279.
-            if matches!(body, Some(Body::OffsetsForLeaderEpochResponse(_)))
-                && run.scenario.settings.rules.truncation == Truncation::LeaderEpoch
-            {
-                values.retain(|(name, _)| *name != "leaderEpoch");
-            }
-            let field = |name: &String| {
-                let value = match values.iter().find(|(own, _)| own == name) {
-                    _ if asked == Some(name.as_str()) => MASKED.to_owned(),
-                    Some((_, value)) if value.is_empty() => say!(text, ClusterEmptyField),
-                    known => known?.1.clone(),
+        let asked = self.asked.as_ref().filter(|_| is_asking);
+        let content =
+            |direction: Direction, names: &[String], body: Option<&Body>, missing: String| {
+                let asked = match asked.map(Query::quantity) {
+                    Some(Quantity::FetchField(own, name, _)) if *own == direction => {
+                        Some(name.as_str())
+                    }
+                    _ => None,
                 };
-                Some((name.clone(), value))
+                let mut values = body.map(field_values).unwrap_or_default();
+                // The model fills in this field in every release, but it is sent only since KIP-279.
+                if matches!(body, Some(Body::OffsetsForLeaderEpochResponse(_)))
+                    && run.scenario.settings.rules.truncation == Truncation::LeaderEpoch
+                {
+                    values.retain(|(name, _)| *name != "leaderEpoch");
+                }
+                let field = |name: &String| {
+                    let value = match values.iter().find(|(own, _)| own == name) {
+                        _ if asked == Some(name.as_str()) => MASKED.to_owned(),
+                        Some((_, value)) if value.is_empty() => say!(text, ClusterEmptyField),
+                        known => known?.1.clone(),
+                    };
+                    Some((name.clone(), value))
+                };
+                let fields = Vec::from_iter(names.iter().filter_map(field));
+                if body.is_none() && fields.is_empty() {
+                    Err(missing)
+                } else {
+                    Ok(fields)
+                }
             };
-            let fields = Vec::from_iter(names.iter().filter_map(field));
-            if body.is_none() && fields.is_empty() {
-                Err(missing)
-            } else {
-                Ok(fields)
-            }
-        };
         let route = |from: Node, to: Node| {
             format!("{} → {}", labels::name(text, from), labels::name(text, to))
         };
@@ -92,13 +99,18 @@ impl ExchangeRow {
             ExchangeLine {
                 route: route(message.from, message.to),
                 kind: say!(text, ClusterRequest, name),
-                content: content("request", &self.fields[0], sent, say!(text, ClusterNotSent)),
+                content: content(
+                    Direction::Request,
+                    &self.fields[0],
+                    sent,
+                    say!(text, ClusterNotSent),
+                ),
             },
             ExchangeLine {
                 route: route(message.to, message.from),
                 kind: say!(text, ClusterResponse),
                 content: content(
-                    "response",
+                    Direction::Response,
                     &self.fields[1],
                     arrived,
                     say!(text, ClusterNotArrived),

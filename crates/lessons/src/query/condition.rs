@@ -5,65 +5,76 @@ use std::cmp::Ordering;
 use highwater_core::scenario::time;
 use highwater_core::sim::Instant;
 use highwater_lab::session::RunResult;
+use serde::{Deserialize, Serialize};
 
 use super::eval::value;
 use super::mismatch::Mismatch;
+use super::syntax::Query;
 use super::value::Value;
 
-/// The three parts of a condition.
-#[derive(Clone, Copy, Debug)]
-pub struct Condition<'a> {
+const OPERATORS: [(&str, Ordering); 3] = [
+    (" = ", Ordering::Equal),
+    (" < ", Ordering::Less),
+    (" > ", Ordering::Greater),
+];
+
+/// A valid condition. It is serialized as its text.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct Condition {
+    text: String,
     /// The query on the left.
-    pub query: &'a str,
-    /// How the value of `query` must compare with `target`: `=`, `<` or `>`.
+    pub query: Query,
+    /// How the value of `query` must compare with the target: `=`, `<` or `>`.
     pub ordering: Ordering,
-    /// A literal or a second query.
-    pub target: &'a str,
+    /// The right side, as a literal.
+    pub target: String,
+    /// The right side as a second query, or the reason why it is none.
+    pub target_query: Result<Query, Mismatch>,
 }
 
-impl<'a> Condition<'a> {
-    /// Splits a condition at its operator.
-    pub fn parse(condition: &'a str) -> Result<Condition<'a>, Mismatch> {
-        [
-            (" = ", Ordering::Equal),
-            (" < ", Ordering::Less),
-            (" > ", Ordering::Greater),
-        ]
-        .into_iter()
-        .find_map(|(operator, ordering)| {
-            let (query, target) = condition.split_once(operator)?;
-            Some(Condition {
-                query: query.trim(),
-                ordering,
-                target: target.trim(),
-            })
+impl TryFrom<String> for Condition {
+    type Error = Mismatch;
+
+    fn try_from(text: String) -> Result<Condition, Mismatch> {
+        let ((query, target), ordering) = (OPERATORS.into_iter())
+            .find_map(|(operator, ordering)| Some((text.split_once(operator)?, ordering)))
+            .ok_or_else(|| Mismatch::new(&text, "a comparison with `=`, `<` or `>`"))?;
+        Ok(Condition {
+            query: query.trim().parse()?,
+            ordering,
+            target: target.trim().to_owned(),
+            target_query: target.trim().parse(),
+            text,
         })
-        .ok_or_else(|| Mismatch::new(condition, "a comparison with `=`, `<` or `>`"))
     }
 }
 
-/// Whether a condition is true at an instant.
-pub fn holds(result: &RunResult, at: Instant, condition: &str) -> Result<bool, Mismatch> {
-    let Condition {
-        query,
-        ordering,
-        target,
-    } = Condition::parse(condition)?;
-    let actual = value(result, at, query)?;
-    let literal = match actual {
-        Value::Millis(_) => time::read(target).map(Value::Millis),
-        _ => target.parse().ok().map(Value::Number),
-    };
-    let wanted = literal.map_or_else(|| value(result, at, target), Ok);
-    if ordering.is_eq() {
-        return Ok(actual.matches(target) || wanted == Ok(actual));
+impl From<Condition> for String {
+    fn from(condition: Condition) -> String {
+        condition.text
     }
-    match (actual, wanted?) {
-        (Value::Number(a), Value::Number(b)) => Ok(a.cmp(&b) == ordering),
-        (Value::Millis(a), Value::Millis(b)) => Ok(a.cmp(&b) == ordering),
-        _ => Err(Mismatch::new(
-            condition,
-            "numbers or durations on both sides",
-        )),
+}
+
+impl Condition {
+    /// Whether the condition is true at an instant.
+    pub fn holds(&self, result: &RunResult, at: Instant) -> Result<bool, Mismatch> {
+        let actual = value(result, at, &self.query)?;
+        let literal = match actual {
+            Value::Millis(_) => time::read(&self.target).map(Value::Millis),
+            _ => self.target.parse().ok().map(Value::Number),
+        };
+        let wanted = literal.map_or_else(|| value(result, at, &self.target_query.clone()?), Ok);
+        if self.ordering.is_eq() {
+            return Ok(actual.matches(&self.target) || wanted == Ok(actual));
+        }
+        match (actual, wanted?) {
+            (Value::Number(a), Value::Number(b)) => Ok(a.cmp(&b) == self.ordering),
+            (Value::Millis(a), Value::Millis(b)) => Ok(a.cmp(&b) == self.ordering),
+            _ => Err(Mismatch::new(
+                &self.text,
+                "numbers or durations on both sides",
+            )),
+        }
     }
 }

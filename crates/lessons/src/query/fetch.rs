@@ -1,34 +1,35 @@
 //! Queries about fetch requests and responses.
 
 use highwater_core::kafka::event::{Event, EventKind, QueryAnswer};
-use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::sim::Instant;
 use highwater_lab::message_fields::fields;
 use highwater_lab::session::RunResult;
 
+use super::syntax::Direction;
 use super::value::{NO_RECORDS, RECORDS, Value};
 
 /// A field of a node's latest fetch request or response, such as `request.fetchOffset` of `2`.
-pub fn field(result: &RunResult, when: Instant, key: &str, of: &str) -> Option<Value> {
-    let (kind, name) = key.split_once('.')?;
-    let who = match of {
-        "consumer" => Node::Consumer,
-        _ => Node::Broker(BrokerId(of.parse().ok()?)),
-    };
+pub fn field(
+    result: &RunResult,
+    when: Instant,
+    direction: Direction,
+    name: &str,
+    who: Node,
+) -> Option<Value> {
     let happened = result.run.events_before(when);
     let mut past = result.run.events.get(..happened)?.iter().rev();
     let body = past.find_map(|event| {
-        let message = match (kind, &event.kind) {
-            ("request", EventKind::MessageSent { message }) => *message,
-            ("response", EventKind::MessageArrived { message }) => *message,
+        let message = match (direction, &event.kind) {
+            (Direction::Request, EventKind::MessageSent { message }) => *message,
+            (Direction::Response, EventKind::MessageArrived { message }) => *message,
             _ => return None,
         };
         let record = result.run.messages.iter().find(|m| m.id == message)?;
         let (from, to) = (record.message.from, record.message.to);
-        match (kind, &record.message.body) {
-            ("request", body @ Body::FetchRequest(_)) if from == who => Some(body),
-            ("response", body @ Body::FetchResponse(_)) if to == who => Some(body),
+        match (direction, &record.message.body) {
+            (Direction::Request, body @ Body::FetchRequest(_)) if from == who => Some(body),
+            (Direction::Response, body @ Body::FetchResponse(_)) if to == who => Some(body),
             _ => None,
         }
     })?;

@@ -1,6 +1,6 @@
 //! Queries about operator output: `kafka-topics.sh --describe`, metrics and log lines.
 
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::Node;
 use highwater_core::operator::{Described, Origin, Topic, metrics, view};
 use highwater_core::sim::Instant;
 use highwater_lab::session::RunResult;
@@ -23,7 +23,7 @@ pub fn described(result: &RunResult, when: Instant, field: &str) -> Option<Value
 }
 
 /// A metric of a broker, or of the `controller`, by the name in its MBean. Meters are counts since the process started.
-pub fn metric(result: &RunResult, when: Instant, name: &str, of: &str) -> Option<Value> {
+pub fn metric(result: &RunResult, when: Instant, name: &str, of: Node) -> Option<Value> {
     let origin = origin(of)?;
     let state = result.run.at(when);
     let happened = result.run.events_before(when);
@@ -39,7 +39,7 @@ pub fn metric(result: &RunResult, when: Instant, name: &str, of: &str) -> Option
 }
 
 /// The latest log line of a process that contains `word`.
-pub fn logged(result: &RunResult, when: Instant, word: &str, of: &str) -> Option<Value> {
+pub fn logged(result: &RunResult, when: Instant, word: &str, of: Node) -> Option<Value> {
     let origin = origin(of)?;
     let lines = view(&result.run, when, &Topic::default()).lines;
     let mut fitting = lines.iter().rev();
@@ -47,9 +47,10 @@ pub fn logged(result: &RunResult, when: Instant, word: &str, of: &str) -> Option
     Some(Value::Word(line.message.trim().to_owned()))
 }
 
-fn origin(of: &str) -> Option<Origin> {
+fn origin(of: Node) -> Option<Origin> {
     match of {
-        "controller" => Some(Origin::Controller),
-        _ => Some(Origin::Broker(BrokerId(of.parse().ok()?))),
+        Node::Controller => Some(Origin::Controller),
+        Node::Broker(id) => Some(Origin::Broker(id)),
+        Node::Producer | Node::Consumer => None,
     }
 }

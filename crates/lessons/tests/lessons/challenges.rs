@@ -206,7 +206,7 @@ fn the_picture_rests_at_the_moment_that_decides_the_missed_goal() {
         let (goal, moment) = first_decided(&missed).unwrap();
         let rules = &COURSE.challenge(slug).unwrap().rules;
         let result = RunResult::of(&rules.scenario(&rules.read_attempt(query).0).unwrap());
-        let picture = eval::value(&result, moment, shown).unwrap();
+        let picture = eval::value(&result, moment, &shown.parse().unwrap()).unwrap();
         let reason = &missed[goal].as_ref().unwrap().reason;
         assert!(picture.matches(value), "{query}: {picture:?}");
         assert!(

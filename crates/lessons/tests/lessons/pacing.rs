@@ -8,7 +8,11 @@ use highwater_lessons::query::eval;
 use super::{PAGES, lesson, lessons};
 
 fn read(session: &Session, query: &str) -> String {
-    let value = eval::value(session.result(), session.playhead(), query);
+    let value = eval::value(
+        session.result(),
+        session.playhead(),
+        &query.parse().unwrap(),
+    );
     value.unwrap().literal()
 }
 

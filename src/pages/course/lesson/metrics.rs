@@ -1,33 +1,32 @@
 //! Broker and controller metrics at the playhead, for lessons about monitoring.
 
-use highwater_core::kafka::ids::BrokerId;
-use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::labels;
 use highwater_i18n::say;
 use highwater_lessons::lanes::RUN_LETTERS;
-use highwater_lessons::query;
+use highwater_lessons::query::{Quantity, Query, eval};
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows each metric's value at the playhead, under its run. A metric is written as `NAME of BROKER_ID` or `NAME of controller`.
+/// Shows each metric's value at the playhead, under its run.
 #[component]
-pub fn MetricTiles(metrics: Vec<String>) -> impl IntoView {
+pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let run_count = lab.peek(|session| session.runs().count());
-    let tile = |side: usize, metric: &String| {
-        let (name, owner) = metric.split_once(" of ").unwrap_or_default();
-        let owner = owner
-            .parse()
-            .map_or(Node::Controller, |id| Node::Broker(BrokerId(id)));
-        let query = format!("metric {metric}");
+    let tile = |side: usize, query: &Query| {
+        let Quantity::Metric(name, owner) = query.quantity().clone() else {
+            return None;
+        };
+        let query = query.clone();
         // Show a dash if the metric has no value, as when its broker is down.
         let value = move || {
-            query::eval::value(&lab.result(side == 1), lab.playhead.get(), &query)
+            eval::value(&lab.result(side == 1), lab.playhead.get(), &query)
                 .map_or_else(|_| "–".to_owned(), |value| value.localized(text))
         };
-        view! { <li><b>{value}</b><code>{name.to_owned()}</code><span>{labels::name(text, owner)}</span></li> }
+        Some(
+            view! { <li><b>{value}</b><code>{name}</code><span>{labels::name(text, owner)}</span></li> },
+        )
     };
     let tiles_of_run = |side: usize| {
         let label = match run_count {
