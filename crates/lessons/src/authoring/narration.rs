@@ -99,6 +99,6 @@ fn offset_name(query: &Query) -> &str {
         | Quantity::Count(_)
         | Quantity::Outcome(_)
         | Quantity::Metric(..)
-        | Quantity::Run(_) => "HW",
+        | Quantity::Run(_) => "offset",
     }
 }
