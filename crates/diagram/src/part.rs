@@ -141,6 +141,14 @@ pub enum Mask {
     FollowerLeo,
     Isr,
     Elr,
+    /// That the ELR is empty. Without this mask, an empty ELR gets no "?".
+    EmptyElr,
+    /// Which brokers are fenced.
+    Fencing,
+    /// A follower's LEO according to its leader.
+    ReportedLeo,
+    /// The controller's messages, and its reason for an election.
+    ControllerReasons,
     Epochs,
     /// Which records are duplicates.
     Duplicates,
@@ -158,7 +166,7 @@ pub struct Parts {
     /// A bit for each hidden [`FigurePart`], indexed by its discriminant.
     hidden: u32,
     /// A bit for each [`Mask`] that applies, indexed by its discriminant.
-    masked: u16,
+    masked: u32,
     /// Whether the cluster's nodes form a [tree](crate::cluster::tree_levels) instead of rows.
     pub tree: bool,
 }
@@ -212,13 +220,13 @@ impl Parts {
 
     pub fn with_masks(mut self, masks: &[Mask]) -> Parts {
         for mask in masks {
-            self.masked |= 1 << *mask as u16;
+            self.masked |= 1 << *mask as u32;
         }
         self
     }
 
     pub fn masks(self, mask: Mask) -> bool {
-        self.masked & (1 << mask as u16) != 0
+        self.masked & (1 << mask as u32) != 0
     }
 
     /// Shows the `listed` parts and hides the other parts of `views`. Parts of other views are unchanged.

@@ -352,7 +352,7 @@ impl ClusterSnapshot {
     /// The messages whose sender and receiver are both drawn. The controller's are left out while they could answer a question.
     pub fn shown_flights(&self, parts: Parts) -> Vec<Flight> {
         let mut nodes = self.rows(parts);
-        if parts.masks(Mask::Elr) {
+        if parts.masks(Mask::ControllerReasons) {
             nodes.retain(|node| *node != Node::Controller);
         }
         let is_shown = |flight: &&Flight| {

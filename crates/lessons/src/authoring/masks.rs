@@ -8,8 +8,46 @@ use highwater_lab::session::RunResult;
 
 use crate::query::{ClusterValue, Direction, Fact, Quantity, Query, ReplicaValue, eval};
 
+/// Returns the parts to leave out and the values to mask, for a question that lists `hidden` in `hide` and asks for the values
+/// in `asked`.
+pub fn resolve(mut hidden: Vec<FigurePart>, asked: &[Mask]) -> (Vec<FigurePart>, Vec<Mask>) {
+    let mut masks = Vec::from_iter(
+        hidden
+            .iter()
+            .flat_map(|part| of_part(*part))
+            .chain(asked)
+            .copied(),
+    );
+    hidden.retain(|part| of_part(*part).is_empty());
+    masks.extend(implied(&masks));
+    (hidden, masks)
+}
+
+/// The masks for the values from which a reader could work out those in `masks`.
+fn implied(masks: &[Mask]) -> Vec<Mask> {
+    let any = |some: &[Mask]| some.iter().any(|mask| masks.contains(mask));
+    let hides_membership = any(&[Mask::Isr, Mask::Controller]);
+    let rules = [
+        (Mask::Fencing, hides_membership),
+        // A question about something else adds no "ELR ?" to a cluster that has no ELR.
+        (Mask::EmptyElr, any(&[Mask::Elr]) && !hides_membership),
+        (Mask::ControllerReasons, any(&[Mask::Elr])),
+        (
+            Mask::ReportedLeo,
+            any(&[Mask::LeaderHw, Mask::FollowerLeo, Mask::Isr]),
+        ),
+        // The reads end at the LSO.
+        (Mask::Consumer, any(&[Mask::Lso])),
+    ];
+    Vec::from_iter(
+        rules
+            .into_iter()
+            .filter_map(|(mask, applies)| applies.then_some(mask)),
+    )
+}
+
 /// The masks for a part that `hide` names. Empty if the part has no value to mask, and is left out instead.
-pub fn of_part(part: FigurePart) -> &'static [Mask] {
+fn of_part(part: FigurePart) -> &'static [Mask] {
     match part {
         FigurePart::Hw => &[Mask::LeaderHw, Mask::FollowerHw],
         FigurePart::Leo => &[Mask::LeaderLeo, Mask::FollowerLeo],

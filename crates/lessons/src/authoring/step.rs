@@ -94,18 +94,11 @@ impl Step {
         }
         let ask = spec.ask.as_ref().map(|ask| ask.get_ref());
         let hide = ask.and_then(|ask| ask.hide.as_ref());
-        let mut spoilers = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
-        let mut masked = Vec::from_iter(
-            spoilers
-                .iter()
-                .flat_map(|part| masks::of_part(*part))
-                .copied(),
-        );
-        spoilers.retain(|part| masks::of_part(*part).is_empty());
+        let hidden = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
         let asked = question.as_ref().and_then(|key| key.kind.query());
-        if let Some((query, key)) = asked.zip(question.as_ref()) {
-            masked.extend(masks::of_question(query, &runs[&key.run], moment, key.at));
-        }
+        let answer_masks = (asked.zip(question.as_ref()))
+            .map(|(query, key)| masks::of_question(query, &runs[&key.run], moment, key.at));
+        let (spoilers, masks) = masks::resolve(hidden, answer_masks.unwrap_or_default());
         let views = resolve_views(spec, show.len() == 2, source);
         let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
         let step_runs = StepRuns {
@@ -160,7 +153,7 @@ impl Step {
             parts: shown_parts,
             marks,
             spoilers,
-            masks: masked,
+            masks,
             narrate: spec.narrate.unwrap_or(true),
             hops: spec.hops && last_moment.is_none(),
             metrics,

@@ -59,8 +59,8 @@ impl<'a> SubjectMessage<'a> {
     fn revealed(self) -> &'static [Mask] {
         let route = self.route();
         match &self.record.message.body {
-            _ if route.contains(&Node::Controller) => &[Mask::Controller, Mask::Isr, Mask::Elr],
-            _ if route.contains(&Node::Consumer) => &[Mask::Consumer, Mask::Lso, Mask::LeaderHw],
+            _ if route.contains(&Node::Controller) => &[Mask::ControllerReasons],
+            _ if route.contains(&Node::Consumer) => &[Mask::Consumer, Mask::LeaderHw],
             Body::ProduceResponse(_) => &[Mask::Producer],
             Body::FetchRequest(_) => &[Mask::FollowerLeo],
             Body::OffsetsForLeaderEpochRequest(_) => &[Mask::Epochs],

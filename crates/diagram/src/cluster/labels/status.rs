@@ -80,10 +80,12 @@ fn broker_role_labels(
     labels
 }
 
-/// Whether "ELR ?" is drawn. A question about something else adds no such label to a cluster that has no ELR.
+/// Whether "ELR ?" is drawn.
 fn is_elr_masked(snapshot: &ClusterSnapshot, parts: Parts) -> bool {
-    let is_asked = !parts.masks(Mask::Isr) && !parts.masks(Mask::Controller);
-    parts.masks(Mask::Elr) && (is_asked || !snapshot.partition.elr.is_empty())
+    parts.masks(match snapshot.partition.elr.is_empty() {
+        true => Mask::EmptyElr,
+        false => Mask::Elr,
+    })
 }
 
 /// Labels for the topic's replication factor and `min.insync.replicas`.
@@ -138,12 +140,10 @@ pub fn status_labels(
     }
 }
 
-/// The consumer's reads end at the HW or LSO of its broker, so they are hidden with those.
+/// The consumer's reads end at the HW of its present broker, so they are hidden with that.
 fn is_consumer_masked(snapshot: &ClusterSnapshot, parts: Parts) -> bool {
     let source = (snapshot.consumer.source).and_then(|id| snapshot.replica(Node::Broker(id)));
-    parts.masks(Mask::Consumer)
-        || parts.masks(Mask::Lso)
-        || source.is_some_and(|source| source.is_hw_masked(parts))
+    parts.masks(Mask::Consumer) || source.is_some_and(|source| source.is_hw_masked(parts))
 }
 
 /// The producer's status. `detail` can add words to the label of a send, such as the name of its error.
@@ -272,7 +272,7 @@ fn controller_status_labels(text: &Text, snapshot: &ClusterSnapshot, parts: Part
     let mut labels = Vec::from_iter(voters);
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
     let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
-    let with_reason = has_room && !parts.masks(Mask::Elr);
+    let with_reason = has_room && !parts.masks(Mask::ControllerReasons);
     labels.push(elected_leader_label(text, snapshot, with_reason).term("leader"));
     if parts.has(FigurePart::Epochs) && snapshot.has_epochs && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
@@ -335,8 +335,8 @@ fn broker_status_labels(
     let fetches = replica.is_up() && replica.leading.is_none();
     let is_paused = replica.paused && !snapshot.manual_fetch;
     let shows_isr = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr);
-    let hides_fencing = parts.masks(Mask::Isr) || parts.masks(Mask::Controller);
-    let is_fenced = parts.has(FigurePart::Controller) && replica.fenced && !hides_fencing;
+    let is_fenced =
+        parts.has(FigurePart::Controller) && replica.fenced && !parts.masks(Mask::Fencing);
     let is_out_of_isr = shows_isr && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
     let fenced = match snapshot.controller_kind {
         ControllerKind::ZooKeeper => Key::ClusterDeclaredDead,
@@ -399,9 +399,8 @@ fn broker_status_labels(
     }
     // Show "leader sees LEO 2" on a paused follower whose log is longer than it last reported. The leader computes the HW
     // from the reported LEO, so the label explains why the HW does not advance.
-    let is_asked = [Mask::LeaderHw, Mask::FollowerLeo, Mask::Isr].map(|mask| parts.masks(mask));
     let shows_offsets = parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo);
-    let shows_reported = shows_offsets && !is_asked.contains(&true) && is_paused && is_in_isr;
+    let shows_reported = shows_offsets && !parts.masks(Mask::ReportedLeo) && is_paused && is_in_isr;
     if let Some(offset) = replica
         .reported_leo
         .filter(|leo| shows_reported && *leo < replica.leo)
