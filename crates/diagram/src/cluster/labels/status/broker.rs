@@ -1,0 +1,174 @@
+//! The labels on a broker's card.
+
+use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Voter;
+use highwater_i18n::arg::{broker_list, list};
+use highwater_i18n::{Arg, Key, Text, say};
+
+use super::controller::{is_elr_masked, voter_label};
+use super::masked;
+use crate::cluster::labels::{Label, Tone};
+use crate::cluster::{ClusterSnapshot, Replica};
+use crate::part::{FigurePart, Mask, Parts};
+
+pub(super) fn broker_role_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    id: BrokerId,
+    parts: Parts,
+) -> Vec<Label> {
+    let (partition, node) = (&snapshot.partition, Node::Broker(id));
+    let mut labels = Vec::new();
+    if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
+        let label = match snapshot.is_leader_takeover_pending() {
+            true => Tone::Quiet.label(say!(text, ClusterElected)),
+            false => Tone::Strong.label(say!(text, ClusterLeader)),
+        };
+        labels.push(label.term("leader"));
+    } else if snapshot.replica(node).is_some_and(|own| own.follows) {
+        let words = say!(text, ClusterFollower);
+        labels.push(Tone::Quiet.label(words).term("follower"));
+    }
+    let (is_assigned, is_in_isr) = (partition.replicas.contains(&id), partition.isr.contains(id));
+    if parts.masks(Mask::Isr) {
+        let is_shown = parts.has(FigurePart::Isr) && is_assigned;
+        labels.extend(is_shown.then(|| masked(Tone::Info, "ISR", "isr")));
+    } else if parts.has(FigurePart::Isr) && is_in_isr {
+        labels.push(Tone::Info.label("ISR").term("isr"));
+    } else if parts.has(FigurePart::Controller) && is_elr_masked(snapshot, parts) {
+        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Info, "ELR", "elr")));
+    } else if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
+        labels.push(Tone::Info.label("ELR").term("elr"));
+    }
+    if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
+        let is_active =
+            snapshot.zones.active == Some(Voter::Broker(id)) && !parts.masks(Mask::Controller);
+        labels.push(voter_label(text, true, is_active));
+    }
+    labels
+}
+
+pub(super) fn broker_status_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    replica: &Replica,
+    parts: Parts,
+) -> Vec<Label> {
+    let (partition, id) = (&snapshot.partition, replica.id);
+    let is_assigned = partition.replicas.contains(&id);
+    let is_in_isr = partition.isr.contains(id);
+    let fetches = replica.is_up() && replica.leading.is_none();
+    let is_paused = replica.paused && !snapshot.manual_fetch;
+    let shows_isr = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr);
+    let is_fenced =
+        parts.has(FigurePart::Controller) && replica.fenced && !parts.masks(Mask::Fencing);
+    let is_out_of_isr = shows_isr && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
+    let fenced = match snapshot.controller_kind {
+        ControllerKind::ZooKeeper => Key::ClusterDeclaredDead,
+        ControllerKind::KRaft => Key::ClusterFenced,
+    };
+    let states = [
+        (!replica.is_up(), Key::ClusterDown, None),
+        (
+            replica.process == Process::Registering,
+            Key::ClusterStarting,
+            None,
+        ),
+        (
+            replica.process == Process::ShuttingDown,
+            Key::ClusterStopping,
+            None,
+        ),
+        (!is_assigned, Key::ClusterNotReplica, Some("replica")),
+        (is_out_of_isr, Key::ClusterOutOfIsr, Some("isr")),
+        (replica.frozen, Key::ClusterFrozen, None),
+        (replica.blackholed, Key::ClusterBlackholed, None),
+        (replica.isolated, Key::ClusterIsolated, None),
+        (
+            replica.is_up() && replica.has_slow_link,
+            Key::ClusterSlowLink,
+            None,
+        ),
+        (is_fenced, fenced, Some("fenced")),
+        (partition.adding.contains(&id), Key::ClusterJoining, None),
+        (partition.removing.contains(&id), Key::ClusterLeaving, None),
+        (fetches && is_paused, Key::ClusterPaused, Some("fetch")),
+        (
+            fetches && !is_paused && replica.slow,
+            Key::ClusterSlow,
+            Some("fetch"),
+        ),
+    ];
+    let present = states.into_iter().filter(|(is_present, ..)| *is_present);
+    let mut labels = Vec::from_iter(present.map(|(_, key, term)| Label {
+        text: text.fill(key, &[]),
+        tone: Tone::Offline,
+        term,
+    }));
+    match replica.leading {
+        // A frozen or blackholed broker answers no client, so its own view has no effect.
+        Some(_) if partition.leader != Some(id) => {
+            let answers = !replica.frozen && !replica.blackholed;
+            labels.extend(answers.then(|| Tone::Warning.label(say!(text, ClusterStaleLeader))));
+        }
+        Some(_) if parts.tree => labels.extend(acks_all_labels(text, snapshot)),
+        _ => {}
+    }
+    let unreachable = cuts_to_name(snapshot, replica, parts);
+    if !unreachable.is_empty() {
+        let names = unreachable
+            .into_iter()
+            .map(|node| Arg::Node(node).write(text));
+        let nodes = list(text, names.collect());
+        labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
+    }
+    // Show "leader sees LEO 2" on a paused follower whose log is longer than it last reported. The leader computes the HW
+    // from the reported LEO, so the label explains why the HW does not advance.
+    let shows_offsets = parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo);
+    let shows_reported = shows_offsets && !parts.masks(Mask::ReportedLeo) && is_paused && is_in_isr;
+    if let Some(offset) = replica
+        .reported_leo
+        .filter(|leo| shows_reported && *leo < replica.leo)
+    {
+        let words = say!(text, ClusterReportedLeo, offset);
+        labels.push(Tone::Quiet.label(words).term("leo"));
+    }
+    labels
+}
+
+/// The leader's labels for `acks=all` writes, such as "writes need ISR ≥ 2" and "ack waits for broker 3".
+fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
+    let needs = (snapshot.acks == Acks::All)
+        .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
+    let brokers = broker_list(&snapshot.awaited_followers);
+    let waits = (!brokers.is_empty())
+        .then(|| Tone::Warning.label(say!(text, ClusterAckWaits, brokers = brokers)));
+    needs.into_iter().chain(waits)
+}
+
+/// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by the one that is worse off.
+fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> Vec<Node> {
+    if replica.isolated || !replica.is_up() {
+        return Vec::new();
+    }
+    let rank = |broker: &Replica| {
+        let has_lost_controller = broker.cut_from.contains(&Node::Controller);
+        (
+            broker.isolated,
+            has_lost_controller,
+            broker.cut_from.len(),
+            broker.leading.is_none(),
+            broker.id,
+        )
+    };
+    let drawn = snapshot.rows(parts);
+    let is_named_here = |node: &Node| {
+        let other = snapshot.replica(*node).filter(|_| drawn.contains(node));
+        other.is_none_or(|other| rank(other) < rank(replica))
+    };
+    Vec::from_iter(replica.cut_from.iter().copied().filter(is_named_here))
+}
