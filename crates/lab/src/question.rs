@@ -153,14 +153,6 @@ impl Question {
     pub fn is_correct(&self, picks: &[usize]) -> bool {
         self.accepts(picks) && self.mistakes(picks).is_empty()
     }
-
-    pub fn solution_labels(&self) -> Vec<String> {
-        let choices = self
-            .solution
-            .iter()
-            .filter_map(|index| self.choices.get(*index));
-        choices.map(|choice| choice.label.clone()).collect()
-    }
 }
 
 /// Returns the default wording of a prediction question, for use when the author wrote none.
@@ -227,8 +219,12 @@ mod tests {
     fn the_run_decides_the_solution() {
         let script = "set acks=1\nat 0 produce\nat 1s isolate 1\nat 2s produce\nat 3s kill 1\nthen await-fenced 1";
         let result = RunResult::of(&highwater_core::scenario::parse(script).expect("valid script"));
-        let solution =
-            |asks| Question::about_run(asks, &result, &Text::english()).solution_labels();
+        let solution = |asks| {
+            let Question {
+                choices, solution, ..
+            } = Question::about_run(asks, &result, &Text::english());
+            Vec::from_iter(solution.iter().map(|index| choices[*index].label.clone()))
+        };
         assert_eq!(solution(PredictionKind::Acknowledged), ["m1", "m2"]);
         assert_eq!(solution(PredictionKind::Lost), ["m2"]);
         assert_eq!(solution(PredictionKind::Leader), ["broker 2"]);

@@ -37,7 +37,11 @@ fn the_picture_does_not_print_the_answer() {
         },
     ) in questions()
     {
-        let (picture, answer) = (pending_picture(step), question.solution_labels().join(", "));
+        let labels = question
+            .solution
+            .iter()
+            .map(|index| question.choices[*index].label.as_str());
+        let (picture, answer) = (pending_picture(step), Vec::from_iter(labels).join(", "));
         // Another broker may have the offset that is asked for.
         let subject = match prompt.split_once("'s ") {
             Some((owner, _)) if owner.ends_with(char::is_numeric) => {
