@@ -1,10 +1,11 @@
-# Publishes `main` to GitHub Pages, and a tag such as v1.0 as a release. docs/hosting.md has the steps for a fork.
+# Tests pull requests. Publishes `main` to GitHub Pages, and a tag such as v1.0 as a release. docs/hosting.md has the steps for a fork.
 name: Pages
 
 on:
   push:
     branches: [main]
     tags: ["v*"]
+  pull_request:
   workflow_dispatch:
 
 permissions:
@@ -12,12 +13,15 @@ permissions:
 
 concurrency:
   group: pages-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     # A fork publishes without waiting for the tests.
-    if: ${{ !github.event.repository.fork }}
+    if: ${{ github.event_name == 'pull_request' || !github.event.repository.fork }}
     runs-on: ubuntu-latest
+    env:
+      HIGHWATER_CHROMIUM: /usr/bin/google-chrome # The runner's `chromium` is a snapshot build.
     steps:
       - uses: actions/checkout@v7
         with:
@@ -32,10 +36,22 @@ jobs:
           rustup toolchain install
           sudo apt-get update
           sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
       - run: cargo xtask test
+      - name: Keep the screenshots of failed tests
+        if: ${{ failure() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results
+          path: e2e/test-results
+          if-no-files-found: ignore
       - run: cargo xtask test --api
+      - run: cargo xtask size
 
   build:
+    if: ${{ github.event_name != 'pull_request' }}
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -55,6 +71,7 @@ jobs:
           rustup toolchain install
           sudo apt-get update
           sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
+      - uses: Swatinem/rust-cache@v2
       - name: Build
         run: | # Leaves dist/ without compressed copies, which Pages does not use.
           cargo xtask package
@@ -73,7 +90,7 @@ jobs:
   deploy:
     needs: [test, build]
     # The status functions let this job run when the tests were skipped.
-    if: ${{ !failure() && !cancelled() && github.ref_type == 'branch' }}
+    if: ${{ !failure() && !cancelled() && needs.build.result == 'success' && github.ref_type == 'branch' }}
     runs-on: ubuntu-latest
     permissions:
       pages: write
