@@ -48,7 +48,7 @@ export const coveredClusterText = (page: Page): Promise<string[]> =>
     const overlap = (a: DOMRect, b: DOMRect, slack: number) =>
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
     for (const view of views) {
-      const covers = [...view.querySelectorAll(".btn, .cl-message")].filter(isShown);
+      const covers = [...view.querySelectorAll(".btn, .cl-message, .walk-message")].filter(isShown);
       const lines: { text: string; box: DOMRect; node: Node }[] = [];
       const walker = document.createTreeWalker(view, NodeFilter.SHOW_TEXT);
       for (let node = walker.nextNode(); node; node = walker.nextNode()) {

@@ -3,8 +3,10 @@ import { readFileSync } from "node:fs";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { post, test } from "../helpers/blog";
+import { coveredClusterText } from "../helpers/labels";
 import { overlappingText } from "../helpers/overlap";
 import { expect, fits, open, ready } from "../helpers/page";
+import { continueButton, expectSentenceOnScreen, sentence, settle } from "../helpers/walkthrough";
 
 const HW = "lessons/en/hw-is-the-lowest-leo/";
 const FETCH = "lessons/en/the-fetch-is-the-ack/";
@@ -24,12 +26,13 @@ const submit = (page: Page) => page.locator(".question button.main").click();
 
 const next = (page: Page) => page.getByRole("link", { name: "Next", exact: true });
 
-/** Presses the phone's "Read on" until the step is finished. */
+/** Presses "Continue" or "Read on" until the step is finished. */
 async function readOn(page: Page): Promise<void> {
-  await page.evaluate(() => new Promise(requestAnimationFrame));
-  while (await button(page, "Read on").isVisible()) {
-    await button(page, "Read on").click();
-    await page.evaluate(() => new Promise(requestAnimationFrame));
+  const onward = button(page, /^(Continue|Read on)$/);
+  await settle(page);
+  while (await onward.isVisible()) {
+    await onward.click();
+    await settle(page);
   }
 }
 
@@ -89,7 +92,12 @@ for (const viewport of [
         await link.click();
         await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
         await expectActionAndBrokersInView(page);
-        if (!(await button(page, "Show me").count())) continue;
+        if (!(await page.locator(".question").count())) continue;
+        if (await continueButton(page).count()) {
+          await continueButton(page).click();
+          await button(page, "Skip").click();
+          await settle(page);
+        }
         await expect(broker(page, 1)).toBeVisible();
         await expectQuestionClearOfPicture(page);
         questions++;
@@ -104,10 +112,8 @@ for (const viewport of [
     await page.getByRole("checkbox", { name: "broker 1" }).check();
     await submit(page);
     await expect(cluster(page)).toBeInViewport({ ratio: 0.99 });
-    await button(page, "Skip to the result").click();
     await expect(status(page)).toContainText(/Not quite\. You chose “broker 1”\. The answer is “broker 1 and broker 2”/);
-    // A phone has no room for the cluster, its lanes and the grade at once.
-    await expectBesidePicture(page, status(page), page.locator(viewport.width < 700 ? ".lesson-lanes" : ".lesson-picture"));
+    await expectBesidePicture(page, status(page));
     await readOn(page);
     await expect(next(page)).toBeInViewport({ ratio: 0.99 });
 
@@ -118,15 +124,31 @@ for (const viewport of [
     await button(page, "Skip to the result").click();
     const reason = page.locator(".challenge-report");
     await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before action 1/);
-    await expect(reason).toBeInViewport({ ratio: 0.99 });
+    await expect(viewport.width < 700 ? status(page) : reason).toBeInViewport({ ratio: 0.99 });
     await button(page, "Undo").click();
     await expect(reason).not.toContainText("Failed");
 
     await open(page, "lessons/en/hide-a-record/?do=pause-fetch+3&do=produce");
     await radio(page, "1").check();
-    await expect(page.locator(".challenge-explanation")).toBeInViewport({ ratio: 0.99 });
+    await expect(status(page)).toHaveText("Solved!");
+    await expect(viewport.width < 700 ? status(page) : page.locator(".challenge-explanation")).toBeInViewport({ ratio: 0.99 });
   });
 }
+
+test("on a phone a challenge does not scroll, and stays solved when a setting changes", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "lessons/en/make-a-duplicate/?retries=3");
+  await button(page, "Send, and lose the response").dispatchEvent("click");
+  await expect(status(page)).toHaveText("Solved!");
+  await settle(page);
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await page.locator(".challenge-settings input[value=true]").check();
+  await expect(status(page)).toHaveText("Solved! Goals met after your change: 0 of 1");
+  await expect(page.locator(".challenge-explanation")).toBeVisible();
+  await button(page, "Undo").click();
+  await expect(status(page)).toHaveText("Goals met: 0 of 1");
+});
 
 test("on a phone the pager leads to a question or to text below the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -147,14 +169,17 @@ test("on a phone the pager leads to a question or to text below the screen", asy
 
 test("a comparison has one line under each run, and can be played", async ({ page }) => {
   await page.clock.install();
-  await open(page, "lessons/en/the-first-fetch/?step=4");
+  await open(page, "lessons/en/unknown-outcome/?step=5");
   await page.clock.pauseAt(Date.now() + 60_000);
-  await expect(results(page).getByRole("paragraph")).toHaveText([/^A \S/, /^B \S/]);
+  const lines = ["A The payment is stored once, as m2", "B The payment is stored twice, as m2 and m3"];
+  await expect(results(page).getByRole("paragraph")).toHaveText(lines);
   const still = await cluster(page).innerText();
   await button(page, /^(Play|Replay)$/).click();
   await expect.poll(() => cluster(page).innerText()).not.toBe(still);
+  await expect(results(page)).toBeHidden();
   await page.clock.runFor(30_000);
   await expect.poll(() => cluster(page).innerText()).toBe(still);
+  await expect(results(page)).toBeVisible();
 });
 
 test("a wrong choice gets its author's sentence, and an order is corrected in place", async ({ page }) => {
@@ -220,42 +245,56 @@ test("nothing gives the answer away until the reader has answered", async ({ pag
 
 test("the reader causes the event, and the explanation arrives with its outcome @phone", async ({ page }) => {
   await page.clock.install();
-  await open(page, "lessons/en/acks-on-one-script/?step=2");
+  await open(page, "lessons/en/first-ten-minutes/?step=4");
   await page.clock.pauseAt(Date.now() + 60_000);
   const leader = broker(page, 1);
-  await expect(leader).not.toContainText(/down|crashed/i);
-  await button(page, "Crash broker 1").click();
+  await expect(leader).not.toContainText("m3");
+  await button(page, "Send m3").click();
   await expect(status(page)).toHaveText("Choose an answer first.");
-  await radio(page, "lost").check();
-  await button(page, "Crash broker 1").click();
+  await radio(page, "LEO 3").check();
+  await button(page, "Send m3").click();
   await expect(status(page)).toHaveText("Watch what happens…");
   await expect(explanation(page)).toHaveCount(0);
   await expect(next(page)).toHaveCount(0);
   await page.clock.runFor(12_000);
   await expect(status(page)).toContainText("Correct.");
   await expect(explanation(page)).toBeVisible();
-  await expect(leader).toContainText(/down|crashed/i);
+  await expect(leader).toContainText("m3");
 
   await button(page, "Replay").click();
-  await expect(leader).not.toContainText(/down|crashed/i);
+  await expect(leader).not.toContainText("m3");
   await expect(status(page)).toContainText("Correct.");
   await page.clock.runFor(12_000);
-  await expect(leader).toContainText(/down|crashed/i);
+  await expect(leader).toContainText("m3");
 
   await button(page, "Ask me again").click();
-  await button(page, "Crash broker 1").click();
+  await button(page, "Send m3").click();
   await expect(status(page)).toHaveText("Watch what happens…");
   await leader.click({ position: { x: 20, y: 8 } });
   await expect(status(page)).toContainText("Correct.");
-  await next(page).click();
-  await expect(results(page).getByRole("paragraph")).toHaveCount(2);
-  await page.clock.resume();
-  await readOn(page);
-  await next(page).click();
-  await expect(page).toHaveURL(/step=4/);
 });
 
-test("a step without a question waits for its button, and explains afterwards @phone", async ({ page }) => {
+test("the comparisons of acks name their settings and their results @phone", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "lessons/en/acks-on-one-script/?step=3");
+  await continueButton(page).click();
+  await readOn(page);
+  await expect(results(page).getByRole("paragraph").first()).toHaveText(/^A .*m3.*lost/);
+  await next(page).click();
+  await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("acks=0");
+});
+
+test("a step of an older lesson, without a question or a walkthrough, waits for its button and explains afterwards @phone", async ({ page }) => {
+  await page.route("**/first-ten-minutes/", async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text()).replace(/(id="course-content">)(.*?)(?=<\/script>)/s, (_, tag, json) => {
+      const content = JSON.parse(json);
+      content.Lesson.steps[0].sentences_html = [];
+      content.Lesson.steps[0].clip.walkthrough = null;
+      return tag + JSON.stringify(content);
+    });
+    await route.fulfill({ contentType: "text/html; charset=utf-8", body });
+  });
   await page.clock.install();
   await open(page, "lessons/en/first-ten-minutes/");
   await page.clock.runFor(3_000);
@@ -329,10 +368,10 @@ test("a step opens on its question, waits, then plays the outcome @phone", async
   await expect(status(page)).toHaveText("Choose an answer first.");
   await radio(page, "HW 6").check();
   await page.keyboard.press("Enter");
-  await button(page, "Skip to the result").click();
   await expect(status(page)).toContainText(/Not quite\. You chose “HW 6”\. .*The answer is “HW 5”\./);
-  await expect(status(page)).toBeFocused();
+  await expect(button(page, "Continue")).toBeFocused();
   await expect(status(page)).toBeInViewport();
+  await button(page, "Skip").click();
   await expect(cluster(page)).toContainText("HW 5");
   await expectAccessible(page);
   await fits(page);
@@ -358,7 +397,7 @@ test("a newcomer starts the course, leaves and continues", async ({ page }) => {
   await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
   for (const name of ["broker 1", "broker 2"]) await page.getByRole("checkbox", { name }).check();
   await submit(page);
-  await button(page, "Skip to the result").click();
+  await button(page, "Skip").click();
   await expect(status(page)).toContainText("Correct.");
   await next(page).click();
   await page.goBack();
@@ -375,6 +414,7 @@ test("released progress is restored, and events can be ordered by keyboard", asy
   await open(page, `${FETCH}#step-2`);
   await expect(status(page)).toContainText("Not quite.");
   await button(page, "Ask me again").click();
+  await expect(page.locator(".question fieldset")).toBeFocused();
   for (const moves of [3, 2]) {
     const later = button(page, /^Move later/);
     await later.first().focus();
@@ -483,7 +523,7 @@ test.describe("without scripts", () => {
     await page.goto("./lessons/en/first-ten-minutes/");
     const step = page.getByRole("region").first();
     await expect(step.getByRole("group", { name: "Broker 1" })).toContainText("m2");
-    await expect(step.locator(".lesson-afterword p").first()).toBeVisible();
+    await expect(step.locator(".walk-conclusion p").first()).toBeVisible();
   });
 
   test("a lesson is read and answered", async ({ page }) => {
@@ -510,9 +550,10 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeFocused();
 }
 
-/** Answers the step's question or presses its start button. Returns whether it has either. */
+/** Answers the open question, or presses the button that starts or continues the step. Returns whether there was either. */
 async function playByKeyboard(page: Page): Promise<boolean> {
-  const [choice, start] = [page.locator(".question input").first(), page.locator(".question button.main, .lesson-pager .main.lesson-live")];
+  const choice = page.locator(".question input:enabled:visible").first();
+  const start = page.locator(".question button.main, .lesson-pager .main.lesson-live").filter({ visible: true });
   if (!(await start.count())) return false;
   if (await choice.count()) {
     await tabTo(page, choice);
@@ -520,7 +561,9 @@ async function playByKeyboard(page: Page): Promise<boolean> {
   }
   await tabTo(page, start);
   await page.keyboard.press("Enter");
-  await expect(page.locator(".question-status, .lesson-afterword").filter({ hasText: /\S/ })).toBeFocused();
+  await settle(page);
+  const successors = ".question-status, .lesson-afterword, .lesson-walk :is(.lesson-pager .main, fieldset)";
+  await expect(page.locator(successors).and(page.locator(":focus")), page.url()).toHaveText(/\S/);
   return true;
 }
 
@@ -528,13 +571,15 @@ async function playByKeyboard(page: Page): Promise<boolean> {
 async function expectSoundScreen(page: Page, language: string): Promise<void> {
   await fits(page);
   expect.soft(await overlappingText(page.locator(".lesson-picture")), page.url()).toEqual([]);
+  expect.soft(await coveredClusterText(page), page.url()).toEqual([]);
   if (language === "en") await expectAccessible(page);
 }
 
 for (const language of ["en", "ko", "zh"]) {
   for (const slug of SLUGS) {
-    test(`every step of ${slug} in ${language} is legible, accessible and played by keyboard @phone @full`, async ({ page }) => {
+    test(`every step of ${slug} in ${language} is legible, accessible and played by keyboard @phone @full`, async ({ page, isMobile }) => {
       test.slow();
+      if (isMobile) await page.setViewportSize({ width: 390, height: 664 });
       await page.emulateMedia({ reducedMotion: "reduce" });
       await open(page, `lessons/${language}/${slug}/`);
       const steps = await page.locator(".lesson-steps a").all();
@@ -543,9 +588,11 @@ for (const language of ["en", "ko", "zh"]) {
       for (const link of steps) {
         await link.press("Enter");
         await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
-        if (await page.locator(".question").count()) await expectQuestionClearOfPicture(page);
-        await expectSoundScreen(page, language);
-        if (await playByKeyboard(page)) await expectSoundScreen(page, language);
+        do {
+          if (await page.locator(".question button.main").isVisible()) await expectQuestionClearOfPicture(page);
+          if (await sentence(page).count()) await expectSentenceOnScreen(page);
+          await expectSoundScreen(page, language);
+        } while (await playByKeyboard(page));
         await tabTo(page, page.locator(".lesson-pager .main:visible"));
       }
     });

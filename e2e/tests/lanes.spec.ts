@@ -12,7 +12,7 @@ const producer = (scope: Page | FrameLocator) => scope.getByRole("group", { name
 
 test("the lanes keep a duration secret, grow as the step plays, and then give it", async ({ page }) => {
   await page.clock.install();
-  await open(page, "lessons/en/dead-machine/?step=2");
+  await open(page, "lessons/en/dead-machine/?step=3");
   await page.clock.pauseAt(Date.now() + 60_000);
   await expect(stillLanes(page)).toContainText("Producer acks");
   await expect(stillLanes(page)).not.toContainText(/\d\sm?s/);
@@ -36,6 +36,7 @@ test("dragging and the arrow keys move the cluster, and the bars stay", async ({
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, `${FIRST}?step=8`);
   await page.getByRole("button", { name: "Resume follower 3" }).click();
+  await page.getByRole("button", { name: "Skip" }).click();
   await expect(producer(page)).not.toContainText("waiting");
   const box = await lanes(page).evaluate((plot) => plot.getBoundingClientRect().toJSON());
   await page.mouse.move(box.x + box.width - 12, box.y + 30);

@@ -78,7 +78,11 @@ fn no_step_plays_what_belongs_to_a_later_one() {
 
 #[test]
 fn a_transaction_is_drawn_as_pending_while_its_marker_is_replicated() {
-    let session = lesson("last-stable-offset").steps[1].clip.session(true);
+    let clip = &lesson("last-stable-offset").steps[1].clip;
+    let (mut session, walkthrough) = (clip.session(true), clip.walkthrough.as_ref().unwrap());
+    session.apply(Command::Seek(
+        walkthrough.moments[walkthrough.lead_up].instant(),
+    ));
     let state = session.result().run.at(session.playhead());
     let log = &state.cluster().acting_leader().unwrap().log;
     let marks = log.batches().iter().filter(|batch| {

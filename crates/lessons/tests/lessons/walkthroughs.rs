@@ -185,7 +185,7 @@ en.md | Five. | At offset 7. | en.md:10: the number `7` is unchecked
 #[test]
 fn each_mistake_in_a_walkthrough_is_reported_with_its_file_and_line() {
     let repository = repository("walkthroughs");
-    fs::remove_file(repository.join("lessons/beliefs.toml")).unwrap();
+    fs::write(repository.join("lessons/beliefs.toml"), "belief = []").unwrap();
     let folder = repository.join("lessons").join(LESSON);
     let script = "set link.latency=4ms\nat 0ms produce\nat 600ms produce\nat 5s check";
     let files = [("scenario.hw", script), ("lesson.toml", SPEC)];
