@@ -34,12 +34,36 @@ export function lessonLanes() {
     await page.goto("./lessons/en/how-long-is-a-failover/?step=3");
     await page.locator("html[data-app=ready]").waitFor();
     const lanes = page.getByRole("slider", { name: /^Charts A/ });
-    // The baseline has no lanes.
-    if ((await lanes.count()) === 0) return;
     const opening = await lanes.getAttribute("aria-valuenow");
     const time = await lanes.evaluate(frameTime);
     if ((await lanes.getAttribute("aria-valuenow")) === opening) throw new Error("dragging did not move the playhead");
     report("dragging lanes, p95 frame (ms)", time);
+  });
+}
+
+/**
+ * Plays the sentences of a step with messages, a countdown and lanes.
+ * @returns {Promise<void>}
+ */
+export function walkthrough() {
+  return withPage({}, async (page) => {
+    await page.goto("./lessons/en/first-ten-minutes/?step=10");
+    await page.locator("html[data-app=ready]").waitFor();
+    const button = page.locator("#continue-10");
+    // The baseline has no walkthroughs.
+    if ((await button.count()) === 0) return;
+    const times = await button.evaluate(async (/** @type {HTMLElement} */ button) => {
+      /** @type {number[]} */
+      const times = [];
+      while (button.isConnected) {
+        if (!document.querySelector(".cl-playing, .walk-travelling")) button.click();
+        const start = await new Promise(requestAnimationFrame);
+        await new Promise((painted) => setTimeout(painted));
+        times.push(performance.now() - start);
+      }
+      return times.sort((a, b) => a - b);
+    });
+    report("walkthrough, p95 frame (ms)", times[Math.floor(times.length * 0.95)]);
   });
 }
 

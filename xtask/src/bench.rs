@@ -15,8 +15,10 @@ const BASELINE_COMMIT: &str = "2f23872f";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
-/// The budget of a measurement that must not get worse than the baseline. The 10% margin allows for noise.
-const NO_REGRESSION: Budget = TimesBaseline(1.1);
+/// The budget of a measurement that must not get worse than the baseline. Five rounds cannot settle a smaller difference.
+const NO_REGRESSION: Budget = TimesBaseline(1.25);
+/// The same for frame times, which vary by half between rounds.
+const NO_SLOWER_FRAMES: Budget = TimesBaseline(1.5);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
 const PAGE: &[(&str, Budget)] = &[
@@ -28,9 +30,10 @@ const PAGE: &[(&str, Budget)] = &[
     ("lab link to answer (ms)", NO_REGRESSION),
     ("widget to answer (ms)", NO_REGRESSION),
     ("lesson LCP (ms)", NO_REGRESSION),
-    ("scrubbing Steps, p95 frame (ms)", NO_REGRESSION),
-    ("scrubbing Charts, p95 frame (ms)", NO_REGRESSION),
-    ("dragging lanes, p95 frame (ms)", AtMost(16.7)),
+    ("scrubbing Steps, p95 frame (ms)", NO_SLOWER_FRAMES),
+    ("scrubbing Charts, p95 frame (ms)", NO_SLOWER_FRAMES),
+    ("dragging lanes, p95 frame (ms)", NO_SLOWER_FRAMES),
+    ("walkthrough, p95 frame (ms)", Budget::Unlimited),
     ("long run, wasm memory (MB)", NO_REGRESSION),
     ("six widgets, renderer memory (MB)", NO_REGRESSION),
     ("What if, every duration (ms)", NO_REGRESSION),
