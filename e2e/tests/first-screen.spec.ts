@@ -31,7 +31,7 @@ const layout = (page) =>
 
 for (const [locale, word] of [
   ["en-GB", "m2 lost after its ack"],
-  ["ko-KR", "레코드"],
+  ["ko-KR", "ack 받은 m2 유실"],
   ["zh-CN", "m2 确认后丢失"],
 ]) {
   test.describe(locale, () => {
