@@ -279,7 +279,7 @@ test("the comparisons of acks name their settings and their results @phone", asy
   await open(page, "lessons/en/acks-on-one-script/?step=3");
   await continueButton(page).click();
   await readOn(page);
-  await expect(results(page).getByRole("paragraph").first()).toHaveText(/^A .*m3.*lost/);
+  await expect(results(page).getByRole("paragraph")).toHaveText(["A The producer was told that m3 succeeded", "B The producer got an error for m3"]);
   await next(page).click();
   await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("acks=0");
 });
