@@ -8,6 +8,7 @@ use highwater_lessons::challenge::{
     Attempt, Rules, Shortfall, first_decided, has_no_effect, present,
 };
 use highwater_lessons::query::eval;
+use highwater_summary::trial::SettingsChange;
 
 use super::COURSE;
 
@@ -276,4 +277,19 @@ fn settings_are_spelled_as_the_page_reads_them_back() {
             }
         }
     }
+}
+
+#[test]
+fn a_follower_crash_fails_a_write_of_the_rolling_restart_only_by_its_short_timeout() {
+    let rules = &COURSE.challenge("rolling-restart").unwrap().rules;
+    let script = rules
+        .script_for_attempt(&rules.read_attempt("?do=kill+3").0)
+        .unwrap();
+    let outcomes = ["5s", "30s"].map(|timeout| {
+        let changed = SettingsChange::of("request.timeout.ms", timeout).try_apply(&script);
+        let result = RunResult::of_script(changed.unwrap());
+        let outcome = eval::value(&result, result.end(), &"outcome of m2".parse().unwrap());
+        outcome.unwrap().literal()
+    });
+    assert_eq!(outcomes, ["REQUEST_TIMED_OUT", "ok"]);
 }
