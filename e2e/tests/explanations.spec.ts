@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { clippedText } from "../helpers/clipping";
 import { expect, open, test } from "../helpers/page";
+import { continueButton, settle } from "../helpers/walkthrough";
 
 const DESKTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 664 };
@@ -18,32 +19,36 @@ const SAMPLE = [
   "first-ten-minutes/?step=10",
 ];
 
-const nextFrames = (page: Page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+async function finishWalkthrough(page: Page): Promise<void> {
+  await settle(page);
+  while (await continueButton(page).count()) {
+    await continueButton(page).click();
+    await settle(page);
+  }
+}
 
-/** Answers the step's question wrongly, or else presses its start button, if it has one. */
+/** Takes the step's sentences, and answers its question wrongly. */
 async function playWrongly(page: Page): Promise<void> {
+  await finishWalkthrough(page);
   const question = page.locator(".question");
   if (await question.count()) {
     // The page moves when its scroll button goes, so that must not happen during a click.
     await question.locator(".btn.main").scrollIntoViewIfNeeded();
-    await nextFrames(page);
+    await settle(page);
     // An order starts shuffled, and a set in which every broker belongs is wrong with only one.
     const [wrong, any] = [question.locator("input:not([data-correct])"), question.locator("input")];
     if (await any.count()) await ((await wrong.count()) ? wrong : any).last().check();
     await question.locator(".btn.main").click();
     await expect(question.locator(".question-wrong")).toBeVisible();
-  } else if (await page.locator(".lesson-watch").count()) {
-    await page.locator(".lesson-pager .lesson-live").click();
-    await expect(page.locator(".lesson-afterword p").first()).toBeVisible();
+    await finishWalkthrough(page);
   }
-  await nextFrames(page);
 }
 
 /** Lists the step's text that is under the pager or below the screen. */
 const unreadText = (page: Page) =>
   page.getByRole("main").evaluate((main) => {
     const limit = Math.min(innerHeight, main.querySelector(".lesson-pager")?.getBoundingClientRect().top ?? 0);
-    const texts = main.querySelectorAll(":is(.lesson-text, .question, .lesson-afterword, .lesson-ending) :is(p, li, td, summary, button)");
+    const texts = main.querySelectorAll(":is(.lesson-text, .question, .walk-sentences, .walk-conclusion, .lesson-ending) :is(p, li, td)");
     const isUnread = (text: Element) => text.checkVisibility() && text.getBoundingClientRect().bottom > limit + 1;
     return [...texts].filter(isUnread).map((text) => text.textContent);
   });
@@ -54,7 +59,7 @@ async function expectUncoveredStep(page: Page): Promise<void> {
   while (await cue.isVisible()) {
     await expect(page.locator(".btn.main:visible")).toHaveCount(1);
     await cue.click();
-    await nextFrames(page);
+    await settle(page);
   }
   await expect(page.locator(".lesson-pager a.main")).toBeInViewport();
   expect.soft(await unreadText(page), page.url()).toEqual([]);
