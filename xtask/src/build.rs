@@ -36,25 +36,30 @@ pub fn add_erase_components_to_rustflags(sh: &Shell) {
 /// them beforehand, in parallel with installing Trunk and compiling the page renderer.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
-    let phases = &Phases::new(4);
-    let (for_wasm, for_native) = (
-        shell_without_progress_bar(sh),
-        shell_without_progress_bar(sh),
-    );
+    let phases = &Phases::new(5);
     let trunk = thread::scope(|scope| {
-        let wasm = scope
-            .spawn(move || phases.run(1, "Compile the app to wasm", || compile_wasm(&for_wasm)));
-        let sh = &for_native;
-        let trunk = phases.run(2, "Set up Trunk and wasm-bindgen", || {
+        // Each profile has its own folder, so neither build waits for the other's lock.
+        let wasm = [
+            (1, "Compile the app to wasm", "highwater", "wasm-release"),
+            (2, "Compile the worker", "highwater-worker", "wasm-worker"),
+        ]
+        .map(|(number, name, package, profile)| {
+            let sh = shell_without_progress_bar(sh);
+            scope.spawn(move || phases.run(number, name, || compile_wasm(&sh, package, profile)))
+        });
+        let sh = &shell_without_progress_bar(sh);
+        let trunk = phases.run(3, "Set up Trunk and wasm-bindgen", || {
             Trunk::find_or_install(sh)
         })?;
-        phases.run(3, "Compile the page renderer", || {
+        phases.run(4, "Compile the page renderer", || {
             Ok(cmd!(sh, "cargo build --locked --package highwater-site").run()?)
         })?;
-        let wasm = wasm.join().unwrap_or_else(|panic| resume_unwind(panic));
-        wasm.map(|()| trunk)
+        for build in wasm {
+            build.join().unwrap_or_else(|panic| resume_unwind(panic))?;
+        }
+        anyhow::Ok(trunk)
     })?;
-    phases.run(4, "Bundle and render the pages", || bundle(sh, &trunk))?;
+    phases.run(5, "Bundle and render the pages", || bundle(sh, &trunk))?;
     println!("{}", phases.summary());
     Ok(())
 }
@@ -66,14 +71,12 @@ fn shell_without_progress_bar(sh: &Shell) -> Shell {
     sh
 }
 
-fn compile_wasm(sh: &Shell) -> Result<()> {
-    for (package, profile) in [
-        ("highwater", "wasm-release"),
-        ("highwater-worker", "wasm-worker"),
-    ] {
-        cmd!(sh, "cargo build --locked --package {package} --bins --profile {profile} --target {WASM_TARGET}").run()?;
-    }
-    Ok(())
+fn compile_wasm(sh: &Shell, package: &str, profile: &str) -> Result<()> {
+    Ok(cmd!(
+        sh,
+        "cargo build --locked --package {package} --bins --profile {profile} --target {WASM_TARGET}"
+    )
+    .run()?)
 }
 
 fn bundle(sh: &Shell, trunk: &Trunk) -> Result<()> {
