@@ -143,7 +143,7 @@ test("on a phone a challenge does not scroll, and stays solved when a setting ch
   await expect(status(page)).toHaveText("Solved!");
   await settle(page);
   expect(await page.evaluate(() => scrollY)).toBe(0);
-  await page.locator(".challenge-settings input[value=true]").check();
+  await radio(page, "on").check();
   await expect(status(page)).toHaveText("Solved! Goals met after your change: 0 of 1");
   await expect(page.locator(".challenge-explanation")).toBeVisible();
   await button(page, "Undo").click();

@@ -81,7 +81,7 @@ test("with reduced motion the picture jumps, and an answered step reopens whole"
 test("a comparison's results belong to its last sentence", async ({ page }) => {
   await open(page, `${LOST}?step=3`);
   const results = node(page, "Results").getByRole("paragraph");
-  await button(page, "Watch it happen").click();
+  await button(page, "Send m2").click();
   await expect(results).toHaveCount(0);
   await button(page, "Skip").click();
   await expect(results).toHaveText(["A m2 is stored twice", "B m2 is stored once"]);
@@ -170,7 +170,7 @@ test.describe("without scripts", () => {
     await page.goto(`./${EPOCHS}`);
     const step = page.getByRole("region").first();
     const listed = step.getByRole("list", { name: "What happens" }).getByRole("listitem");
-    const broker = step.getByRole("group", { name: "Broker 1" });
+    const broker = step.getByRole("group", { name: "Broker 1", exact: true });
     await expect(listed).toHaveCount(3);
     await expect(broker).toContainText("down");
     await step.getByText("Check answer").click();

@@ -1,7 +1,6 @@
 //! Moves a step's run from sentence to sentence.
 
-use std::time::Duration;
-
+use gloo_timers::callback::Timeout;
 use highwater_core::sim::Instant;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::walkthrough::{Cursor, Phase, Walkthrough};
@@ -54,16 +53,12 @@ impl WalkthroughPlayer {
             question,
             lab,
         };
-        Effect::new(move || {
-            let Some(duration) = cursor.get().phase.duration_ms() else {
-                return;
-            };
-            let end_phase = move || player.update(Cursor::end_phase);
-            if let Ok(timer) =
-                set_timeout_with_handle(end_phase, Duration::from_millis(duration as u64))
-            {
-                on_cleanup(move || timer.clear());
-            }
+        // The effect owns the timer, so a new phase or the end of the step cancels it.
+        Effect::new(move |_: Option<Option<Timeout>>| {
+            let duration = cursor.get().phase.duration_ms()?;
+            Some(Timeout::new(duration as u32, move || {
+                player.update(Cursor::end_phase)
+            }))
         });
         player
     }
