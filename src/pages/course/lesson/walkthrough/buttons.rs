@@ -23,9 +23,10 @@ pub fn WalkthroughButtons(
         true => say!(text, WalkthroughContinue),
         false => start_label.clone(),
     };
+    let all = player.walkthrough.read_value().moments.len();
     let position = move || {
         let n = player.marked.get()? + 1;
-        Some(say!(text, WalkthroughPosition, n, all = player.available()))
+        Some(say!(text, WalkthroughPosition, n, all))
     };
     // An open question has the step's main button.
     let is_main = move || player.is_leading_up.get() || !player.unanswered.get();
