@@ -579,7 +579,12 @@ for (const language of ["en", "ko", "zh"]) {
   for (const slug of SLUGS) {
     test(`every step of ${slug} in ${language} is legible, accessible and played by keyboard @phone @full`, async ({ page, isMobile }) => {
       test.slow();
-      if (isMobile) await page.setViewportSize({ width: 390, height: 664 });
+      // A question and its whole picture need an ordinary phone, but a sentence and its subject must fit a small one.
+      const setPhoneHeight = async (height: number) => {
+        if (isMobile) await page.setViewportSize({ width: 390, height });
+        await settle(page);
+      };
+      await setPhoneHeight(664);
       await page.emulateMedia({ reducedMotion: "reduce" });
       await open(page, `lessons/${language}/${slug}/`);
       const steps = await page.locator(".lesson-steps a").all();
@@ -589,7 +594,11 @@ for (const language of ["en", "ko", "zh"]) {
         await link.press("Enter");
         await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
         do {
-          if (await page.locator(".question button.main").isVisible()) await expectQuestionClearOfPicture(page);
+          if (await page.locator(".question button.main").isVisible()) {
+            await setPhoneHeight(844);
+            await expectQuestionClearOfPicture(page);
+            await setPhoneHeight(664);
+          }
           if (await sentence(page).count()) await expectSentenceOnScreen(page);
           await expectSoundScreen(page, language);
         } while (await playByKeyboard(page));
