@@ -7,6 +7,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::verdict::Verdict;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Locale, Text};
+use highwater_lab::figure::fragment;
 use highwater_lab::open_file;
 use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::session::{Session, views};
@@ -17,6 +18,7 @@ const DDD2747: &str = include_str!("released/ddd2747/links.txt");
 const BD2B9009: &str = include_str!("released/bd2b9009/links.txt");
 const R5091A75D: &str = include_str!("released/5091a75d/links.txt");
 const R2F23872F: &str = include_str!("released/2f23872f/links.txt");
+const R653CA528: &str = include_str!("released/653ca528/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
 /// experiences it, and the full verdict gives the answer's figure.
@@ -328,4 +330,39 @@ fn files_of_2f23872f_open() {
     ] {
         assert_opens_as(&format!("2f23872f/{file}"), link);
     }
+}
+
+#[test]
+fn links_of_653ca528_keep_their_outcome() {
+    let own = link(R653CA528, "a figure's own link");
+    let (retried, options) = Session::of_widget(&fragment::widget_query(own).unwrap());
+    assert_eq!(options.mistakes, []);
+    assert!(matches!(
+        retried.result().answer().data,
+        Data::Duplicated(..)
+    ));
+    assert_eq!(attribute(&options, "heading"), "A lost ack and a retry");
+    assert_eq!(attribute(&options, "caption"), "One broker");
+
+    let dropped = link(R653CA528, "a widget on a host that dropped the query");
+    let (stalled, options) = Session::of_widget(dropped.split_once('#').unwrap().1);
+    assert_eq!(options.mistakes, []);
+    assert_eq!(views::timeline_view(&stalled), TimelineView::Charts);
+    assert_eq!(attribute(&options, "heading"), "Who waits?");
+    assert_eq!(attribute(&options, "controls"), "acks");
+    assert_stops_for_11_s_without_loss(&stalled);
+}
+
+#[test]
+fn files_of_653ca528_open() {
+    let saved = open_saved_file("653ca528/saved.hw");
+    assert_eq!(outcome(&saved.result().verdict), "1 lost: m2");
+    assert_eq!(
+        open_saved_file("653ca528/story.png").scenario(),
+        saved.scenario()
+    );
+    assert_opens_as(
+        "653ca528/charts.svg",
+        "?scenario=stalled-follower&view=charts&v=1",
+    );
 }

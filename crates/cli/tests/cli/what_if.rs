@@ -4,6 +4,8 @@ use serde_json::{Value, json};
 
 use crate::support::{highwater, rejection, success};
 
+const ONE_REPLICA: &str = "--set rf=1 --set min.isr=1 --set acks=1 --set broker.rack=1:a";
+
 fn json_of(command: &str, line: &str, input: &str) -> Value {
     let arguments = Vec::from_iter(line.split(' ').chain(["--json"]));
     serde_json::from_str(&success(highwater(command, &arguments, input))).expect("JSON")
@@ -54,23 +56,27 @@ fn assert_same_shape(old: &Value, new: &Value, path: &str) {
 
 #[test]
 fn the_released_json_keeps_its_keys_and_types() {
-    let old: Value = serde_json::from_str(include_str!("what-if-bd2b9009.json")).expect("JSON");
-    let new = json_of(
-        "what-if",
-        "--set broker.rack=1:a,2:b,3:c --set voters=1,2,3",
-        "",
-    );
-    assert_same_shape(&old, &new, "");
     let names = |table: &Value| {
         let rows = table["failures"].as_array().expect("a list");
         Vec::from_iter(rows.iter().map(|row| row["failure"].clone()))
     };
-    assert_eq!(names(&old), names(&new));
+    for (released, line) in [
+        (
+            include_str!("what-if-bd2b9009.json"),
+            "--set broker.rack=1:a,2:b,3:c --set voters=1,2,3",
+        ),
+        (include_str!("what-if-653ca528.json"), ONE_REPLICA),
+    ] {
+        let old: Value = serde_json::from_str(released).expect("JSON");
+        let new = json_of("what-if", line, "");
+        assert_same_shape(&old, &new, "");
+        assert_eq!(names(&old), names(&new));
+    }
 }
 
 #[test]
 fn advice_can_be_appended_to_the_command() {
-    let mut line = "--set rf=1 --set min.isr=1 --set acks=1 --set broker.rack=1:a".to_owned();
+    let mut line = ONE_REPLICA.to_owned();
     let table = json_of("what-if", &line, "");
     let advice = table["advice"].as_array().and_then(|all| all.last());
     let advice = advice.expect("advice");

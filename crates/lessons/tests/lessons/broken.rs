@@ -195,6 +195,33 @@ fn a_folder_of_2f23872f_loads_with_its_lanes() {
 }
 
 #[test]
+fn a_folder_of_653ca528_loads_without_warnings() {
+    const SLUG: &str = "unknown-outcome";
+    let repository = repository("653ca528");
+    let released = root().join("crates/lessons/tests/lessons/released/653ca528");
+    let folder = repository.join("lessons").join(SLUG);
+    fs::create_dir_all(&folder).unwrap();
+    for file in fs::read_dir(released.join(SLUG)).unwrap().flatten() {
+        fs::copy(file.path(), folder.join(file.file_name())).unwrap();
+    }
+    for name in [
+        "retry-with-idempotence",
+        "idempotent-retry-at-new-leader",
+        "idempotent-retry-refused-below-min-isr",
+    ] {
+        let recording = format!("core/cases/cluster-traces/{name}.json");
+        fs::copy(root().join(&recording), repository.join(&recording)).unwrap();
+    }
+    let course = Course::load(&repository, Some(SLUG)).unwrap();
+    assert!(course.lessons[0].warnings.is_empty());
+    let pages = course.pages(&Text::english());
+    let steps = &lessons(&pages).next().unwrap().steps;
+    assert_eq!(steps.len(), 5);
+    let question = &steps[0].prediction.as_ref().unwrap().question;
+    assert!(question.choices[0].label.contains("m2") && question.is_correct(&[0]));
+}
+
+#[test]
 fn a_released_folder_gets_no_mark_that_answers_its_question() {
     let repository = repository("spoilers");
     let folder = repository.join("lessons").join(LESSON);

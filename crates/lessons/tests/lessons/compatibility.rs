@@ -129,6 +129,33 @@ fn progress_of_2f23872f_opens_whole() {
     assert_eq!(picks, question.initial_picks());
 }
 
+#[test]
+fn progress_of_653ca528_opens_whole() {
+    let storage = include_str!("released/storage-653ca528.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "leader-epochs");
+    let answers = [
+        ("unknown-outcome", 1, "m2", true),
+        ("leader-epochs", 3, "LEO 1", false),
+    ];
+    assert_answers(&progress, answers);
+}
+
+#[test]
+fn lesson_links_of_653ca528_show_one_step() {
+    for (slug, search, step) in [
+        ("leader-epochs", "?only=step-3", 3),
+        ("unknown-outcome", "?only=question-1&embed", 1),
+    ] {
+        let address = Address::read(search, "", &lesson(slug).steps, &Text::english());
+        assert_eq!(
+            (address.step, address.only, address.error),
+            (step, true, None)
+        );
+    }
+}
+
 /// The first two releases saved their storage after the same answers.
 fn check_released_progress(storage: &str) -> Progress {
     let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
@@ -148,7 +175,7 @@ fn check_released_progress(storage: &str) -> Progress {
 }
 
 /// Each answer is a lesson, a step, a part of the picked choice's label, and whether that choice is correct.
-fn assert_answers(progress: &Progress, answers: [(&str, usize, &str, bool); 4]) {
+fn assert_answers<const N: usize>(progress: &Progress, answers: [(&str, usize, &str, bool); N]) {
     for (slug, step, label, correct) in answers {
         let question = &lesson(slug).steps[step - 1]
             .prediction
