@@ -2,7 +2,7 @@
 
 use highwater_checker::what_if::text::{self as words, CellText, RowText};
 use highwater_checker::what_if::{
-    self, Advice, LaggingOutcome, SimulatedRun, WhatIf, WhatIfReport, WhatIfRow,
+    self, Advice, AdviceGoal, LaggingOutcome, SimulatedRun, WhatIf, WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
 use highwater_core::scenario::Script;
@@ -129,17 +129,6 @@ impl FinishedTable {
     fn to_json(&self) -> Value {
         let (text, query, cluster) = (&self.text, &self.query, &self.cluster);
         let failures = self.report.rows.iter().zip(&self.rows);
-        let advice = |advice: &Advice| {
-            let pairs = advice.change.pairs();
-            let change = pairs.map(|(name, value)| (name.into(), value.into()));
-            json!({
-                "failure": advice.incident,
-                "problem": advice.problem,
-                "also_prevents_outage": advice.also_prevents_outage,
-                "change": serde_json::Map::from_iter(change),
-                "text": words::describe_advice(text, query, advice).map(|words| words.paragraph(text)),
-            })
-        };
         json!({
             "headline": ladder_words::headline(text, &self.report.ladder),
             "settings": text.sentences([
@@ -148,9 +137,34 @@ impl FinishedTable {
             ]),
             "warnings": words::warnings(text, cluster),
             "failures": Vec::from_iter(failures.map(|(row, words)| self.failure_json(row, words))),
-            "advice": Vec::from_iter(self.report.advice.iter().map(advice)),
+            "advice": self.advice_json(),
             "notes": self.caveats(),
         })
+    }
+
+    /// Programs look advice up by its `failure`, so a change with two goals is listed under each.
+    fn advice_json(&self) -> Vec<Value> {
+        let text = &self.text;
+        let entry = |advice: &Advice, failure, problem| {
+            let pairs = advice.change.pairs();
+            let change = pairs.map(|(name, value)| (name.into(), value.into()));
+            let words = words::describe_advice(text, &self.query, advice);
+            json!({
+                "failure": failure,
+                "problem": problem,
+                "also_prevents_outage": advice.also_prevents_outage,
+                "change": serde_json::Map::from_iter(change),
+                "text": words.map(|words| words.paragraph(text)),
+            })
+        };
+        let mut entries = Vec::new();
+        for advice in &self.report.advice {
+            entries.push(entry(advice, advice.incident, advice.problem));
+            if let Some(failure) = advice.also_prevents_outage {
+                entries.push(entry(advice, failure, AdviceGoal::Outage));
+            }
+        }
+        entries
     }
 
     fn failure_json(&self, row: &WhatIfRow, words: &RowText) -> Value {

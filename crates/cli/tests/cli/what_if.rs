@@ -80,6 +80,10 @@ fn advice_can_be_appended_to_the_command() {
     let table = json_of("what-if", &line, "");
     let advice = table["advice"].as_array().and_then(|all| all.last());
     let advice = advice.expect("advice");
+    assert_eq!(table["advice"][0]["problem"], "loss");
+    assert_eq!(table["advice"][0]["change"], advice["change"]);
+    assert_eq!(advice["failure"], "zone");
+    assert_eq!(advice["problem"], "outage");
     assert_eq!(advice["also_prevents_outage"], "zone");
     for (name, value) in advice["change"].as_object().expect("settings") {
         line += &format!(" --set {name}={}", value.as_str().expect("text"));
