@@ -28,6 +28,7 @@ mod outage;
 mod pair;
 mod producer;
 mod program;
+mod prompt;
 mod properties;
 mod quorum;
 mod racks;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::fields::id;
 use super::line::Line;
-use super::shell::strip_prompt;
+use super::prompt;
 use crate::location::Location;
 use crate::nodes::NodeTrouble;
 use crate::reading::{Format, Reading};
@@ -70,7 +70,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
         } else {
-            if text.is_empty() || trailing_columns.is_some() || strip_prompt(text).is_some() {
+            if text.is_empty() || trailing_columns.is_some() || prompt::strip_common(text).is_some()
+            {
                 roster.finish(reading);
             }
             (trailing_columns, in_api_list) = (None, false);

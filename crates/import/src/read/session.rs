@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use super::line::Line;
+use super::prompt::{self, OwnPrompts};
 use super::shell::{self, Statement};
 use crate::answer::Reason;
 use crate::entry::Scope;
@@ -36,6 +37,8 @@ const OUTPUT_MARKERS: [(&str, Subject); 17] = [
 
 struct Command {
     at: Location,
+    /// Empty if the command has none.
+    prompt: String,
     /// The command line without its prompt, joined with its continuations.
     text: String,
     line_count: usize,
@@ -51,8 +54,9 @@ struct Terminal {
     width: usize,
     /// The indentation of commands without a prompt. `None` if the text has no tool output.
     margin: Option<usize>,
-    /// A mark such as root's `#` or `λ` that has turned out to be the prompt, because a Kafka command follows it.
-    prompt: Option<char>,
+    prompts: OwnPrompts,
+    /// Whether the last command had a prompt. A script's name below it is then output, as from `ls`.
+    follows_prompt: bool,
     /// Whether a leading `>` is a prompt, because the output is not quoted with it.
     has_angle_prompt: bool,
 }
@@ -65,12 +69,15 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
     let mut terminal = Terminal {
         width,
         margin: indents.map(Line::indent).min().filter(|_| has_output),
-        prompt: None,
+        prompts: OwnPrompts::default(),
+        follows_prompt: false,
         has_angle_prompt: has_output && output.all(|it| !it.is_quoted || it.text.contains("--")),
     };
+    terminal.prompts = terminal.find_own_prompts(lines);
     let (mut start, mut follows_query) = (0, false);
     while start < lines.len() {
         let command = terminal.command(&lines[start..]);
+        terminal.follows_prompt = command.as_ref().is_some_and(|it| !it.prompt.is_empty());
         let below = start + command.as_ref().map_or(0, |command| command.line_count);
         let output = lines[below..].iter();
         let end = below + output.take_while(|it| !terminal.starts_command(it)).count();
@@ -106,27 +113,56 @@ fn subject_shown(line: &Line) -> Option<Subject> {
     Some(subject)
 }
 
-/// Splits off a leading mark such as root's `#`, which is the prompt if a Kafka command follows it.
-fn split_possible_prompt(line: &str) -> Option<(char, &str)> {
-    let (word, rest) = line.trim_start().split_once(' ')?;
-    let mark: char = word.parse().ok()?;
-    (mark == '#' || !mark.is_ascii()).then_some((mark, rest))
+fn is_query(text: &str) -> bool {
+    let statements = shell::statements(text);
+    statements.iter().any(|it| it.subject().is_some())
 }
 
 impl Terminal {
+    /// Finds the prompts before any command is read, because a kill may precede the first Kafka command.
+    fn find_own_prompts(&self, mut lines: &[Line]) -> OwnPrompts {
+        let mut prompts = OwnPrompts::default();
+        while let Some(first) = lines.first() {
+            let command = self.command(lines);
+            lines = &lines[command.as_ref().map_or(1, |it| it.line_count)..];
+            let text = command.as_ref().map_or(first.text, |it| &it.text);
+            let is_known = |line| {
+                prompt::strip_common(line).is_some() || prompt::obvious_command(line) == Some(line)
+            };
+            if !text.contains(" -") || is_known(first.text.trim_start()) {
+                continue;
+            }
+            let has_output = lines.first().and_then(subject_shown).is_some();
+            if self.is_kafka_command(text, first.indent())
+                || (has_output && !first.is_comment() && is_query(text))
+            {
+                for start in prompt::before_kafka_command(first.text.trim_start()) {
+                    // A paste that lost its line breaks has output before a command.
+                    if subject_shown(&Line {
+                        text: start,
+                        ..*first
+                    })
+                    .is_none()
+                    {
+                        prompts.add(start);
+                    }
+                }
+            }
+        }
+        prompts
+    }
+
     fn strip_prompt<'a>(&self, line: &Line<'a>) -> Option<&'a str> {
         let text = line.text.trim_start();
-        let after_mark = self
-            .prompt
-            .and_then(|mark| text.strip_prefix(mark)?.strip_prefix(' '));
         let word = text.trim_start_matches('(');
         let starts_with_word =
             word.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
         let after_angle =
             (self.has_angle_prompt && line.is_quoted && starts_with_word).then_some(text);
-        let obvious = shell::obvious_command(text).filter(|_| Some(line.indent()) == self.margin);
-        after_mark
-            .or(shell::strip_prompt(text))
+        let obvious = prompt::obvious_command(text).filter(|_| Some(line.indent()) == self.margin);
+        self.prompts
+            .strip(text)
+            .or(prompt::strip_common(text))
             .or(after_angle)
             .or(obvious)
     }
@@ -134,9 +170,16 @@ impl Terminal {
     fn starts_command(&self, line: &Line) -> bool {
         let mut options = line.text.split("--").skip(1);
         self.strip_prompt(line).is_some()
+            || self.runs_script(line)
             || options.any(|name| name.starts_with(|c: char| c.is_ascii_lowercase()))
             || line.text.contains(" -describe")
             || line.text.trim_end().ends_with(" \\")
+    }
+
+    fn runs_script(&self, line: &Line) -> bool {
+        !self.follows_prompt
+            && Some(line.indent()) == self.margin
+            && prompt::starts_with_script(line.text)
     }
 
     /// Whether `text` is a Kafka command at the margin, which counts as typed even without a known prompt.
@@ -146,10 +189,11 @@ impl Terminal {
     }
 
     /// The command that starts on the first line, if any.
-    fn command(&mut self, lines: &[Line]) -> Option<Command> {
+    fn command(&self, lines: &[Line]) -> Option<Command> {
         let first = lines.first().filter(|line| self.starts_command(line))?;
         let after_prompt = self.strip_prompt(first);
         let mut text = after_prompt.unwrap_or(first.text).to_owned();
+        let prompt = first.text.strip_suffix(&text).unwrap_or_default().trim();
         let mut line_count = 1;
         while let [previous, next, ..] = &lines[line_count - 1..]
             && let Some(gap) = self.gap_before(next, previous, after_prompt.is_some())
@@ -161,15 +205,12 @@ impl Terminal {
             line_count += 1;
         }
         text = shell::with_double_dashes(&text);
-        let is_bare = self.is_kafka_command(&text, first.indent());
-        if let Some((mark, rest)) = split_possible_prompt(&text).filter(|_| is_bare) {
-            self.prompt = Some(mark);
-            text = rest.to_owned();
-        }
+        let is_bare = self.is_kafka_command(&text, first.indent()) || self.runs_script(first);
         // The line below the longest one is read as its wrapped end, although it may be output.
         let mut below = lines[1..].iter().take(line_count);
         Some(Command {
             at: first.at,
+            prompt: prompt.to_owned(),
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
@@ -188,8 +229,8 @@ impl Terminal {
         // A shell also prints `>` before the rest of an open command.
         let is_new = self.strip_prompt(next).is_some() && !(next.is_quoted && is_open);
         let has_new_prompt = !is_open
-            && split_possible_prompt(after).is_some()
-            && self.is_kafka_command(after, next.indent());
+            && !prompt::marked_starts(after).is_empty()
+            && (self.is_kafka_command(after, next.indent()) || is_query(after));
         let is_argument =
             after.starts_with("--") || (after == "describe" && !before.ends_with('-'));
         if after.is_empty() || is_output || is_new || has_new_prompt {

@@ -6,13 +6,10 @@ use super::mention;
 use super::program::{self, FILTER_PROGRAMS, SINK_PROGRAMS, TEXT_PROGRAMS, keeps_every_line};
 use crate::transcript::{Change, Filter, Subject};
 
-const MAX_PROMPT_CHARACTERS: usize = 120;
 const MAX_WORDS: usize = 1_000;
 /// A longer statement is not searched for programs, and counts as unknown.
 const MAX_STATEMENT_BYTES: usize = 2_000;
 
-/// The characters that end a prompt. Normalizing has turned `»` into `"`, and the last is Powerline's arrow.
-const PROMPT_MARKS: [char; 8] = ['$', '#', '%', '>', '❯', '"', 'λ', '\u{e0b0}'];
 /// Parts of the options and names of other tools that take `--describe`.
 const OTHER_DESCRIBE_MARKERS: [&str; 4] = ["--group", "-groups", "--topic-list", "-log-dirs"];
 const STATE_OPTIONS: [&str; 4] = [
@@ -25,68 +22,6 @@ const CONFIGS_MARKERS: [&str; 4] = ["--entity-", "--all", "--broker", "kafka-con
 /// The words, as an argument or inside a script's name, that name an abrupt stop. They only ever add a doubt.
 const CRASH_WORDS: [&str; 6] = ["kill", "pkill", "killall", "pause", "poweroff", "halt"];
 const START_WORDS: [&str; 3] = ["start", "unpause", "up"];
-
-/// The command after a prompt such as `$`, `[ops@host ~]#` or `PS C:\>`. A bare `#` does not count, as it may start a comment.
-pub fn strip_prompt(line: &str) -> Option<&str> {
-    let line = line.trim_start();
-    // Oh My Zsh prints the directory and its Git status after the arrow.
-    if let Some(rest) = line.strip_prefix("➜  ") {
-        let (_, command) = rest.split_once(' ').unwrap_or_default();
-        let status = command
-            .strip_prefix("git:(")
-            .and_then(|it| it.split_once(')'));
-        return Some(status.map_or(command, |(_, it)| it.trim_start_matches([' ', '✗'])));
-    }
-    if let Some(command) = line.strip_prefix("+ ").or(line.strip_prefix('➜')) {
-        return Some(command);
-    }
-    let mut start = line.char_indices().take(MAX_PROMPT_CHARACTERS);
-    let (end, mark) = start.find(|(_, c)| PROMPT_MARKS.contains(c) || *c == '\t')?;
-    let (prompt, command) = (&line[..end], &line[end + mark.len_utf8()..]);
-    let is_separate = command.is_empty() || command.starts_with(' ');
-    let (user, _) = prompt.split_once('@').unwrap_or_default();
-    let is_name = |text: &str| {
-        text.starts_with(|c: char| c.is_ascii_lowercase() || c == '[') && !text.contains(' ')
-    };
-    // SUSE's root prompt is `host:~ #`.
-    let is_directory = |text: &str| {
-        let after_host = text
-            .split_once(':')
-            .filter(|(host, rest)| is_name(host) && !rest.starts_with("//"));
-        after_host
-            .map_or(text, |(_, rest)| rest)
-            .starts_with(['/', '~'])
-    };
-    let is_prompt = match mark {
-        _ if mark == '\t' || prompt.contains('=') => false,
-        '"' => is_separate && is_name(user) && prompt.ends_with(' '),
-        _ if is_name(user) => true,
-        _ if prompt.contains(": ") => false,
-        '>' => prompt.contains(":\\") || prompt.starts_with("PS "),
-        '#' => is_separate && (is_directory(prompt) || prompt.ends_with(|c| c != ' ')),
-        '%' => is_separate && (prompt.is_empty() || prompt.contains('@') || is_name(prompt)),
-        _ => is_separate,
-    };
-    is_prompt.then_some(command)
-}
-
-/// The command on a line without a known prompt, if its program is one that no tool prints at the start of a line.
-/// A leading `#` counts as root's prompt here: mistaking a comment for a command can only rule out "safe".
-pub fn obvious_command(line: &str) -> Option<&str> {
-    let command = line.strip_prefix("# ").unwrap_or(line);
-    let (program, _) = command.split_once(' ')?;
-    let is_obvious = [
-        "sudo",
-        "ssh",
-        "docker",
-        "kubectl",
-        "systemctl",
-        "kill",
-        "pkill",
-    ]
-    .contains(&program);
-    is_obvious.then_some(command)
-}
 
 /// Whether a line break between `before` and `after` is next to a word with a meaning here, and so replaced a space.
 pub fn breaks_between_words(before: &str, after: &str) -> bool {

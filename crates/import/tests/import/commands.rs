@@ -63,6 +63,12 @@ const PROMPTS: &[&str] = &[
     "➜  kafka git:(main) ✗ ",
     "PS C:\\kafka> ",
     "C:\\kafka>",
+    "kafka1> ",
+    "kafka1>",
+    "kafka1: ",
+    "[prod] ",
+    "12:01:33 prod -> ",
+    "☁ prod (eu) → ",
 ];
 
 /// `{}` stands for a command. Each wrapper is harmless around a harmless command.
@@ -164,6 +170,19 @@ fn a_pipeline_that_root_may_have_run_after_a_harmless_command_is_not_safe() {
     assert_eq!(are_safe(&paste), [true; 2]);
     paste.push("# echo y | virsh destroy kafka-3".to_owned());
     assert_eq!(are_safe(&paste), [false; 2]);
+}
+
+#[test]
+fn a_kill_above_the_first_query_counts_with_any_prompt() {
+    let (query, output) = TOPICS;
+    for prompt in PROMPTS {
+        for wrapper in ["", "sudo ", "docker exec -i kafka-1 ", "cd /opt && bin/"] {
+            let paste = [format!(
+                "{prompt}podman kill kafka-3\n{prompt}{wrapper}{query}\n{output}"
+            )];
+            assert_eq!(are_safe(&paste), [false; 2], "{}", paste[0]);
+        }
+    }
 }
 
 proptest! {
