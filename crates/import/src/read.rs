@@ -13,6 +13,7 @@ mod completeness;
 mod compose;
 mod container;
 mod context;
+mod crash;
 mod deployment;
 mod describe;
 mod document;

@@ -3,9 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 use crate::answer::Reason;
 use crate::location::Location;
+
+/// Limits the memory for the targets of kills.
+const MAX_CRASHES: usize = 1_000;
 
 /// The part of a cluster's state that a command prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,8 +31,16 @@ impl Subject {
     }
 }
 
+/// A container, service or process that a command kills or starts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CommandTarget {
+    /// The words that say where the command runs, such as `ssh kafka-3`.
+    pub place: Rc<str>,
+    pub name: String,
+}
+
 /// A command's effect on the cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// It adds a topic, whose settings are read from the command.
     Creation,
@@ -37,9 +49,9 @@ pub enum Change {
     /// It is not known to be harmless, so it may have done anything.
     Unknown,
     /// Like `Unknown`, but it seems to stop a node abruptly, which the output that follows does not show at once.
-    Crash,
-    /// Like `Unknown`, but it seems to start a node, which ends the doubt about a crash.
-    Start,
+    Crash(Vec<CommandTarget>),
+    /// Like `Unknown`, but it seems to start these targets, which ends the doubt about their crash.
+    Start(Vec<CommandTarget>),
 }
 
 /// How a command limits its output.
@@ -77,7 +89,8 @@ pub struct Transcript {
     /// Each source's last change, unless a query for the partitions follows it.
     last_changes: BTreeMap<usize, Location>,
     creation: Option<Location>,
-    crash: Option<Location>,
+    /// The targets that were killed and not started again.
+    crashes: BTreeMap<CommandTarget, Location>,
     partial_roster: Option<Location>,
     /// A line which shows that a server is down, without its node id.
     pub unnamed_outage: Option<Location>,
@@ -171,13 +184,23 @@ impl Transcript {
     }
 
     pub fn add_change(&mut self, at: Location, change: Change) {
-        match change {
+        match &change {
             Change::Creation => {
                 self.creation = Some(at);
                 return;
             }
-            Change::Start => self.crash = None,
-            Change::Crash => self.crash = Some(at),
+            Change::Start(targets) => {
+                for target in targets {
+                    self.crashes.remove(target);
+                }
+            }
+            // No start has an empty target, so this doubt stays.
+            Change::Crash(targets) if targets.is_empty() || self.crashes.len() > MAX_CRASHES => {
+                self.crashes.insert(CommandTarget::default(), at);
+            }
+            Change::Crash(targets) => self
+                .crashes
+                .extend(targets.iter().map(|it| (it.clone(), at))),
             Change::Alteration | Change::Unknown => {}
         }
         self.last_changes.insert(at.source, at);
@@ -196,7 +219,8 @@ impl Transcript {
         let may_follow_partitions =
             |at: &&Location| partitions.start() < *at || partitions.end().source != at.source;
         let last = self.last_changes.values().filter(may_follow_partitions);
-        self.crash.or(stale.chain(last).min().copied())
+        let crash = self.crashes.values().max();
+        crash.or(stale.chain(last).min()).copied()
     }
 
     /// The reasons that rule out "safe" for a running cluster. `shows_configs` is whether the input shows each topic's

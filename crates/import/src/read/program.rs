@@ -57,14 +57,20 @@ fn ends_inside_pattern(command: &str) -> bool {
 /// A command's program and arguments, without wrappers such as `sudo` or `ssh HOST`. A wrapper that is given no command
 /// opens a shell, and so remains the program.
 fn unwrapped_words(command: &str) -> Vec<&str> {
+    let words = Vec::from_iter(words(command).take(MAX_WORDS));
+    without_wrappers(&words).to_vec()
+}
+
+pub fn words(command: &str) -> impl Iterator<Item = &str> {
     let words = command.split([' ', '\t', '"', '\'', '(', ')', '|', '&']);
-    let words = words.filter(|word| !["", "{", "do"].contains(word));
-    let words = Vec::from_iter(words.take(MAX_WORDS));
-    let mut rest = &words[..];
-    while let Some(inner @ [_, ..]) = wrapped_command(rest) {
-        rest = inner;
+    words.filter(|word| !["", "{", "do"].contains(word))
+}
+
+pub fn without_wrappers<'a, 'b>(mut words: &'a [&'b str]) -> &'a [&'b str] {
+    while let Some(inner @ [_, ..]) = wrapped_command(words) {
+        words = inner;
     }
-    rest.to_vec()
+    words
 }
 
 fn wrapped_command<'a, 'b>(words: &'a [&'b str]) -> Option<&'a [&'b str]> {

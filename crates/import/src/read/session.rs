@@ -258,7 +258,7 @@ fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Read
     let mut unclaimed = shown.clone();
     for statement in &statements {
         if command.is_typed {
-            for change in statement.changes() {
+            for change in statement.changes(&command.prompt) {
                 transcript.add_change(command.at, change);
             }
         }

@@ -2,6 +2,7 @@
 //!
 //! Commands are often quoted inside `ssh` or `sh -c`, so quotes are dropped rather than parsed.
 
+use super::crash::{self, CRASH_WORDS};
 use super::mention;
 use super::program::{self, FILTER_PROGRAMS, SINK_PROGRAMS, TEXT_PROGRAMS, keeps_every_line};
 use crate::transcript::{Change, Filter, Subject};
@@ -19,9 +20,6 @@ const STATE_OPTIONS: [&str; 4] = [
     "--unavailable-partitions",
 ];
 const CONFIGS_MARKERS: [&str; 4] = ["--entity-", "--all", "--broker", "kafka-configs"];
-/// The words, as an argument or inside a script's name, that name an abrupt stop. They only ever add a doubt.
-const CRASH_WORDS: [&str; 6] = ["kill", "pkill", "killall", "pause", "poweroff", "halt"];
-const START_WORDS: [&str; 3] = ["start", "unpause", "up"];
 
 /// Whether a line break between `before` and `after` is next to a word with a meaning here, and so replaced a space.
 pub fn breaks_between_words(before: &str, after: &str) -> bool {
@@ -184,18 +182,18 @@ impl<'a> Statement<'a> {
     }
 
     /// The changes that its programs may make to the cluster.
-    pub fn changes(&self) -> Vec<Change> {
+    pub fn changes(&self, prompt: &str) -> Vec<Change> {
         if self.text.len() > MAX_STATEMENT_BYTES {
-            return vec![self.unknown_change()];
+            return vec![crash::classify(self.text, prompt)];
         }
         let commands = program::commands(self.text).into_iter();
         commands
-            .filter_map(|command| Statement::new(&command, None).change())
+            .filter_map(|command| Statement::new(&command, None).change(prompt))
             .collect()
     }
 
     /// The change that a single command may make. `None` only if the command is known to be harmless.
-    fn change(&self) -> Option<Change> {
+    fn change(&self, prompt: &str) -> Option<Change> {
         if self.subject().is_some() || program::is_harmless(self.text) {
             None
         } else if self.mentions(&["--add-config ", "--add-config=", "--delete-config"]) {
@@ -206,26 +204,7 @@ impl<'a> Statement<'a> {
         } else if self.has("--create") && self.has("--topic") {
             Some(Change::Creation)
         } else {
-            Some(self.unknown_change())
-        }
-    }
-
-    fn unknown_change(&self) -> Change {
-        let names = |actions: &[&str]| {
-            // An option's value, such as a topic's name, is not an action.
-            let words = self.words.iter();
-            words
-                .take_while(|word| !["--topic", "--group"].contains(word))
-                .filter(|word| !word.starts_with('-'))
-                .flat_map(|word| word.split(['-', '_', '.', '/', '\\']))
-                .any(|part| actions.contains(&part))
-        };
-        if names(&CRASH_WORDS) {
-            Change::Crash
-        } else if names(&START_WORDS) {
-            Change::Start
-        } else {
-            Change::Unknown
+            Some(crash::classify(self.text, prompt))
         }
     }
 }

@@ -185,6 +185,40 @@ fn a_kill_above_the_first_query_counts_with_any_prompt() {
     }
 }
 
+#[test]
+fn only_a_start_of_the_same_target_ends_the_doubt_about_a_kill() {
+    let (query, output) = TOPICS;
+    let check = |commands: &str, is_safe| {
+        let paste = [format!("{commands}\n$ {query}\n{output}")];
+        assert_eq!(are_safe(&paste), [is_safe; 2], "{commands}");
+    };
+    for same in [
+        "$ docker kill -s KILL kafka-3 > log\n$ sudo docker compose up -d grafana kafka-3",
+        "$ docker pause kafka-1 kafka-3\n$ docker unpause kafka-3; docker unpause kafka-1",
+        "$ ssh kafka-3 'sudo systemctl kill kafka'\n$ ssh kafka-3 systemctl start kafka",
+        "ops@k3:~$ systemctl kill kafka\nroot@k3:/opt# systemctl start kafka",
+        "$ ./kill-broker.sh 3\n$ ./start-broker.sh 3",
+    ] {
+        check(same, true);
+    }
+    for other in [
+        "$ docker kill kafka-3\n$ docker start grafana # not kafka-3",
+        "$ docker kill kafka-3\n$ docker start kafka-30",
+        "$ docker kill kafka-1 kafka-3\n$ docker start kafka-3",
+        "$ docker kill kafka-1\n$ docker kill kafka-3\n$ docker start kafka-3",
+        "$ kill -9 4242\n$ docker compose up -d prometheus",
+        "$ ssh kafka-3 poweroff\n$ ssh kafka-3 docker compose up",
+        "$ ssh kafka-3 systemctl kill kafka\n$ ssh kafka-1 systemctl start kafka",
+        "$ ssh k3 'date; systemctl kill kafka'\n$ ssh k1 'date; systemctl start kafka'",
+        "ops@k3:~$ systemctl kill kafka\nops@k1:~$ systemctl start kafka",
+        "$ docker -H east kill kafka\n$ docker -H west start kafka",
+        "$ docker kill $(cat broker)\n$ docker start $(cat proxy)",
+        "$ ./kill-broker.sh 3\n$ ./start-proxy.sh 3",
+    ] {
+        check(other, false);
+    }
+}
+
 proptest! {
     #![proptest_config(seeded(256))]
 
