@@ -30,6 +30,13 @@ pub enum QuorumTrigger {
     Failure,
 }
 
+/// Whether Highwater knows what a command does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CommandKind {
+    Known,
+    Unknown,
+}
+
 /// Why the answer is not "safe".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reason {
@@ -62,7 +69,7 @@ pub enum Reason {
     /// The command on this line, with an option such as `--under-replicated-partitions`, counted this many partitions.
     UnhealthyCount(Location, String, u32),
     /// The command on this line may have changed the cluster in a way that the output does not show.
-    Changed(Location),
+    Changed(Location, CommandKind),
     /// This line shows that a server is down, but not its node id.
     UnnamedOutage(Location),
     /// The list of running nodes on this line has none of the brokers that hold the partitions.

@@ -38,7 +38,7 @@ pub mod text;
 mod transcript;
 mod zone;
 
-pub use answer::{Assessment, ImportAnswer, QuorumTrigger, Reason};
+pub use answer::{Assessment, CommandKind, ImportAnswer, QuorumTrigger, Reason};
 pub use assessment::{ShutdownReport, assess_shutdown, assess_zone_shutdown};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;

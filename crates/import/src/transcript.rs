@@ -5,7 +5,7 @@ use std::mem::take;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use crate::answer::Reason;
+use crate::answer::{CommandKind, Reason};
 use crate::location::Location;
 
 /// Limits the memory for the targets of kills.
@@ -88,6 +88,8 @@ pub struct Transcript {
     stale: BTreeMap<(usize, Subject), BTreeMap<String, Location>>,
     /// Each source's last change, unless a query for the partitions follows it.
     last_changes: BTreeMap<usize, Location>,
+    /// The lines with a command that is known to change something.
+    known_changes: BTreeSet<Location>,
     creation: Option<Location>,
     /// The targets that were killed and not started again.
     crashes: BTreeMap<CommandTarget, Location>,
@@ -184,6 +186,9 @@ impl Transcript {
     }
 
     pub fn add_change(&mut self, at: Location, change: Change) {
+        if change != Change::Unknown {
+            self.known_changes.insert(at);
+        }
         match &change {
             Change::Creation => {
                 self.creation = Some(at);
@@ -209,6 +214,14 @@ impl Transcript {
                 let stale = self.stale.entry((at.source, *subject)).or_default();
                 stale.extend(take(queries).into_iter().map(|query| (query, at)));
             }
+        }
+    }
+
+    fn changed(&self, at: Location) -> Reason {
+        if self.known_changes.contains(&at) {
+            Reason::Changed(at, CommandKind::Known)
+        } else {
+            Reason::Changed(at, CommandKind::Unknown)
         }
     }
 
@@ -255,7 +268,7 @@ impl Transcript {
         let roster = self.partial_roster.filter(|_| hides_node);
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
-            self.unseen_change(partitions).map(Reason::Changed),
+            self.unseen_change(partitions).map(|at| self.changed(at)),
             roster.map(Reason::Piped),
             self.roster_without_brokers.map(Reason::NoBrokerListed),
         ];
@@ -267,7 +280,7 @@ impl Transcript {
     pub fn doubts_about_stop(&self) -> Vec<Reason> {
         let is_partial = !self.complete.contains(&Subject::Partitions);
         let selection = self.selection.filter(|_| is_partial).map(Reason::Filtered);
-        let creation = self.creation.map(Reason::Changed);
+        let creation = self.creation.map(|at| self.changed(at));
         selection.into_iter().chain(creation).collect()
     }
 }

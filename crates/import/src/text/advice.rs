@@ -6,7 +6,7 @@ use highwater_i18n::{Text, say};
 
 use super::answer::how_to_find;
 use super::quorum;
-use crate::answer::{Assessment, Reason};
+use crate::answer::{Assessment, CommandKind, Reason};
 use crate::finding::PartitionHealth;
 use crate::keys::{self, ACKS, DEFAULT_REPLICATION_FACTOR, MIN_ISR, UNCLEAN};
 use crate::problem::{Problem, UncertainConfig};
@@ -116,7 +116,8 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         | Reason::UnhealthyCount(..) => {
             say!(text, ImportNextWholeOutput)
         }
-        Reason::Changed(_) => say!(text, ImportNextFreshOutput),
+        Reason::Changed(_, CommandKind::Unknown) => say!(text, ImportNextUnknownCommand),
+        Reason::Changed(_, CommandKind::Known) => say!(text, ImportNextFreshOutput),
         Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
         Reason::UnnamedLag => say!(text, ImportNextReplication),
         Reason::Damaged if has_only_empty_sources(report) => say!(text, ImportNextLeaveOut),

@@ -6,7 +6,7 @@ use super::location::format_location;
 use super::problem::problem;
 use super::summary::{describe_reason_with_location, format_truncated_ids};
 use super::{quorum, some_names};
-use crate::answer::{ImportAnswer, Reason};
+use crate::answer::{CommandKind, ImportAnswer, Reason};
 use crate::finding::{Status, described_partitions};
 use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION,
@@ -97,7 +97,10 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         Reason::UnhealthyCount(at, name, n) => {
             say!(text, ImportUnhealthyCount, name, n, place = place(at))
         }
-        Reason::Changed(at) => say!(text, ImportChanged, place = place(at)),
+        Reason::Changed(at, CommandKind::Unknown) => {
+            say!(text, ImportUnknownCommand, place = place(at))
+        }
+        Reason::Changed(at, CommandKind::Known) => say!(text, ImportChanged, place = place(at)),
         Reason::UnnamedOutage(at) => say!(text, ImportUnnamedOutage, place = place(at)),
         Reason::NoBrokerListed(at) => say!(text, ImportNoBrokerListed, place = place(at)),
         Reason::UnnamedLag => quorum::describe_unnamed_lag(text, &report.cluster.quorum),
