@@ -23,7 +23,10 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         {
             // Brokers and Java clients both log their version, but a broker's layout has the logger in parentheses after it.
             // A line without a logger is the user stating the brokers' release. A client's version only gives its default `acks`.
-            if text.trim_start().starts_with("Kafka version") || text.contains("AppInfoParser)") {
+            if text.trim_start().starts_with("Kafka version")
+                || text.contains("AppInfoParser)")
+                || is_from_strimzi_broker(text, version)
+            {
                 reading.add_implied_setting(at, Scope::Static, VERSION, version);
             } else if let Some(release) = Release::parse(version) {
                 let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
@@ -56,6 +59,12 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             line.text = "";
         }
     }
+}
+
+/// Strimzi's brokers log `[main] AppInfoParser:125 - Kafka version: 4.1.0`. A client may use that layout too, so a release
+/// whose producer defaults to `acks=1` still counts as a client's.
+fn is_from_strimzi_broker(line: &str, version: &str) -> bool {
+    line.contains("] AppInfoParser:") && Version::of_release(version) >= Some(Version::V3_0)
 }
 
 /// The release is the newest level that the binaries support. The finalized level stays older until an operator raises it,
