@@ -159,8 +159,13 @@ fn check_deployment(
         };
         reading.warn(at, problem);
     }
+    let controllers = total(|pool| pool.roles.is_controller);
+    if let Some((_, count @ 1..)) = controllers {
+        let fewest = reading.quorum.controller_count.get_or_insert(count);
+        *fewest = count.min(*fewest);
+    }
     // The deployment's controller count only estimates the voters, so ignore it if a tool has listed the real ones.
-    if let Some((at, voters @ 1..MIN_VOTERS)) = total(|pool| pool.roles.is_controller)
+    if let Some((at, voters @ 1..MIN_VOTERS)) = controllers
         && !reading.quorum.is_described
     {
         reading.quorum.may_be_small = true;

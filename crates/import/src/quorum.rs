@@ -46,6 +46,8 @@ pub struct ParsedQuorum {
     pub has_combined_nodes: bool,
     /// Whether a deployment's controller count or a dynamic quorum's settings suggest fewer than [`MIN_VOTERS`] voters.
     pub may_be_small: bool,
+    /// The number of controllers in the smallest deployment that has any.
+    pub controller_count: Option<usize>,
     pub bitnami_nodes: BTreeMap<Section, BitnamiNode>,
 }
 
@@ -72,6 +74,8 @@ pub struct Quorum {
     pub suspects: Vec<u32>,
     /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters. Without it, their lag is unknown.
     pub shows_lag: bool,
+    /// The number of controllers that a deployment's files define.
+    pub(crate) controller_count: Option<usize>,
     /// The brokers that are down or behind. Set only if some brokers are also voters but the input does not say which.
     absent_brokers: Option<Vec<u32>>,
     /// Whether the quorum may have fewer than [`MIN_VOTERS`] voters. Always false if `voters` lists them.
@@ -90,6 +94,7 @@ impl Quorum {
         let mut quorum = Quorum {
             voters: voters.iter().copied().collect(),
             shows_lag: facts.is_described,
+            controller_count: facts.controller_count,
             may_be_small: voters.is_empty() && facts.may_be_small,
             ..Quorum::default()
         };

@@ -87,7 +87,12 @@ pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessme
             return String::new();
         }
         None if is_counted => return String::new(),
-        None => return say!(text, ImportQuorumUnchecked),
+        None => {
+            return match quorum.controller_count {
+                Some(n) => say!(text, ImportControllersCounted, n),
+                None => say!(text, ImportQuorumUnchecked),
+            };
+        }
         Some(row) if row.is_assumed() => say!(text, ImportVotersAssumed, brokers),
         Some(_) => say!(text, ImportVoters, brokers),
     };

@@ -212,3 +212,13 @@ fn only_an_unknown_command_is_called_unknown() {
     assert!(after("uptime").starts_with("Highwater does not know the command in line"));
     assert!(after("uptime; docker kill kafka-3").starts_with("A command may have changed"));
 }
+
+#[test]
+fn the_controllers_of_a_node_pool_are_counted() {
+    let report = import(&read("strimzi-voters.yaml"));
+    let said = words::describe_quorum(&Text::english(), &report, &report.assessment);
+    assert!(
+        said.starts_with("The files define 3 controllers."),
+        "{said}"
+    );
+}
