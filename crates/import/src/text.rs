@@ -27,7 +27,8 @@ pub use problem::{error, problem};
 pub use quorum::describe_quorum;
 pub use summary::{
     cause_label, describe_answer_basis, describe_cause, describe_reason_with_location,
-    describe_zone_loss, describe_zone_tolerance, format_truncated_ids, warnings, warnings_by_kind,
+    describe_zone_loss, describe_zone_tolerance, format_topics, format_truncated_ids, warnings,
+    warnings_by_kind,
 };
 
 /// The name of a status, and what it means.

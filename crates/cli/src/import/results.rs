@@ -1,6 +1,6 @@
 //! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
 
-use highwater_checker::{Failure, LadderReport, Outcome};
+use highwater_checker::{Failure, LadderReport, LossCondition, Outcome};
 use highwater_import::{Assessment, ImportReport, Profile, Reason, ShutdownReport};
 
 use super::ladders;
@@ -60,6 +60,22 @@ impl ImportResults {
                 .copied()
                 .filter(|id| stop.brokers.contains(id))
                 .collect()
+        })
+    }
+
+    /// The profile that loses a record most easily: to the mildest failure, and then with the fewest followers out of the ISR.
+    pub fn mildest_loss(&self) -> Option<(&Profile, &LadderReport, Failure)> {
+        let all = self.report.profiles.iter().zip(&self.ladders);
+        let losses = all.filter_map(|(profile, ladder)| {
+            let ladder = ladder.as_ref()?;
+            Some((profile, ladder, ladder.first_loss()?))
+        });
+        losses.min_by_key(|(profile, ladder, failure)| {
+            let out_of_isr = match ladder.search_report(*failure).condition {
+                Some(LossCondition::LeftIsr { count, .. }) => count,
+                _ => 0,
+            };
+            (*failure as usize, out_of_isr, profile.replicas)
         })
     }
 

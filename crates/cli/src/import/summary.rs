@@ -220,19 +220,23 @@ pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
 /// [`print_assessment`] already reports a loss as [`Reason::LosesRecord`].
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
-    let durability = results.profiles_most_fragile_first();
-    let Some((_, Some(ladder))) = durability.first() else {
-        return;
-    };
-    let Some(failure) = ladder.first_loss() else {
+    let Some((profile, ladder, failure)) = results.mildest_loss() else {
         return;
     };
     if results.assessment().reasons.contains(&Reason::LosesRecord) {
         return;
     }
+    let topics = (results.report.profiles.len() > 1).then(|| {
+        let names = words::format_topics(text, &profile.topics);
+        format!(
+            "The worst case is {names} (replication factor {}).",
+            profile.replicas
+        )
+    });
     let sentences = [
         Some(record_loss_question(text, results)),
         Some(ladder_words::headline(text, ladder)),
+        topics,
         ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
     ];
     // Without these, the headline would suggest that every milder failure is harmless.

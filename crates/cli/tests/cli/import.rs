@@ -286,3 +286,17 @@ fn the_summary_names_a_milder_failure_whose_result_is_unknown() {
         "{output}"
     );
 }
+
+#[test]
+fn the_loss_is_that_of_the_worst_topic() {
+    let input = "Topic: orders PartitionCount: 1 Configs: min.insync.replicas=2\n\
+        Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3 Elr: N/A\n\
+        Topic: traces PartitionCount: 1 Configs:\n\
+        Topic: traces Partition: 0 Leader: 2 Replicas: 2 Isr: 2 Elr: N/A\n";
+    let printed = success(highwater("import", &["-"], input));
+    assert!(
+        printed.contains("traces (replication factor 1)"),
+        "{printed}"
+    );
+    assert!(!printed.contains("both followers"), "{printed}");
+}

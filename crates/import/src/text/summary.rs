@@ -225,7 +225,8 @@ pub fn format_truncated_ids(text: &Text, ids: &[u32]) -> String {
     some_names(text, ids.iter().map(u32::to_string))
 }
 
-fn format_topics(text: &Text, names: &[String]) -> String {
+/// The first few topics. An empty name stands for topics that are yet to be created.
+pub fn format_topics(text: &Text, names: &[String]) -> String {
     let name = |name: &String| match name.as_str() {
         "" => say!(text, ImportNewTopics),
         _ => name.clone(),
