@@ -3,9 +3,9 @@
 mod advice;
 mod row;
 
+use highwater_checker::Query;
 use highwater_checker::what_if::text::{self as words, RowText};
 use highwater_checker::what_if::{self, Incident, WhatIfReport};
-use highwater_checker::{Query, text as ladder_words};
 use highwater_i18n::{Text, say};
 use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
@@ -66,8 +66,9 @@ pub fn WhatIfTable(
         }
         on_apply.run(change);
     });
-    let headline = Memo::new(move |_| ladder_words::headline(text, &report.read().ladder));
-    let zones = Memo::new(move |_| words::describe_critical_zones(text, &report.read()));
+    let headline = Memo::new(move |_| words::headline(text, &cluster.read(), &report.read()));
+    let zones =
+        Memo::new(move |_| words::describe_critical_zones(text, &cluster.read(), &report.read()));
     let warnings = move || {
         let warning = |words| view! { <p class="tool-error">{words}</p> };
         let warnings = words::warnings(text, &cluster.read());

@@ -73,12 +73,16 @@ impl Args {
 
 impl FinishedTable {
     fn text_lines(&self) -> Vec<String> {
-        let (text, ladder) = (&self.text, &self.report.ladder);
+        let text = &self.text;
         let mut lines = vec![text.sentences([
             say!(text, WhatIfCanItLose),
-            ladder_words::headline(text, ladder),
+            words::headline(text, &self.cluster, &self.report),
         ])];
-        lines.extend(words::describe_critical_zones(text, &self.report));
+        lines.extend(words::describe_critical_zones(
+            text,
+            &self.cluster,
+            &self.report,
+        ));
         lines.extend([
             String::new(),
             words::describe_settings(text, &self.query, &self.cluster),
@@ -130,7 +134,7 @@ impl FinishedTable {
         let (text, query, cluster) = (&self.text, &self.query, &self.cluster);
         let failures = self.report.rows.iter().zip(&self.rows);
         json!({
-            "headline": ladder_words::headline(text, &self.report.ladder),
+            "headline": words::headline(text, cluster, &self.report),
             "settings": text.sentences([
                 words::describe_settings(text, query, cluster),
                 words::describe_defaults(text, query, cluster),

@@ -2,6 +2,7 @@
 
 mod advice;
 mod availability;
+mod headline;
 mod row;
 mod scope;
 
@@ -11,7 +12,8 @@ use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, kafka_names, say};
 use highwater_summary::setting_names::ELR;
 
-pub use advice::{AdviceText, describe_advice, describe_critical_zones, describe_no_fix};
+pub use advice::{AdviceText, describe_advice, describe_no_fix};
+pub use headline::{describe_critical_zones, headline};
 pub use row::{CellText, NoteText, RowText};
 pub use scope::{caveats, describe_defaults, describe_settings, warnings};
 

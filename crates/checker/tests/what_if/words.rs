@@ -6,7 +6,7 @@ use highwater_checker::what_if::{self, Incident, SimulatedRun, WhatIfReport, tex
 use highwater_i18n::Text;
 use highwater_i18n::answer::Severity;
 
-use crate::{cluster, query, table, worded};
+use crate::{SITES, TWO_AND_TWO, cluster, query, table, worded};
 
 #[test]
 fn a_default_that_is_not_the_releases_is_pointed_out() {
@@ -199,7 +199,7 @@ fn a_rolling_restart_can_lose_what_the_followers_have_not_fetched() {
 
 #[test]
 fn the_zone_that_stops_writes_is_named() {
-    let words = |of| text::describe_critical_zones(&Text::english(), &table(of));
+    let words = |of| text::describe_critical_zones(&Text::english(), &cluster(of), &table(of));
     let expected = "Losing zone b stops writes until it is repaired. The change under the table prevents that, with \
                     replicas in at least three zones.";
     assert_eq!(words("broker.rack=1:a,2:b,3:b").as_deref(), Some(expected));
@@ -216,4 +216,36 @@ fn my_clusters_upgrade_warns_about_min_isr() {
         "{words}"
     );
     assert!(words.contains("“Upgrading”"), "{words}");
+}
+
+#[test]
+fn a_zone_without_advice_says_so() {
+    let words = |voters| {
+        let of = format!("{TWO_AND_TWO} {voters}");
+        text::describe_critical_zones(&Text::english(), &cluster(&of), &table(&of))
+    };
+    let expected = "Losing zone a stops writes until it is repaired. No change that was tried cures everything. The voters \
+                    need a third zone, so that no zone has half of them.";
+    assert_eq!(
+        words("voters=zone:a,zone:a,zone:b").as_deref(),
+        Some(expected)
+    );
+    assert_eq!(words(SITES), None);
+}
+
+#[test]
+fn the_headline_says_if_one_broker_stops_writes() {
+    let words = |of| text::headline(&Text::english(), &cluster(of), &table(of));
+    for of in ["rf=2 version=3.9", "rf=1 acks=1"] {
+        assert!(words(of).contains("A restart or crash of any one"), "{of}");
+        for broker in &cluster(of).settings().replicas {
+            for fault in ["stop", "kill"] {
+                let script = format!("set {of}\nat 1s {fault} {broker}\nat 30s produce");
+                let run = SimulatedRun::of(&script).expect("a valid script");
+                assert_eq!(crate::stops(&run)[0], None, "{script}");
+            }
+        }
+    }
+    assert!(words("rf=2 min.isr=1 voters=1").contains("one broker can stop writes"));
+    assert!(!words("rf=2 acks=1").contains("writes"));
 }

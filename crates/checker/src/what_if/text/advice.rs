@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
-use highwater_i18n::arg::{either, list};
+use highwater_i18n::arg::list;
 use highwater_i18n::{Key, Text, say};
 use highwater_summary::setting_names::{
-    ACKS, CONTROLLER, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR, RACK, REPLICAS, REPLICATION_FACTOR,
-    RETRIES, UNCLEAN, VERSION,
+    ACKS, CONTROLLER, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR, RACK, RETRIES, UNCLEAN, VERSION,
 };
 
 use super::{describe_row_changes, format_setting, incident_name};
@@ -89,29 +88,6 @@ pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let failure = report.ladder.first_loss().filter(|_| is_ruled_out)?;
     let failure = incident_name(text, failure.into());
     Some(say!(text, LadderNoFix, failure))
-}
-
-/// Names the zones whose loss stops writes, and points to the advice against that. `None` if there are no such zones.
-pub fn describe_critical_zones(text: &Text, report: &WhatIfReport) -> Option<String> {
-    let zones = &report.row(Incident::Zone)?.critical_zones;
-    if zones.is_empty() {
-        return None;
-    }
-    let harm = say!(text, WhatIfZoneStops, zones = either(text, zones.clone()));
-    let advice = (report.advice.iter()).find(|advice| {
-        advice.incident == Incident::Zone || advice.also_prevents_outage == Some(Incident::Zone)
-    });
-    let remedy = advice.map(|Advice { change, .. }| {
-        if [RACK, REPLICAS, REPLICATION_FACTOR]
-            .iter()
-            .any(|name| change.has(name))
-        {
-            say!(text, WhatIfZoneRemedySpread)
-        } else {
-            say!(text, WhatIfZoneRemedy)
-        }
-    });
-    Some(text.sentences([harm].into_iter().chain(remedy)))
 }
 
 fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
