@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::{Incident, RowChange, WhatIfReport};
 use crate::query::Query;
 use crate::zones::brokers_without_rack;
+pub(super) use candidates::client_without_idempotence;
 use choice::Choice;
 use trial::Baseline;
 

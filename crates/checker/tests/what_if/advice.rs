@@ -237,6 +237,7 @@ fn an_upgrade_leaves_a_producer_that_starts() {
         "{words}"
     );
     assert!(words.contains("ELR needs no newer clients"), "{words}");
+    assert!(words.contains("Java clients of 2.1 or later"), "{words}");
 }
 
 #[test]
@@ -306,4 +307,16 @@ fn an_upgrade_keeps_named_settings_and_another_clients_defaults() {
             .map(|query| what_if::cluster(query).expect("valid settings").get(kept));
         assert_eq!(before, after, "{settings}");
     }
+}
+
+#[test]
+fn advice_fits_the_chosen_client() {
+    let (change, words) = checked_advice("client=kafka-go rf=2 min.isr=1").remove(0);
+    assert!(!change.has("enable.idempotence"));
+    assert!(words.contains("its equivalent in kafka-go"), "{words}");
+    assert!(words.contains("needs another client"), "{words}");
+
+    let (_, words) = checked_advice("version=3.9 rf=2 client=kafkajs").remove(0);
+    assert!(words.contains("Check that KafkaJS"), "{words}");
+    assert!(!words.contains("another client"), "{words}");
 }

@@ -117,6 +117,11 @@ fn spread_dedicated_voters(cluster: &Script) -> String {
     voters.join(",")
 }
 
+/// The chosen client library, if it has no idempotent producer.
+pub fn client_without_idempotence(cluster: &Script) -> Option<Client> {
+    cluster.client().filter(|client| *client == Client::KafkaGo)
+}
+
 /// Adds idempotence to `change`. `None` if that needs an upgrade, or if the client library lacks it.
 pub(super) fn with_idempotence(
     query: &Query,
@@ -125,7 +130,7 @@ pub(super) fn with_idempotence(
 ) -> Option<Candidate> {
     let changed = defaults::cluster(&query.with(change)).ok()?;
     let added = Query::from(Safeguard::Idempotence.change(&changed)?);
-    if added.has(VERSION) || cluster.client() == Some(Client::KafkaGo) {
+    if added.has(VERSION) || client_without_idempotence(cluster).is_some() {
         return None;
     }
     normalize_change(query, cluster, change.with(&added))

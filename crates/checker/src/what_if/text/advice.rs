@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use highwater_core::clients::Client;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
@@ -14,7 +15,8 @@ use highwater_summary::setting_names::{
 use super::{describe_row_changes, format_setting, incident_name};
 use crate::guidance::Guidance;
 use crate::query::Query;
-use crate::what_if::{Advice, AdviceGoal, Incident, WhatIfReport, cluster};
+use crate::what_if::advice::client_without_idempotence;
+use crate::what_if::{Advice, AdviceGoal, Incident, RowChange, WhatIfReport, cluster};
 use crate::zones::broker_zones;
 
 const PRODUCER_SETTINGS: [&str; 4] = [ACKS, IDEMPOTENCE, RETRIES, MAX_IN_FLIGHT];
@@ -59,6 +61,12 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
         let joint = text.sentences(describe_row_changes(text, &advice.joint_costs));
         costs.push(say!(text, WhatIfCostJoint, costs = joint));
     }
+    let mut all_costs = advice.costs.iter().chain(&advice.joint_costs);
+    if let Some(client) = client_without_idempotence(&after)
+        && all_costs.any(|(cost, _)| *cost == RowChange::AllowsDuplicate)
+    {
+        costs.push(say!(text, WhatIfNeedsOtherClient, name = client.name()));
+    }
     let goal = match (advice.problem, advice.incident) {
         (AdviceGoal::Loss, _) => say!(text, WhatIfFixLoss, failure),
         (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
@@ -90,12 +98,22 @@ pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     Some(say!(text, LadderNoFix, failure))
 }
 
+/// The chosen client, unless it is Kafka's own.
+fn other_library(cluster: &Script) -> Option<Client> {
+    cluster.client().filter(|client| *client != Client::Java)
+}
+
 fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let setting = |name: &str| format_setting(text, name, &after.get(name).unwrap_or_default());
     let mut states = Vec::new();
     if change.has(VERSION) {
-        states.push(say!(text, WhatIfStateRelease, version = new.release_name()));
+        let version = new.release_name();
+        let clients = match other_library(after) {
+            Some(client) => say!(text, WhatIfReleaseOtherClient, name = client.name()),
+            None => say!(text, WhatIfReleaseJavaClient, version),
+        };
+        states.push(text.sentences([say!(text, WhatIfStateRelease, version), clients]));
     }
     if change.has(CONTROLLER) {
         states.push(if after.placement().voters().is_empty() {
@@ -132,7 +150,16 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
     }
     for name in PRODUCER_SETTINGS {
         if change.has(name) {
-            states.push(say!(text, WhatIfStateProducer, setting = setting(name)));
+            let setting = setting(name);
+            states.push(match other_library(after) {
+                Some(client) => say!(
+                    text,
+                    WhatIfStateOtherProducer,
+                    setting,
+                    name = client.name()
+                ),
+                None => say!(text, WhatIfStateProducer, setting),
+            });
         }
     }
     states
