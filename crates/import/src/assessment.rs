@@ -6,7 +6,7 @@ use crate::answer::{Assessment, ImportAnswer, QuorumTrigger, Reason};
 
 use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described_partitions};
 use crate::impacts::impacts;
-use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
+use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, MIN_ISR, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::quorum::Majority;
@@ -84,6 +84,20 @@ impl Assessment {
     ) {
         if majority < report.cluster.quorum.majority_without(&[]) {
             self.add_quorum_reason(trigger, majority);
+        }
+    }
+
+    /// Asks for the voters if one broker is down and another goes, because two missing brokers end a quorum of three combined
+    /// nodes. Call this after the risks were added: the voters cannot change that answer.
+    fn add_unknown_voters_reason(&mut self, report: &ImportReport, stopped: &[u32]) {
+        let (quorum, troubles) = (&report.cluster.quorum, &report.cluster.troubles);
+        let is_other_down = troubles.keys().any(|id| stopped != [*id]);
+        let may_lose_majority = quorum.may_exist && quorum.voters.is_empty() && is_other_down;
+        if may_lose_majority && self.answer() != ImportAnswer::Risk {
+            self.add_unknown_settings([VOTERS]);
+            if report.profiles.iter().any(|it| it.is_unknown(CONTROLLER)) {
+                self.add_unknown_settings([CONTROLLER]);
+            }
         }
     }
 
@@ -217,6 +231,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     {
         assessment.add_not_simulated_reason(&report.findings[impact.partitions[0]], brokers);
     }
+    assessment.add_unknown_voters_reason(report, brokers);
     ShutdownReport {
         zones: Vec::new(),
         brokers: brokers.to_vec(),
@@ -270,5 +285,6 @@ pub(crate) fn assess_one_failure(
     if let Some(finding) = findings().find(|finding| finding.status == Status::NotSimulated) {
         assessment.add_not_simulated_reason(finding, &[]);
     }
+    assessment.add_unknown_voters_reason(report, &[]);
     assessment
 }

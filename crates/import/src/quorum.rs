@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_core::kafka::release::Version;
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
 use crate::entry::Section;
-use crate::keys::VOTERS;
+use crate::keys::{CONTROLLER, VERSION, VOTERS};
 use crate::location::Location;
 use crate::node_values::NodeValues;
 use crate::nodes::NodeTrouble;
@@ -76,6 +77,8 @@ pub struct Quorum {
     pub shows_lag: bool,
     /// The number of controllers that a deployment's files define.
     pub(crate) controller_count: Option<usize>,
+    /// Whether the cluster may use KRaft, and so have a quorum.
+    pub(crate) may_exist: bool,
     /// The brokers that are down or behind. Set only if some brokers are also voters but the input does not say which.
     absent_brokers: Option<Vec<u32>>,
     /// Whether the quorum may have fewer than [`MIN_VOTERS`] voters. Always false if `voters` lists them.
@@ -94,6 +97,7 @@ impl Quorum {
         let mut quorum = Quorum {
             voters: voters.iter().copied().collect(),
             shows_lag: facts.is_described,
+            may_exist: may_use_kraft(config),
             controller_count: facts.controller_count,
             may_be_small: voters.is_empty() && facts.may_be_small,
             ..Quorum::default()
@@ -176,4 +180,10 @@ impl Quorum {
     pub(crate) fn voter_count_if_too_few(&self) -> Option<usize> {
         Some(self.voters.len()).filter(|count| (1..MIN_VOTERS).contains(count))
     }
+}
+
+fn may_use_kraft(config: &Config) -> bool {
+    let known = |name| config.row(name).and_then(|row| row.known_value());
+    let release = known(VERSION).and_then(Version::of_release);
+    known(CONTROLLER) != Some("zookeeper") && release.is_none_or(|it| it >= Version::V2_8)
 }

@@ -129,7 +129,7 @@ proptest! {
             let min_isr = if tool == Tool::Describe { topic.min_isr } else { replicas.len().min(2) };
             isr.iter().filter(|id| !stop.contains(id)).count() >= min_isr
         }));
-        let output = format!("Kafka version: 4.1.0\n{}", print(tool, &topics));
+        let output = format!("Kafka version: 4.1.0\ncontroller.quorum.voters=7@a:9093,8@b:9093,9@c:9093\n{}", print(tool, &topics));
         prop_assert_eq!(passes(&output, &stop), by_count, "{}", output);
     }
 

@@ -313,6 +313,12 @@ proptest! {
             if matches!(sign, Sign::LoggedShrink) && std::mem::replace(&mut has_shrunk, true) {
                 continue;
             }
+            // The quorum's first output also names the voters, which can settle an unknown answer but no risk.
+            if matches!(sign, Sign::MarkedBy(Tool::Replication)) && report(&parts).cluster.quorum.voters.is_empty() {
+                for answer in before.iter_mut().filter(|answer| **answer == ImportAnswer::Unknown) {
+                    *answer = ImportAnswer::Safe;
+                }
+            }
             parts.insert(position.index(parts.len() + 1), cluster.evidence(sign, broker));
             let after = answers(&parts);
             prop_assert!(after.iter().zip(&before).all(|(after, before)| after <= before), "{:?} {:?}\n{}", before, after, parts.concat());
