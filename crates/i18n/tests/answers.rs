@@ -608,3 +608,28 @@ fn a_stop_below_hidden_records_is_told_apart_from_them() {
         "Reads: records still hidden (there was also a stop of",
     );
 }
+
+#[test]
+fn an_ignored_unclean_setting_is_not_quoted_as_off() {
+    assert_answer("setting-misquoted", "", "broker 2 was not in the ISR.");
+    assert_answer(
+        "set version=3.9 / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2",
+        "",
+        "broker 2 was not in the ISR (unclean.leader.election.enable=false).",
+    );
+}
+
+#[test]
+fn an_ignored_unclean_setting_makes_no_copy_electable() {
+    for (version, data) in [
+        ("3.8", "Data: m1 lost"),
+        ("3.9", "Data: nothing lost so far"),
+    ] {
+        let steps = "then produce / then stop 2,3 / then wipe 1 / then await-fenced 1";
+        assert_answer(
+            &format!("set version={version} unclean=true / {steps}"),
+            "",
+            data,
+        );
+    }
+}

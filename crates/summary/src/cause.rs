@@ -45,10 +45,12 @@ pub enum WaitReason {
     },
     /// The KRaft quorum had lost its active controller, and was electing another.
     ControllerElection,
-    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off.
+    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off or ignored.
     NoCandidate {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
+        /// Whether the controller ignores `unclean.leader.election.enable`, as KRaft does before Kafka 3.9.
+        is_unclean_ignored: bool,
     },
     /// Unclean election was on, but every replica was unregistered, fenced or in controlled shutdown.
     NoReplicaUp,

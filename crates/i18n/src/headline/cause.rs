@@ -51,12 +51,19 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         WaitReason::NoCandidate {
             awaited,
             out_of_sync,
+            is_unclean_ignored,
         } => {
             let (brokers, others) = (broker_list(awaited), broker_list(out_of_sync));
             match (brokers.is_empty(), others.is_empty()) {
                 (true, _) => say!(text, CauseNoCandidate),
                 (_, true) => say!(text, CauseAwaited, brokers),
-                _ => say!(text, CauseUncleanOff, brokers, others),
+                _ if *is_unclean_ignored => say!(text, CauseOutsideIsr, brokers, others),
+                _ => say!(
+                    text,
+                    CauseWithLimit,
+                    cause = say!(text, CauseOutsideIsr, brokers, others),
+                    limit = "unclean.leader.election.enable=false"
+                ),
             }
         }
         WaitReason::ControllerElection => say!(text, CauseControllerElection),

@@ -126,6 +126,7 @@ pub fn explain_no_candidate(
     }
     let cause = WaitReason::NoCandidate {
         awaited: awaited.clone(),
+        is_unclean_ignored: !settings.rules.reads_unclean_config(),
         out_of_sync: match is_unclean {
             true => BrokerSet::new(),
             false => active.minus(awaited),
