@@ -5,6 +5,7 @@
 
 mod consumer;
 mod events;
+mod lateness;
 mod producer;
 mod replicas;
 mod stalls;
@@ -28,6 +29,8 @@ pub struct Timeline {
     /// The intervals. Those in the same column with the same `SpanKind` variant are in order of time and, except for
     /// `Wait` intervals, do not overlap.
     pub spans: Vec<Span>,
+    /// The time that each follower took to learn each HW, in order of start. Unlike the `HwLag` spans, these overlap.
+    hw_waits: Vec<Span>,
     /// The latencies of each batch, in order of sending.
     pub sends: Vec<SendLatency>,
     /// The stops of writes and reads, as the run's answer counts them.
@@ -337,6 +340,21 @@ impl Timeline {
             lags.push(Span { start, ..*span });
         }
         lags
+    }
+
+    /// The broker's waits to learn each of the leader's HWs. Every "late" label gives the length of one.
+    pub fn hw_waits(&self, broker: BrokerId) -> impl DoubleEndedIterator<Item = &Span> + Clone {
+        (self.hw_waits.iter()).filter(move |wait| wait.lane == Lane::Broker(broker))
+    }
+
+    /// The longest wait for one HW during one of the [`Self::hw_lags`]. `None` if the follower did not catch up.
+    pub(crate) fn hw_lateness(&self, lag: &Span) -> Option<Millis> {
+        let [from, to] = [lag.start, lag.start.plus(lag.duration()?)]
+            .map(|at| self.hw_waits.partition_point(|wait| wait.start < at));
+        let own = self.hw_waits[from..to]
+            .iter()
+            .filter(|wait| wait.lane == lag.lane);
+        own.filter_map(Span::duration).max()
     }
 
     /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few round trips). Time after

@@ -82,6 +82,29 @@ pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }
 
+/// A script that sends every 20 ms to 3 s. Its followers may be slow, and its leader may be cut off while it is the whole ISR.
+pub fn scenario_with_any_send_rate(seed: u64) -> Scenario {
+    let random = &mut Random::new(seed);
+    let acks = pick(random, &["all", "1"]);
+    let mut text = random_settings_text(random, acks);
+    if random.once_in(3) {
+        text += "start leader=1 isr=1\nat 0 isolate 1\n";
+    } else if random.once_in(2) {
+        let _ = writeln!(text, "at 0 slow-fetch 2,3 {}ms", 20 + random.below(400));
+    }
+    let interval = pick(random, &["20ms", "50ms", "300ms", "1s", "2s", "3s"]);
+    let (fault, repair) = random_fault_and_repair(random);
+    for step in [&fault, &repair, "heal 1", "produce"] {
+        let _ = writeln!(
+            text,
+            "repeat {} after {interval} produce",
+            1 + random.below(15)
+        );
+        let _ = writeln!(text, "after {} {step}", pick(random, &["0", "10ms", "1s"]));
+    }
+    parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
+}
+
 fn random_settings_text(random: &mut Random, acks: &str) -> String {
     let cluster = [
         "version=4.4",

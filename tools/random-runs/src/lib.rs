@@ -148,6 +148,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_occasional_sends,
         views::durations::check_durations,
     ),
+    experiment(
+        "durations at any send rate",
+        29,
+        incidents::scenario_with_any_send_rate,
+        views::durations::check_durations,
+    ),
     experiment("bars", 5, random::scenario, views::bars::check_bars),
     experiment(
         "bars in incidents",

@@ -4,6 +4,7 @@
 
 pub mod bars;
 pub mod durations;
+mod lags;
 pub mod records;
 
 use std::collections::BTreeSet;

@@ -40,11 +40,19 @@ pub(super) fn lag_rows(
     for &broker in &timeline.brokers {
         let lags: Vec<Occurrence> = (timeline.hw_lags(broker).iter())
             .filter(|lag| lag.overlaps(from, to))
-            .map(|lag| ((lag.start, lag.end.unwrap_or(now)), lag.duration()))
+            .map(|lag| {
+                (
+                    (lag.start, lag.end.unwrap_or(now)),
+                    timeline.hw_lateness(lag),
+                )
+            })
             .collect();
-        let label = |index: usize| match (form, lags[index].1) {
-            (Form::Lanes { .. }, Some(length)) => of_broker(text, broker, &duration(length)),
-            (_, length) => of_broker(text, broker, &hw_lag_label(text, length)),
+        let label = |index: usize| match (form, lags[index]) {
+            // A bare duration reads as the length of its bar, which is longer if it spans several HWs.
+            (Form::Lanes { .. }, ((start, end), Some(late))) if late == end.since(start) => {
+                of_broker(text, broker, &duration(late))
+            }
+            (_, (_, late)) => of_broker(text, broker, &hw_lag_label(text, late)),
         };
         rows.extend(LabelledBar::merged(text, &lags, "chart-quiet", &label));
     }

@@ -76,7 +76,7 @@ pub fn with_duration(text: &Text, state: String, length: Option<Millis>) -> Stri
     }
 }
 
-/// Labels a HW lag: "HW 5 ms late" if the follower caught up after `length`, and otherwise "HW behind".
+/// Labels a HW lag: "HW 5 ms late" if the follower learned the HW after `length`, and otherwise "HW behind".
 pub fn hw_lag_label(text: &Text, length: Option<Millis>) -> String {
     match length {
         Some(length) => say!(text, StoryHwLate, time = duration(length)),

@@ -85,20 +85,21 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
     }
 }
 
-/// Considers only the periods of HW lag that began in this scene, so that a long lag is not drawn again in later rows.
+/// Shows the follower's longest wait for one HW. Only waits that began in this scene count, so that none is drawn twice.
 fn hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
-    let lags = context.timeline().hw_lags(broker);
+    let lags = context.timeline().hw_waits(broker);
     let began_here = |lag: &&Span| {
         (context.start..=context.end.at).contains(&lag.start) && Some(lag.start) != context.next
     };
     let mut truncations = context.stale_hw_truncations.iter();
     let harmful = truncations.find_map(|truncation| {
-        let last = lags.iter().rfind(|lag| truncation.follows_from(lag));
-        last.filter(began_here)
+        let mut stale = lags.clone().filter(|lag| truncation.follows_from(lag));
+        let last = stale.clone().next_back()?;
+        stale.find(|lag| lag.end == last.end).filter(began_here)
     });
     // A lag that is cut short has no duration to print, but its bar still shows how long the follower was behind.
     let length = |lag: &&Span| lag.end.map_or(Millis(u64::MAX), |end| end.since(lag.start));
-    let shown = harmful.or_else(|| lags.iter().filter(began_here).max_by_key(length))?;
+    let shown = harmful.or_else(|| lags.filter(began_here).max_by_key(length))?;
     Some(HwLagBar {
         text: hw_lag_label(context.text, shown.duration()),
         // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills all of it.

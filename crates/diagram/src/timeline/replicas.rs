@@ -7,6 +7,7 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::Instant;
 use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole};
 
+use super::lateness::UnlearnedHws;
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
 /// A replica has at most one unfinished [`Span`] of each kind: role, controlled shutdown, fault, HW lag and LEO lag.
@@ -24,32 +25,40 @@ struct ReplicaLog {
     served: Vec<RecordRange>,
 }
 
+/// One replica's unfinished spans.
+#[derive(Clone, Default)]
+struct OpenSpans {
+    /// Indexes in [`Timeline::spans`].
+    states: [Option<usize>; MAX_OPEN_SPANS_PER_REPLICA],
+    hws: UnlearnedHws,
+}
+
 pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut replicas = init_replica_logs(timeline, visible_run);
-    let mut open = vec![[None; MAX_OPEN_SPANS_PER_REPLICA]; replicas.len()];
+    let mut open = vec![OpenSpans::default(); replicas.len()];
     let mut leader_hw = Offset(0);
-    let Timeline { marks, spans, .. } = timeline;
     if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
-        update_spans(
-            &replicas,
-            visible_run.index.status_after_events(0),
-            spans,
-            &mut open,
-            &mut leader_hw,
-            &[],
-        );
+        let status = visible_run.index.status_after_events(0);
+        update_spans(&replicas, status, timeline, &mut open, &mut leader_hw, &[]);
     }
     for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
             let broker = affected_broker(&event.kind);
             if let Some(replica) = replicas.iter_mut().find(|r| Some(r.id) == broker) {
-                replica.apply(event, visible_run, marks);
-                replica.add_consumer_reads(event, visible_run, marks);
+                replica.apply(event, visible_run, &mut timeline.marks);
+                replica.add_consumer_reads(event, visible_run, &mut timeline.marks);
             }
         }
         let last = &events[events.len() - 1];
         let status = visible_run.index.status_after_events(last.id.0 + 1);
-        update_spans(&replicas, status, spans, &mut open, &mut leader_hw, events);
+        update_spans(
+            &replicas,
+            status,
+            timeline,
+            &mut open,
+            &mut leader_hw,
+            events,
+        );
     }
 }
 
@@ -104,23 +113,27 @@ fn affected_broker(kind: &EventKind) -> Option<BrokerId> {
 }
 
 /// Brings `spans` up to date after one millisecond's `events`. For example, if a follower has left the ISR, its in-sync span
-/// ends and an out-of-sync span starts. `open` holds the indexes in `spans` of each replica's unfinished spans, and
-/// `leader_hw` the leader's HW at the previous call.
+/// ends and an out-of-sync span starts. `leader_hw` is the leader's HW at the previous call.
 fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
-    spans: &mut Vec<Span>,
-    open: &mut [[Option<usize>; MAX_OPEN_SPANS_PER_REPLICA]],
+    Timeline {
+        spans, hw_waits, ..
+    }: &mut Timeline,
+    open: &mut [OpenSpans],
     leader_hw: &mut Offset,
     events: &[Event],
 ) {
     let at = events.first().map_or(Millis(0), |event| event.at);
     let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
     for (replica, open) in replicas.iter().zip(open) {
-        for (kind, open) in current_span_kinds(replica, leader, status)
-            .into_iter()
-            .zip(open)
-        {
+        let kinds = current_span_kinds(replica, leader, status);
+        let is_following = matches!(kinds, [Some(SpanKind::Follower(_)), ..]);
+        let hws = leader
+            .filter(|_| is_following)
+            .map(|leader| (replica.hw, leader.hw));
+        open.hws.update(hw_waits, replica.id, at, hws);
+        for (kind, open) in kinds.into_iter().zip(&mut open.states) {
             if open.map(|index| spans[index].kind) == kind {
                 continue;
             }

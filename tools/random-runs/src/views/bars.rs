@@ -10,7 +10,7 @@ use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 
 use super::ViewInputs;
-use super::durations::run_with_lags;
+use super::lags::run_with_lags;
 
 /// A bar may be this many px longer than its wait, so that a short wait stays visible.
 const MIN_WIDTH: i32 = 4;
@@ -65,7 +65,7 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
         let name = format!("Broker {broker}: HW");
         let own = bars.iter().filter(|bar| bar.label.starts_with(&name));
         let pieces = Vec::from_iter(own.flat_map(|bar| &bar.pieces));
-        let own = lags.iter().filter(|lag| lag.broker == broker);
+        let own = lags.periods.iter().filter(|lag| lag.broker == broker);
         let times = Vec::from_iter(own.map(|lag| (lag.start, lag.end.unwrap_or(views.run.end))));
         let is_drawn = |time: &_| pieces.iter().any(|piece| is_drawn_as(*time, piece));
         if pieces.len() != times.len() || !times.iter().all(is_drawn) {

@@ -1,10 +1,10 @@
 //! Checks the durations that Story, Steps and Charts print against the simulator's events and states.
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcome};
-use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Scenario;
-use highwater_core::sim::{self, Run, Simulation};
+use highwater_core::sim::Run;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::steps::{Label, Steps};
 use highwater_diagram::story::Story;
@@ -14,7 +14,7 @@ use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 
 use super::ViewInputs;
-use crate::MOST_EVENTS;
+use super::lags::{Lag, Lags, run_with_lags};
 
 /// Checks that each duration in a view ends with its own event, also in views that are cropped in the middle of a HW lag,
 /// and that Charts shows the answer's stops. Returns the number of durations checked, or 0 if the run is cut off.
@@ -30,15 +30,14 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
     let views = ViewInputs::of(run);
     let steps = steps_of(&views, None);
     let whole_charts = chart_labels(&views, None);
-    let mut checked = check_story_lags(&views.story(), &lags)?
+    let mut checked = check_hw_waits(&views, &lags.waits)?
+        + check_story_lags(&views.story(), &lags.waits)?
         + check_story_acks(&views.story(), &views.run)?
-        + check_steps(&steps, &views.run, &lags)?
+        + check_steps(&steps, &views.run, &lags.periods)?
         + check_charts(&whole_charts, &steps, &lags)?
         + check_stops(&whole_charts, &views)?;
 
-    let longest = lags
-        .iter()
-        .max_by_key(|lag| lag.caught_up.map(|at| at.since(lag.start)));
+    let longest = lags.periods.iter().max_by_key(|lag| lag.duration());
     let middle = longest.map_or(views.run.end.0, |lag| {
         lag.start.0 + lag.caught_up.unwrap_or(views.run.end).0
     }) / 2;
@@ -53,7 +52,7 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
         {
             check_lag_label(
                 &plain(label),
-                lags.iter().filter(|lag| lag.broker == broker),
+                lags.waits.iter().filter(|lag| lag.broker == broker),
             )?;
         }
         let whole: Vec<_> = step_labels(&steps)
@@ -67,87 +66,6 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
         checked += check_charts(&chart_labels(&views, Some(range)), &steps, &lags)?;
     }
     Ok(checked)
-}
-
-/// Runs a scenario, and finds its HW lags in the simulator's states.
-pub(super) fn run_with_lags(scenario: &Scenario) -> (Run, Vec<Lag>) {
-    let mut states: Vec<HwState> = Vec::new();
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
-        states.pop_if(|last| last.at == simulation.now);
-        states.push(HwState::of(simulation));
-    });
-    let lags = find_lags(&states, &run);
-    (run, lags)
-}
-
-/// The HWs at the end of a millisecond.
-struct HwState {
-    at: Millis,
-    /// The HW of the elected leader, if it runs and knows that it leads.
-    leader: Option<Offset>,
-    followers: Vec<(BrokerId, Offset)>,
-}
-
-impl HwState {
-    fn of(simulation: &Simulation) -> HwState {
-        let cluster = &simulation.cluster;
-        let partition = &cluster.controller.partition;
-        let leader = partition.leader.and_then(|id| cluster.broker(id));
-        let followers = (cluster.brokers.iter())
-            .filter(|b| b.is_up() && b.leader().is_none() && partition.replicas.contains(&b.id));
-        HwState {
-            at: simulation.now,
-            leader: leader
-                .filter(|b| b.is_up() && b.leader().is_some())
-                .map(|b| b.hw()),
-            followers: followers.map(|b| (b.id, b.hw())).collect(),
-        }
-    }
-
-    /// The follower's HW and the leader's, if both run.
-    fn hws(&self, broker: BrokerId) -> Option<(Offset, Offset)> {
-        let (_, own) = self.followers.iter().find(|(id, _)| *id == broker)?;
-        Some((*own, self.leader?))
-    }
-}
-
-/// A period in which a follower's HW is below the leader's.
-pub(super) struct Lag {
-    pub broker: BrokerId,
-    pub start: Millis,
-    /// `None` if the period lasts until the end of the run.
-    pub end: Option<Millis>,
-    /// When the follower's HW reached the leader's, if that is how the period ended.
-    caught_up: Option<Millis>,
-}
-
-fn find_lags(states: &[HwState], run: &Run) -> Vec<Lag> {
-    let mut lags = Vec::new();
-    for broker in run.scenario.all_replicas() {
-        // The start of the current lag, and the latest HW that the follower lacks.
-        let mut open: Option<(Millis, Offset)> = None;
-        for state in states {
-            let hws = state.hws(broker);
-            if let Some((_, leader)) = hws.filter(|(own, leader)| own < leader) {
-                open = Some((open.map_or(state.at, |(start, _)| start), leader));
-            } else if let Some((start, wanted)) = open.take() {
-                let caught_up = hws.filter(|(own, _)| *own >= wanted).map(|_| state.at);
-                lags.push(Lag {
-                    broker,
-                    start,
-                    end: Some(state.at),
-                    caught_up,
-                });
-            }
-        }
-        lags.extend(open.map(|(start, _)| Lag {
-            broker,
-            start,
-            end: None,
-            caught_up: None,
-        }));
-    }
-    lags
 }
 
 fn plain(label: &str) -> String {
@@ -170,16 +88,45 @@ fn check_lag_label<'a>(label: &str, lags: impl Iterator<Item = &'a Lag>) -> Resu
     }
 }
 
-fn check_story_lags(story: &Story, lags: &[Lag]) -> Result<u64, String> {
+/// Checks the unrounded times behind the "late" labels.
+fn check_hw_waits(views: &ViewInputs, waits: &[Lag]) -> Result<u64, String> {
+    for broker in views.run.scenario.all_replicas() {
+        let found = views.timeline.hw_waits(broker);
+        let found = Vec::from_iter(found.map(|wait| (wait.start, wait.duration())));
+        let own = waits.iter().filter(|wait| wait.broker == broker);
+        let expected = Vec::from_iter(own.map(|wait| (wait.start, wait.duration())));
+        if found != expected {
+            return Err(format!(
+                "a follower learns its HWs at other times than the timeline says: {expected:?}, not {found:?}"
+            ));
+        }
+    }
+    Ok(waits.len() as u64)
+}
+
+/// Checks that each label gives the follower's longest wait for a HW of that scene.
+fn check_story_lags(story: &Story, waits: &[Lag]) -> Result<u64, String> {
     let (mut checked, mut previous_end) = (0, Millis(0));
+    let length = |wait: &Lag| wait.end.map_or(u64::MAX, |end| end.since(wait.start).0);
     for row in &story.rows {
         for (&broker, cell) in story.brokers.iter().zip(&row.replicas) {
             let Some(bar) = &cell.lag else { continue };
             let times = previous_end..=row.end.at;
-            let own = lags
-                .iter()
-                .filter(|lag| lag.broker == broker && times.contains(&lag.start));
-            check_lag_label(&plain(&bar.text), own)?;
+            let own =
+                (waits.iter()).filter(|wait| wait.broker == broker && times.contains(&wait.start));
+            // A wait that begins at the edge of a row may belong to its neighbour.
+            let inside = own
+                .clone()
+                .filter(|wait| (row.start.at..row.end.at).contains(&wait.start));
+            // An amber bar shows the wait that led to a loss instead.
+            let longest = inside
+                .map(length)
+                .max()
+                .filter(|_| !bar.contributes_to_loss);
+            check_lag_label(
+                &plain(&bar.text),
+                own.filter(|wait| Some(length(wait)) >= longest),
+            )?;
             checked += 1;
         }
         previous_end = row.end.at;
@@ -335,7 +282,7 @@ fn without_count(label: &str) -> &str {
 }
 
 /// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the uncropped `steps`.
-fn check_charts(labels: &[String], steps: &Steps, lags: &[Lag]) -> Result<u64, String> {
+fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, String> {
     let mut checked = 0;
     for label in labels {
         let parts = without_count(label)
@@ -345,7 +292,11 @@ fn check_charts(labels: &[String], steps: &Steps, lags: &[Lag]) -> Result<u64, S
         let broker = BrokerId(id.parse().map_err(|_| format!("no broker in {label:?}"))?);
         let state = state.trim_start_matches("crashed, ");
         if state.starts_with("HW ") {
-            check_lag_label(state, lags.iter().filter(|lag| lag.broker == broker))?;
+            let own = lags.periods.iter().filter(|lag| lag.broker == broker);
+            check_lag_label(
+                state,
+                own.map(|lag| lags.longest_wait_in(lag).unwrap_or(lag)),
+            )?;
         } else if !state.ends_with('s')
             || state.ends_with("records")
             || state.starts_with("holds")
