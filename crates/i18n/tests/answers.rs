@@ -633,3 +633,75 @@ fn an_ignored_unclean_setting_makes_no_copy_electable() {
         );
     }
 }
+
+#[test]
+fn a_wait_behind_earlier_batches_is_called_the_models() {
+    let slow =
+        |sends| format!("set client=java / at 0 slow-fetch 2,3 200ms / repeat {sends} produce");
+    assert_answer(
+        &slow("60 after 50ms"),
+        "",
+        "Writes: acks took up to … s in this model (a real producer batches queued sends)",
+    );
+    // Batching shortens neither a wait for requests in flight nor an election.
+    for script in [
+        &slow("4 after 50ms"),
+        &slow("20 after 1s"),
+        "set client=java / at 0 kill 1 / repeat 60 after 200ms produce",
+    ] {
+        assert!(!words(script, "").contains("model"), "{script}");
+    }
+}
+
+#[test]
+fn an_isr_change_that_moves_the_leader_is_called_committed() {
+    for version in ["3.0", "4.1"] {
+        let run = run(
+            &format!("set version={version} brokers=1,2,3,4 / then reassign 2,3,4"),
+            "",
+        );
+        let events = transcript(&Text::english(), &run, Detail::Everything);
+        assert!(
+            events.contains("committed the change, and elected another leader"),
+            "{events}"
+        );
+        assert!(!events.contains("proposal fails"), "{events}");
+    }
+}
+
+#[test]
+fn a_deposed_leader_that_serves_every_send_causes_no_stop() {
+    for (count, interval) in [(10, "2s"), (4, "5s"), (60, "300ms")] {
+        let script = format!(
+            "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / repeat {count} after {interval} produce"
+        );
+        let phrases = "Writes: never stopped | Reads: never stopped … went on acknowledging";
+        assert_answer(&script, "", phrases);
+    }
+    assert_answer(
+        "split-brain-min-isr-1",
+        "unclean.leader.election.enable=true",
+        "m1–m10 lost … Writes: never stopped | Reads: never stopped … went on acknowledging … m10",
+    );
+}
+
+#[test]
+fn a_deposed_leader_hides_no_stop_that_it_did_not_prevent() {
+    let fenced = "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1";
+    for (steps, phrases) in [
+        (
+            "at 1s produce / at 20s heal 1",
+            "Writes: a send … have waited",
+        ),
+        (
+            "at 15s produce / at 16s kill 1",
+            "Writes: still stopped … Reads: still stopped",
+        ),
+        (
+            "at 1s cut consumer 1 / at 15s produce",
+            "Writes: never stopped | Reads: still stopped",
+        ),
+    ] {
+        assert_answer(&format!("{fenced} / {steps}"), "", phrases);
+    }
+}

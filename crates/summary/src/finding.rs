@@ -60,7 +60,9 @@ pub enum Finding {
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
     EarlyAck { records: Records, crashed: bool },
-    /// A leader that had already been replaced acknowledged these records.
+    /// A fenced or replaced leader went on acknowledging these records.
+    KeptAcknowledging { broker: BrokerId, records: Records },
+    /// With `acks=1`, a leader that had already been replaced acknowledged these records, which were never committed.
     DeposedLeaderAck { broker: BrokerId, records: Records },
     /// An unclean election chose a broker without the lost records. `records` is empty if they predate the first step.
     UncleanLoss { broker: BrokerId, records: Records },

@@ -2,6 +2,7 @@
 //! which the producer can get no ack, or the consumer no committed record. Unlike a partition outage (the core's
 //! `Outage`), it can occur while the partition has a working leader.
 
+mod deposed;
 mod reads;
 #[cfg(test)]
 mod tests;

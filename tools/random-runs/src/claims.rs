@@ -9,7 +9,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
+use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit, ReplicaRole};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -54,6 +54,16 @@ impl SummarizedRun {
             ..Produce::default()
         });
         Step { when, action }
+    }
+
+    /// Whether the last send was acknowledged by a broker that still acts as leader, although it no longer is. The answer then
+    /// has no stop, and says nothing about the time after the clients refresh their metadata.
+    fn ends_served_by_deposed_leader(&self) -> bool {
+        let last = self.verdict.records.last();
+        let append = last.and_then(|record| record.acknowledged.and(record.appended.last()));
+        append.is_some_and(|append| {
+            self.summary.index.last().role_of(append.broker) == ReplicaRole::Deposed
+        })
     }
 
     /// Whether the script itself tested writes after its last fault, by ending with a send like those of
@@ -124,7 +134,9 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
         longest_outage,
         ..
     } = answer.writes;
-    let has_ended = !answer.writes.has_ongoing_outage() && before.ends_with_ordinary_send();
+    let has_ended = !answer.writes.has_ongoing_outage()
+        && before.ends_with_ordinary_send()
+        && !before.ends_served_by_deposed_leader();
     if endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
     } else if ends_by_itself && !is_written {
@@ -156,7 +168,7 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
         && (!reads.ends_by_itself || before.summary.answer.records_stay_hidden);
     if reads.endless && is_read {
         return Err("reads are said to stay stopped, but a later record is read".to_owned());
-    } else if !stays_blocked && !is_read && is_readable {
+    } else if !stays_blocked && !is_read && is_readable && !before.ends_served_by_deposed_leader() {
         return Err("reads are said to work, but no later record is read".to_owned());
     }
     // Without a record to read, the later sends say nothing about the consumer.

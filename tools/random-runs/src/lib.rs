@@ -3,6 +3,7 @@
 pub mod claims;
 pub mod incidents;
 pub mod prevention;
+pub mod steady_sends;
 pub mod views;
 
 use std::collections::BTreeMap;
@@ -116,6 +117,18 @@ pub const EXPERIMENTS: &[Experiment] = &[
         8,
         random::scenario,
         prevention::check_prevention_advice,
+    ),
+    experiment(
+        "pauses at any send rate",
+        7,
+        incidents::scenario_with_any_send_rate,
+        steady_sends::check_pauses_between_sends,
+    ),
+    experiment(
+        "pauses between sends",
+        9,
+        random::scenario,
+        steady_sends::check_pauses_between_sends,
     ),
     experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(

@@ -34,6 +34,12 @@ fn outages_without_an_end_are_reported() {
 }
 
 #[test]
+fn a_fenced_leader_that_serves_to_the_end_promises_nothing_after_it() {
+    let text = "set client=java min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / at 15s produce";
+    assert_eq!(check_recovery_claims(&script(text)), Ok(0));
+}
+
+#[test]
 fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
     for (fault, claims) in [
         ("kill 1", 1),

@@ -56,6 +56,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             crashed: true,
         } => say!(text, LossEarlyAckCrash, records = names(records)),
         Finding::EarlyAck { records, .. } => say!(text, EffectEarlyAck, records = names(records)),
+        Finding::KeptAcknowledging { broker, records } => {
+            say!(text, KeptAcknowledging, broker, records = names(records))
+        }
         Finding::DeposedLeaderAck { broker, records } => {
             say!(text, LossDeposed, broker, records = names(records))
         }

@@ -1,7 +1,9 @@
 //! Builds the [`Details`], which lists each problem of a run with its causes, the most serious first.
 
 use super::failures::failed_send_findings;
-use super::leader_changes::{is_handover, leader_lost_contact_findings};
+use super::leader_changes::{
+    is_handover, kept_acknowledging_findings, leader_lost_contact_findings,
+};
 use super::loss::lossless_election_finding;
 use super::reason::{cause_findings, outlook_finding};
 use super::record_problem::RecordProblem;
@@ -50,6 +52,8 @@ impl Details {
         problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));
         problems.extend(wait_findings(facts, writes, reads));
         problems.extend(leader_lost_contact_findings(facts));
+        let kept = kept_acknowledging_findings(facts, &|record| record.lost.is_none());
+        problems.extend(kept.into_iter().map(|finding| vec![finding]));
         problems.extend(notes::unenforced_min_isr_findings(facts));
 
         let uneventful = problems.is_empty();

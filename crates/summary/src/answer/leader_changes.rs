@@ -3,10 +3,12 @@
 use highwater_core::kafka::event::{Election, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Outage};
 
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
+use crate::index::{ClusterStatus, ReplicaRole};
 use crate::limit::Limit;
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of its election.
@@ -81,6 +83,31 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     }];
     findings.extend((!cut_off.is_empty()).then_some(Finding::CutOffFromFollowers(cut_off)));
     Some(findings)
+}
+
+/// Reports the `wanted` records that each fenced or replaced leader appended and acknowledged. The moment that any leader
+/// needs to learn of its successor does not count.
+pub fn kept_acknowledging_findings(
+    facts: Facts<'_>,
+    wanted: &dyn Fn(&RecordVerdict) -> bool,
+) -> Vec<Finding> {
+    let finding = |broker| {
+        let is_deposed = |status: &ClusterStatus| status.role_of(broker) == ReplicaRole::Deposed;
+        let records = facts.records(&|record| {
+            let Some(append) = record.acknowledged.and(record.appended.last()) else {
+                return false;
+            };
+            let (at, event) = (append.since.at, append.since.event);
+            let around = [at.since(NOTICEABLE), at.plus(NOTICEABLE)];
+            append.broker == broker
+                && is_deposed(facts.index.status_after_events(event.0))
+                && around.iter().any(|at| is_deposed(facts.index.at(*at)))
+                && wanted(record)
+        })?;
+        Some(Finding::KeptAcknowledging { broker, records })
+    };
+    let brokers = facts.run.scenario.all_replicas().into_iter();
+    brokers.filter_map(finding).collect()
 }
 
 pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {

@@ -7,6 +7,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
 
+use super::leader_changes::kept_acknowledging_findings;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
@@ -14,6 +15,13 @@ use crate::finding::{Finding, Records};
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let mut causes = Vec::from_iter(explain_uncommitted_loss(facts));
     causes.extend(explain_committed_loss(facts).into_iter().flatten());
+    let is_named = |record: &RecordVerdict| {
+        causes.iter().any(|cause| {
+            matches!(cause, Finding::DeposedLeaderAck { records, .. } if records.binary_search(&record.record).is_ok())
+        })
+    };
+    let kept = kept_acknowledging_findings(facts, &|r| r.lost.is_some() && !is_named(r));
+    causes.extend(kept);
     let unstored = facts.records(&|r| r.lost.is_some() && r.appended.is_empty());
     causes.extend(unstored.map(Finding::MistakenForRetry));
     let has_vanished = |r: &RecordVerdict| vanished.binary_search(&r.record).is_ok();

@@ -8,7 +8,7 @@ use highwater_core::kafka::settings::Acks;
 use super::Data;
 use super::copies::WeakestAck;
 use super::failures::failed_send_findings;
-use super::leader_changes::handover_finding;
+use super::leader_changes::{handover_finding, kept_acknowledging_findings};
 use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
@@ -33,10 +33,16 @@ pub(super) fn choose_reasons(
     let failures = failed_send_findings(facts, services[0].outages).concat();
     let mut reasons = explain_worst(facts, problem, services);
     if reasons.is_empty() {
-        reasons.extend((failures.first().cloned()).or_else(|| fallback_reason(facts, weakest)));
+        reasons.extend(failures.first().cloned());
+    }
+    let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
+    if !has_loss {
+        reasons.extend(kept_acknowledging_findings(facts, &|_| true));
+    }
+    if reasons.is_empty() {
+        reasons.extend(fallback_reason(facts, weakest));
     }
     // After a loss, the short answer omits failed sends, because a reader would take them for part of its cause.
-    let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
     for failure in failures.into_iter().filter(|_| !has_loss) {
         let is_limit = matches!(
             failure,

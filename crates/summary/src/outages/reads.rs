@@ -7,7 +7,7 @@ use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
-use super::{Service, ServiceOutage};
+use super::{Service, ServiceOutage, deposed};
 use crate::cause::{HangingTransaction, WaitReason, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
@@ -28,7 +28,9 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
 
     let reads = &facts.index.read_times;
-    let gaps = Gap::from_intervals(&remove_overlaps([leaderless, waits].concat()), reads);
+    let blocked = remove_overlaps([leaderless, waits].concat());
+    let blocked = subtract_intervals(&blocked, &deposed::serving_reads(facts));
+    let gaps = Gap::from_intervals(&blocked, reads);
     let mut outages: Vec<ServiceOutage> = (gaps.iter())
         .filter(|gap| gap.period().length() >= NOTICEABLE)
         .map(|gap| ServiceOutage::new(facts, Service::Reads, gap, explain_read_outage))

@@ -8,12 +8,13 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{HypotheticalSend, Service, ServiceOutage};
+use super::{HypotheticalSend, Service, ServiceOutage, deposed};
 use crate::cause::explain;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
     FOREVER, Gap, Interval, Period, intervals_of_waits, merge_preferring_first, remove_overlaps,
+    subtract_intervals,
 };
 
 pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
@@ -77,6 +78,7 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write], faults: &[Interval]) -> Vec<
     let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| {
         merge_preferring_first(upper, lower)
     });
+    let blocked = subtract_intervals(&blocked, &deposed::serving_writes(facts));
 
     let mut gaps = Gap::from_intervals(&blocked, &acks);
     gaps.retain(|gap| {

@@ -1,0 +1,110 @@
+//! Checks that the pause between two sends is not taken for a stop, however often a script sends.
+
+use std::collections::BTreeMap;
+
+use highwater_core::kafka::event::{EventKind, Outcome};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Scenario;
+use highwater_core::sim::{self, Run};
+
+use crate::{MOST_EVENTS, SummarizedRun};
+
+/// The longest time in which an ack or a read counts as immediate.
+const PROMPT: Millis = Millis(100);
+
+/// A send, as the run's events show it.
+struct ObservedSend {
+    step: u32,
+    acks: Acks,
+    at: Millis,
+    broker: Option<BrokerId>,
+    acked_at: Option<Millis>,
+}
+
+impl ObservedSend {
+    fn is_prompt(&self, done: Option<Millis>) -> bool {
+        done.is_some_and(|done| done.since(self.at) <= PROMPT)
+    }
+}
+
+/// Checks each two sends of consecutive steps, with the run's strongest `acks`, that one broker acknowledged at once. Returns
+/// the number of such pairs.
+///
+/// # Errors
+///
+/// Fails if a stop of writes lies between them, or a stop of reads although the consumer received both at once.
+pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
+    let (mut received_at, mut seen) = (BTreeMap::new(), 0);
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
+        for record in simulation.cluster.consumer.received().skip(seen) {
+            received_at.entry(record).or_insert(simulation.now);
+            seen += 1;
+        }
+    });
+    if run.cut_off {
+        return Ok(0);
+    }
+    let sends = observe_sends(&run);
+    let strongest = (sends.iter().map(|send| send.acks)).fold(scenario.settings.acks, Acks::max);
+    let SummarizedRun {
+        verdict, summary, ..
+    } = SummarizedRun::new(run);
+    let mut checked = 0;
+    for records in verdict.records.windows(2) {
+        let pair @ [first, second] = [0, 1].map(|index| &sends[records[index].send.0 as usize]);
+        let are_acked =
+            (pair.iter()).all(|send| send.acks == strongest && send.is_prompt(send.acked_at));
+        if !are_acked || first.step + 1 != second.step || first.broker != second.broker {
+            continue;
+        }
+        let read_at = [0, 1].map(|index| received_at.get(&records[index].record).copied());
+        for (name, stops, done) in [
+            (
+                "writes",
+                &summary.outages.writes,
+                pair.map(|send| send.acked_at),
+            ),
+            ("reads", &summary.outages.reads, read_at),
+        ] {
+            let mut periods = stops.iter().map(|stop| stop.period);
+            if first.is_prompt(done[0])
+                && second.is_prompt(done[1])
+                && let Some(stop) = periods.find(|stop| {
+                    stop.start < second.at && (stop.end.is_none() || stop.end > done[0])
+                })
+            {
+                return Err(format!(
+                    "{name} stop between two sends that were served at once: {stop:?}"
+                ));
+            }
+        }
+        checked += 1;
+    }
+    Ok(checked)
+}
+
+/// The run's sends, indexed by their ids.
+fn observe_sends(run: &Run) -> Vec<ObservedSend> {
+    let (mut sends, mut last_step) = (Vec::new(), 0);
+    for event in &run.events {
+        match event.kind {
+            EventKind::Step { step } => last_step = step,
+            EventKind::ProduceCalled { acks, .. } => sends.push(ObservedSend {
+                step: last_step,
+                acks,
+                at: event.at,
+                broker: None,
+                acked_at: None,
+            }),
+            EventKind::ProduceSent { send, to, .. } => sends[send.0 as usize].broker = Some(to),
+            EventKind::ProduceAnswered {
+                send,
+                outcome: Outcome::Ok(_),
+                ..
+            } => sends[send.0 as usize].acked_at = Some(event.at),
+            _ => {}
+        }
+    }
+    sends
+}
