@@ -307,13 +307,20 @@ fn describe_availability(
         let notes = ends.into_iter().chain(earlier).collect();
         return (text.fill(messages.pending, &[]), notes);
     }
-    let late = |key| Some(text.fill(key, &[(slot::time, Arg::from(&duration(wait?.length())))]));
+    let late = |key| {
+        let time = duration(wait?.length());
+        Some(match of.is_wait_unbatched {
+            true => say!(text, AnswerAcksUnbatched, time),
+            false => text.fill(key, &[(slot::time, Arg::from(&time))]),
+        })
+    };
+    let batching = (wait.is_some() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching));
     let Some(time) = outage else {
         let value = late(messages.late).unwrap_or_else(|| match answer.cut_off {
             true => say!(text, AnswerNotStoppedYet),
             false => say!(text, AnswerNeverStopped),
         });
-        return (value, Vec::new());
+        return (value, Vec::from_iter(batching));
     };
     let value = match (of.hypothetical, n) {
         (Some(send), _) => describe_hypothetical_send(text, send, time),
@@ -322,10 +329,8 @@ fn describe_availability(
         (None, _) => say!(text, AnswerStoppedOften, n, time = duration(time)),
     };
     let others = (of.hypothetical.is_some() && n > 1).then(|| say!(text, AnswerLongestStop, n));
-    (
-        value,
-        others.into_iter().chain(late(messages.late_note)).collect(),
-    )
+    let notes = [others, late(messages.late_note), batching];
+    (value, notes.into_iter().flatten().collect())
 }
 
 /// Says whether an outage that outlasts the run will end, and whether there were others before it.

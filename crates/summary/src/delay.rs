@@ -10,6 +10,7 @@ use crate::cause::{
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period, merge_preferring_first};
 use crate::outages::ServiceOutage;
+use crate::trial::RelativeOutcome;
 
 /// One record's wait for its ack, or for the consumer to receive it.
 #[derive(Clone, Copy)]
@@ -95,6 +96,28 @@ impl RecordWait<'_> {
             intervals = merge_preferring_first(intervals, &lower);
         }
         causes_of(facts, &intervals, self.period, explain)
+    }
+
+    /// Whether this wait for an ack would be shorter if the model batched sends. A real producer merges what it has queued, so
+    /// a send waits only for the requests in flight and then for its own.
+    pub fn is_due_to_no_batching(&self, facts: Facts<'_>) -> bool {
+        let was_queued = (self.wait.holds.iter()).any(|hold| hold.by == Blocker::ProducerQueue);
+        let Some(length) = self.period.duration().filter(|_| was_queued) else {
+            return false;
+        };
+        let acks = facts
+            .verdict
+            .records
+            .iter()
+            .filter_map(|record| Some(record.acknowledged?.at));
+        let mut acks = Vec::from_iter(acks.filter(|at| self.period.contains(*at)));
+        acks.sort();
+        acks.dedup();
+        acks.get(facts.settings().max_in_flight as usize)
+            .is_some_and(|batched| {
+                RelativeOutcome::compare_durations(batched.since(self.period.start), length)
+                    == RelativeOutcome::Worse
+            })
     }
 
     /// The causes of a wait for the consumer, the most important first. `outages` are those of reads.

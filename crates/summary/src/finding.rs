@@ -117,6 +117,8 @@ pub enum Finding {
         record: u64,
         period: Period,
     },
+    /// The wait before this finding is that long only because the model makes a batch of each send.
+    Unbatched,
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.

@@ -155,6 +155,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 (_, None) => say!(text, StillHidden, records = record),
             }
         }
+        Finding::Unbatched => say!(text, StallUnbatched),
         Finding::Because(found) => {
             let cause = cause_clause(text, found);
             match found.share {

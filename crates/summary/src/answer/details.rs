@@ -156,7 +156,13 @@ fn wait_findings(
             record: wait.record,
             period: wait.period,
         };
-        [vec![statement], cause_findings(&causes, wait.period)].concat()
+        let mut findings = vec![statement];
+        findings.extend(
+            wait.is_due_to_no_batching(facts)
+                .then_some(Finding::Unbatched),
+        );
+        findings.extend(cause_findings(&causes, wait.period));
+        findings
     });
     findings.collect()
 }

@@ -28,6 +28,8 @@ pub struct Availability {
     pub count: usize,
     /// The longest wait of a record: from send to ack (failed sends excluded), or from append to receipt by the consumer.
     pub longest_wait: Option<Period>,
+    /// Whether the longest wait is that long only because the model makes a batch of each send.
+    pub is_wait_unbatched: bool,
     /// The timeout behind the longest outage or, if there was no outage, behind [`Availability::wait_longer_than_outage`].
     pub limit: Option<Limit>,
 }
@@ -108,6 +110,7 @@ impl<'a> ServiceDelays<'a> {
             hypothetical: outage.and_then(|outage| outage.hypothetical),
             count: outages.iter().filter(|s| s.length() >= LONG_WAIT).count(),
             longest_wait: wait.map(|wait| wait.period),
+            is_wait_unbatched: wait.is_some_and(|wait| wait.is_due_to_no_batching(facts)),
             limit: None,
         };
         let late = (availability.wait_longer_than_outage().and(wait))
