@@ -237,24 +237,14 @@ fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Slowdown::Endless => say!(text, CostEndless, traffic),
         Slowdown::Unfinished => say!(text, CostUnfinished, traffic),
         Slowdown::Late(time) => say!(text, CostLate, traffic, time = duration(time)),
-        Slowdown::EarlierOutages(time) => {
-            say!(text, CostEarlierStops, traffic, time = duration(time))
-        }
-        Slowdown::MoreOutages { count, total: None } => say!(text, CostStops, traffic, n = count),
+        Slowdown::Unbatched(_) => say!(text, CostSlower, traffic),
         Slowdown::MoreOutages {
-            count,
-            total: Some(total),
-        } => say!(
-            text,
-            CostStopsInAll,
-            traffic,
-            n = count,
-            time = duration(total)
-        ),
-        Slowdown::Total { before, after } => {
-            let [before, time] = [before, after].map(duration);
-            say!(text, CostTotal, traffic, time, before)
-        }
+            count: n, longest, ..
+        } => match longest.map(duration) {
+            Some(time) => say!(text, CostStopsUpTo, traffic, n, time),
+            None => say!(text, CostStops, traffic, n),
+        },
+        Slowdown::Total(_) => say!(text, CostTotal, traffic),
         Slowdown::Outage { before, after } => {
             let time = match before.0 {
                 0 => duration(after),

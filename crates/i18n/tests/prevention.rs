@@ -75,13 +75,13 @@ fn costs_cover_every_stop_of_the_run() {
     assert_lines(&[
         (
             "second-stop-is-a-cost",
-            "Loss prevented by: Unclean election off (writes stop 2 times for 23.2 s in all) · \
+            "Loss prevented by: Unclean election off (writes stop 2 times for up to 13.7 s each) · \
              min.insync.replicas=2 (m2 is readable and then lost without an ack, \
              m3–m5 are refused instead, writes stop for 27.2 s instead of 13.7 s)",
         ),
         (
             &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),
-            "Loss prevented by: Unclean election off (reads stop for 10.9 s instead of 9.9 s) · \
+            "Loss prevented by: Unclean election off · \
              min.insync.replicas=3 (writes stop for 67.2 s instead of 43.6 s, reads take up to 66.3 s)",
         ),
         (
@@ -299,4 +299,28 @@ fn a_harm_that_passes_or_that_retention_did_gets_no_line() {
     ] {
         assert_eq!(search(script), None, "{script}");
     }
+}
+
+#[test]
+fn a_safeguard_that_the_client_lacks_says_so() {
+    let steps = "at 0 slow-fetch 2,3 50ms / at 1s produce / after 10ms kill 1";
+    let script = |client| format!("set defaults=kafka client={client} acks=all / {steps}");
+    let line = "Duplicate prevented by: enable.idempotence=true";
+    assert_lines(&[
+        (
+            &script("kafka-go"),
+            &format!(
+                "{line} (another client is needed, because kafka-go 0.4.51 has no idempotence)"
+            ),
+        ),
+        (&script("librdkafka"), line),
+    ]);
+}
+
+#[test]
+fn a_cost_quotes_no_wait_that_batching_would_shorten() {
+    assert_lines(&[(
+        "acks1-planned-move",
+        "Loss prevented by: acks=all (writes take longer)",
+    )]);
 }

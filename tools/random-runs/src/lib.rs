@@ -192,6 +192,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_occasional_sends,
         prevention::check_prevention_advice,
     ),
+    experiment(
+        "prevented at any send rate",
+        31,
+        incidents::scenario_with_any_send_rate,
+        prevention::check_prevention_advice,
+    ),
 ];
 
 #[derive(Clone, Debug)]

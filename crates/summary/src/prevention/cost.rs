@@ -208,36 +208,46 @@ fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
     verdict.records.get(index.ok()?)
 }
 
+/// The kinds of side effect, from the mildest to the most serious.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// The run itself is no worse.
+    OutsideRun,
+    Delay,
+    FewerCopies,
+    /// Other sends fail, or another failure could lose committed records.
+    OtherFailures,
+    /// The harmed records are not saved, but only no longer acknowledged.
+    NotSaved,
+    Hidden,
+    EndlessStop,
+    /// Records are duplicated, reordered or skipped.
+    Misdelivered,
+    Loss,
+}
+
 /// Returns a key that sorts remedies by their most serious side effect, then by the next, the mildest remedy first.
-pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
+pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
     let weight = |cost: &ChangeCost| match cost {
-        ChangeCost::Lost(data) => (8, data.lost_records().len() as u64),
-        ChangeCost::LostUnacknowledged(records) => (8, records.len() as u64),
-        ChangeCost::Duplicated(_) | ChangeCost::Reordered(_) | ChangeCost::Skipped(_) => (7, 0),
-        ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
-        ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (5, 0),
-        ChangeCost::Slower(_, Slowdown::Unfinished | Slowdown::MoreOutages { total: None, .. }) => {
-            (1, u64::MAX)
+        ChangeCost::Lost(data) => (Rank::Loss, data.lost_records().len() as u64),
+        ChangeCost::LostUnacknowledged(records) => (Rank::Loss, records.len() as u64),
+        ChangeCost::Duplicated(_) | ChangeCost::Reordered(_) | ChangeCost::Skipped(_) => {
+            (Rank::Misdelivered, 0)
         }
-        ChangeCost::WeakerDurability => (0, 0),
-        ChangeCost::MoreBrokers(count) => (0, *count as u64),
-        ChangeCost::MayHaveCopies(copies) => (2, u64::from(u32::MAX - copies)),
-        ChangeCost::MayElectStaleReplica => (3, 0),
+        ChangeCost::Slower(_, Slowdown::Endless) => (Rank::EndlessStop, 0),
+        ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (Rank::Hidden, 0),
         ChangeCost::Refused(records)
         | ChangeCost::FailureReported(records)
-        | ChangeCost::Unacknowledged(records) => (4, records.len() as u64),
-        ChangeCost::FailedSends(count) => (3, *count),
-        ChangeCost::FewerCopies(copies) => (2, (copies.replicas - copies.fewest) as u64),
-        ChangeCost::Slower(
-            _,
-            Slowdown::Outage { after: time, .. }
-            | Slowdown::Total { after: time, .. }
-            | Slowdown::MoreOutages {
-                total: Some(time), ..
-            }
-            | Slowdown::EarlierOutages(time)
-            | Slowdown::Late(time),
-        ) => (1, time.0),
+        | ChangeCost::Unacknowledged(records) => (Rank::NotSaved, records.len() as u64),
+        ChangeCost::FailedSends(count) => (Rank::OtherFailures, *count),
+        ChangeCost::MayElectStaleReplica => (Rank::OtherFailures, 0),
+        ChangeCost::MayHaveCopies(copies) => (Rank::FewerCopies, u64::from(u32::MAX - copies)),
+        ChangeCost::FewerCopies(copies) => {
+            (Rank::FewerCopies, (copies.replicas - copies.fewest) as u64)
+        }
+        ChangeCost::Slower(_, how) => (Rank::Delay, how.length().0),
+        ChangeCost::MoreBrokers(count) => (Rank::OutsideRun, *count as u64),
+        ChangeCost::WeakerDurability => (Rank::OutsideRun, 0),
     };
     let mut weights = Vec::from_iter(costs.iter().map(weight));
     weights.sort_by_key(|weight| Reverse(*weight));

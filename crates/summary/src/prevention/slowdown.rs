@@ -4,6 +4,7 @@ use highwater_core::kafka::ids::Millis;
 
 use crate::answer::{Availability, Period};
 use crate::facts::SHORTEST_STALL;
+use crate::interval::FOREVER;
 use crate::outages::ServiceOutage;
 use crate::trial::{AnalyzedRun, RelativeOutcome};
 
@@ -22,68 +23,71 @@ pub enum Slowdown {
     Endless,
     /// Writes or reads are unavailable when the run ends, but a timer would end the outage later.
     Unfinished,
-    /// The outages before one that outlasts the run grow to this total.
-    EarlierOutages(Millis),
     /// The longest outage grows. `before` is zero if there was none.
     Outage { before: Millis, after: Millis },
-    /// The number of outages of a second or more grows to `count`. There is no `total` if the last one outlasts the run.
-    MoreOutages { count: usize, total: Option<Millis> },
-    /// The total length of the outages grows, although their number does not.
-    Total { before: Millis, after: Millis },
+    /// The number of outages of a second or more grows to `count`. There is no `longest` if the last one outlasts the run.
+    MoreOutages {
+        count: usize,
+        longest: Option<Millis>,
+        total: Millis,
+    },
+    /// The outages that end grow to this total, although neither their number nor the longest does.
+    Total(Millis),
     /// The longest wait of a record, for its ack or for the consumer, grows to this duration.
     Late(Millis),
+    /// Like `Late`, but a producer that batches would wait less, so the duration must not be quoted.
+    Unbatched(Millis),
 }
 
 impl Slowdown {
+    /// The time by which remedies are ordered. An outage that outlasts the run counts as the longest.
+    pub(super) fn length(self) -> Millis {
+        use Slowdown::*;
+        match self {
+            Endless | Unfinished => FOREVER,
+            Outage { after: time, .. }
+            | MoreOutages { total: time, .. }
+            | Total(time)
+            | Late(time)
+            | Unbatched(time) => time,
+        }
+    }
+
     /// Whether two slowdowns are so similar that one phrase can describe both.
     fn is_similar_to(self, other: Slowdown) -> bool {
         use Slowdown::*;
         let is_same = |a, b| RelativeOutcome::compare_durations(a, b) == RelativeOutcome::Same;
-        match (self, other) {
-            (Late(a), Late(b)) | (EarlierOutages(a), EarlierOutages(b)) => is_same(a, b),
-            (
-                Outage { before, after },
-                Outage {
-                    before: b,
-                    after: a,
-                },
-            )
-            | (
-                Total { before, after },
-                Total {
-                    before: b,
-                    after: a,
-                },
-            ) => is_same(before, b) && is_same(after, a),
+        let have_same_details = match (self, other) {
+            (Late(_), Late(_)) | (Total(_), Total(_)) => true,
+            (Outage { before: a, .. }, Outage { before: b, .. }) => is_same(a, b),
             (
                 MoreOutages {
-                    count,
-                    total: Some(a),
+                    count, longest: a, ..
                 },
                 MoreOutages {
                     count: n,
-                    total: Some(b),
+                    longest: b,
+                    ..
                 },
-            ) => count == n && is_same(a, b),
+            ) => count == n && is_same(a.unwrap_or(FOREVER), b.unwrap_or(FOREVER)),
             _ => self == other,
-        }
+        };
+        have_same_details && is_same(self.length(), other.length())
     }
 }
 
-/// Lists the ways in which writes and reads are slower in the second run.
+/// Finds the worst way in which writes are slower in the second run, and the worst for reads.
 pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> {
     let writes =
-        compare(runs.map(|run| Stops::new(&run.summary.outages.writes, run.answer().writes)));
-    let mut reads =
-        compare(runs.map(|run| Stops::new(&run.summary.outages.reads, run.answer().reads)));
-    let mut all = Vec::new();
-    for how in writes {
-        let similar = reads.iter().position(|other| how.is_similar_to(*other));
-        let shared = similar.map(|index| reads.remove(index));
-        all.push((shared.map_or(Traffic::Writes, |_| Traffic::Both), how));
+        worst(&runs.map(|run| Stops::new(&run.summary.outages.writes, run.answer().writes)));
+    let reads = worst(&runs.map(|run| Stops::new(&run.summary.outages.reads, run.answer().reads)));
+    match (writes, reads) {
+        (Some(a), Some(b)) if a.is_similar_to(b) => vec![(Traffic::Both, a)],
+        _ => [(Traffic::Writes, writes), (Traffic::Reads, reads)]
+            .into_iter()
+            .filter_map(|(traffic, how)| Some((traffic, how?)))
+            .collect(),
     }
-    all.extend(reads.into_iter().map(|how| (Traffic::Reads, how)));
-    all
 }
 
 /// The outages of either writes or reads in one run.
@@ -108,66 +112,57 @@ impl Stops<'_> {
     }
 }
 
-/// Whether a duration grows by over 10 %.
 fn grows(before: Millis, after: Millis) -> bool {
-    after.0.saturating_sub(before.0) > before.0 / 10
+    RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
 
-fn compare([old, new]: [Stops<'_>; 2]) -> Vec<Slowdown> {
-    let mut all = Vec::new();
-    let count = new.availability.count;
-    let has_more = count > old.availability.count.max(1);
-    if let Some(last) = new.ongoing {
-        // Of two outages without an end, the one that starts earlier is worse.
-        let is_worse = old.ongoing.is_none_or(|old| {
+/// Prefers a change of the stops, unless a record waits for longer than they last.
+fn worst(runs: &[Stops<'_>; 2]) -> Option<Slowdown> {
+    match (compare_stops(runs), compare_waits(runs)) {
+        (Some(stops), late @ Some(Slowdown::Late(wait))) if grows(stops.length(), wait) => late,
+        (stops, wait) => stops.or(wait),
+    }
+}
+
+fn compare_stops([old, new]: &[Stops<'_>; 2]) -> Option<Slowdown> {
+    // Of two outages without an end, the one that starts earlier is worse.
+    if let Some(last) = new.ongoing
+        && old.ongoing.is_none_or(|old| {
             (last.endless && !old.endless) || grows(last.period.start, old.period.start)
-        });
-        if is_worse {
-            all.push(if last.endless {
-                Slowdown::Endless
-            } else {
-                Slowdown::Unfinished
-            });
-        }
-        if grows(old.total, new.total) {
-            all.push(Slowdown::EarlierOutages(new.total));
-        } else if has_more && !is_worse {
-            all.push(Slowdown::MoreOutages { count, total: None });
-        }
-    } else {
-        // An outage that ends is shorter than one that outlasts the run.
-        let is_comparable = old.ongoing.is_none();
-        if is_comparable && grows(old.longest, new.longest) {
-            all.push(Slowdown::Outage {
-                before: old.longest,
-                after: new.longest,
-            });
-        }
-        let is_total_stated = !all.is_empty() && !grows(new.longest, new.total);
-        if has_more {
-            all.push(Slowdown::MoreOutages {
-                count,
-                total: Some(new.total),
-            });
-        } else if is_comparable && grows(old.total, new.total) && !is_total_stated {
-            all.push(Slowdown::Total {
-                before: old.total,
-                after: new.total,
-            });
-        }
-    }
-    // A longer wait is left out if an outage that is already listed accounts for it.
-    let is_explained = match new.ongoing {
-        Some(_) => all.contains(&Slowdown::Endless) || all.contains(&Slowdown::Unfinished),
-        None => !all.is_empty() && new.availability.wait_longer_than_outage().is_none(),
-    };
-    let old_wait = (old.availability.longest_wait).map_or(Millis(0), Period::length);
-    if let Some(wait) = new.availability.longest_wait.and_then(Period::duration)
-        && wait >= SHORTEST_STALL
-        && grows(old_wait, wait)
-        && !is_explained
+        })
     {
-        all.push(Slowdown::Late(wait));
+        return Some(match last.endless {
+            true => Slowdown::Endless,
+            false => Slowdown::Unfinished,
+        });
     }
-    all
+    let (count, have_ended) = (new.availability.count, new.ongoing.is_none());
+    if count > old.availability.count.max(1) {
+        Some(Slowdown::MoreOutages {
+            count,
+            longest: have_ended.then_some(new.longest),
+            total: new.total,
+        })
+    } else if have_ended && old.ongoing.is_some() {
+        // An outage that ends is shorter than one that outlasts the run.
+        None
+    } else if have_ended && grows(old.longest, new.longest) {
+        Some(Slowdown::Outage {
+            before: old.longest,
+            after: new.longest,
+        })
+    } else {
+        grows(old.total, new.total).then_some(Slowdown::Total(new.total))
+    }
+}
+
+fn compare_waits([old, new]: &[Stops<'_>; 2]) -> Option<Slowdown> {
+    let before = (old.availability.longest_wait).map_or(Millis(0), Period::length);
+    let wait = new.availability.longest_wait?.duration()?;
+    (wait >= SHORTEST_STALL && grows(before, wait)).then_some(
+        match new.availability.is_wait_unbatched {
+            true => Slowdown::Unbatched(wait),
+            false => Slowdown::Late(wait),
+        },
+    )
 }

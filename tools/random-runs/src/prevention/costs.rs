@@ -1,4 +1,4 @@
-//! Checks that a remedy states whatever it makes worse. The stops and waits are measured here, from the two runs.
+//! Checks that a remedy states what it makes worse. The stops and waits are measured here, from the two runs.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::ServiceOutage;
@@ -45,6 +45,7 @@ struct Service {
     is_stopped_at_end: bool,
     is_endless: bool,
     longest_wait: u64,
+    is_wait_unbatched: bool,
 }
 
 impl Service {
@@ -60,6 +61,7 @@ impl Service {
             is_stopped_at_end: outages.iter().any(|outage| outage.period.end.is_none()),
             is_endless: outages.iter().any(|outage| outage.endless),
             longest_wait: waits.longest_wait.map_or(Millis(0), Period::length).0,
+            is_wait_unbatched: waits.is_wait_unbatched,
         }
     }
 
@@ -77,59 +79,72 @@ impl Service {
     }
 }
 
+/// Checks that a service that is worse in any way has exactly one clause, and that this is true and the worst.
 fn find_unstated_delay([old, new]: &[Service; 2], stated: &[Slowdown]) -> Option<&'static str> {
     use Slowdown::*;
-    let is_worse = |old: u64, new: u64| new.saturating_sub(old) > (old / 10).max(1_000);
-    // A phrase for both writes and reads has the time of the writes, and that of the reads may be a little longer.
-    let states = |time: u64| {
-        stated.iter().any(|how| match *how {
-            Outage { after: said, .. }
-            | Total { after: said, .. }
-            | MoreOutages {
-                total: Some(said), ..
-            }
-            | EarlierOutages(said)
-            | Late(said) => said.0 >= time - time / 5,
-            _ => false,
-        })
+    let is_worse = |old: u64, new: u64| new.saturating_sub(old) > (new / 10).max(1_000);
+    // A phrase for both writes and reads has the time of the writes, and that of the reads may differ a little.
+    let is_about = |said: Millis, time: u64| said.0.abs_diff(time) <= said.0.max(time) / 10;
+    let (is_true, said) = match *stated {
+        [] => (true, 0),
+        [Endless] => (new.is_endless, u64::MAX),
+        [Unfinished] => (new.is_stopped_at_end, u64::MAX),
+        [Outage { before, after }] => (
+            is_about(before, old.longest()) && is_about(after, new.longest()),
+            after.0,
+        ),
+        [
+            MoreOutages {
+                count,
+                longest,
+                total,
+            },
+        ] => (
+            count == new.count() && longest.is_none_or(|time| is_about(time, new.longest())),
+            total.0,
+        ),
+        [Total(total)] => (new.total() > old.total(), total.0),
+        [Late(wait)] => (
+            is_about(wait, new.longest_wait) && !new.is_wait_unbatched,
+            wait.0,
+        ),
+        [Unbatched(wait)] => (new.longest_wait > old.longest_wait, wait.0),
+        _ => return Some("only one clause"),
     };
-    let states_lasting_stop = stated.contains(&Endless) || stated.contains(&Unfinished);
-    let states_count = stated.iter().any(|how| match how {
-        MoreOutages { count, .. } => *count == new.count(),
-        _ => new.is_stopped_at_end,
-    });
+    let covers = |time: u64| said >= time - time / 5;
     // A stop that now ends has become shorter, however long it is.
     let now_ends = old.is_stopped_at_end && !new.is_stopped_at_end;
     let checks = [
+        ("the measured delay", true, is_true),
         (
             "the endless stop",
             new.is_endless && !old.is_endless,
-            stated.contains(&Endless),
+            stated == [Endless],
         ),
         (
             "the unfinished stop",
             new.is_stopped_at_end && !old.is_stopped_at_end,
-            states_lasting_stop,
+            said == u64::MAX,
         ),
         (
             "the number of stops",
             new.count() > old.count().max(1),
-            states_count,
+            covers(new.total()),
         ),
         (
             "the total of the stops",
             !now_ends && is_worse(old.total(), new.total()),
-            states(new.total()),
+            covers(new.longest()),
         ),
         (
             "the longest stop",
             !now_ends && !new.is_stopped_at_end && is_worse(old.longest(), new.longest()),
-            states(new.longest()),
+            covers(new.longest()),
         ),
         (
             "the longest wait",
             new.longest_wait < u64::MAX && is_worse(old.longest_wait, new.longest_wait),
-            states(new.longest_wait) || states_lasting_stop,
+            covers(new.longest_wait) || (new.is_wait_unbatched && said > 0),
         ),
     ];
     let unstated = checks
