@@ -55,6 +55,10 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
             .ok_or("the answer has no list of changes")?;
         let remedies = prevention.iter().flat_map(|found| &found.remedies);
         let remedies = remedies.filter(|remedy| remedy.edits_config_steps == edits_steps);
+        let (printed, found) = (listed.len(), remedies.clone().count());
+        if printed != found {
+            return Err(format!("{key} lists {printed} of {found} remedies"));
+        }
         for (json, remedy) in listed.iter().zip(remedies) {
             let set = json["set"].as_array().into_iter().flatten();
             let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
