@@ -74,3 +74,13 @@ test("a widget keeps the height that its snippet reserves @mobile", async ({ pag
   await expect(button(line(widget(page)), "ELR on")).toBeVisible();
   expect([460, 540]).toContain(await height(page));
 });
+
+test("a narrow widget folds costs before any remedy's name", async ({ page, site }) => {
+  await site.visit(site.lab("", "?scenario=four-toggles&v=1"), { filler: 0, style: "body { max-width: 390px }" });
+  await fits(page);
+  const found = line(widget(page));
+  await expect(button(found, "min.insync.replicas=3")).toBeVisible();
+  await expect(found.getByText("m2 is refused instead")).toBeHidden();
+  await widget(page).locator(".clamp").getByRole("button", { name: /^\d+ more$/ }).click();
+  await expect(found.getByText("m2 is refused instead")).toBeVisible();
+});

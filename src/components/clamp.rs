@@ -14,6 +14,10 @@ use crate::store::use_lab;
 /// The parts that may be left out: causes, remedies and notes.
 const OPTIONAL_PARTS: &str =
     ".verdict-cause:not([hidden]), .prevention:not([hidden]) > span, [role=note]";
+/// The costs that are still shown. They fold after the notes, and before any remedy's name.
+const SHOWN_COSTS: &str = ".prevention:not([hidden]) .prevention-cost:not([data-folded])";
+/// The parts that "2 more" counts. A folded remedy and its cost are one.
+const FOLDED_PARTS: &str = "[data-folded]:not([data-folded] *)";
 const FOLDED_ATTRIBUTE: &str = "data-folded";
 
 #[derive(Clone, Copy)]
@@ -27,6 +31,16 @@ pub fn remeasure_on(track: impl Fn() + 'static) {
             trigger.notify();
         });
     }
+}
+
+fn next_to_fold(clamp: &Element) -> Option<Element> {
+    // The first part stays, because "1 more" alone would not say what it hides.
+    let mut parts = select_all(clamp, OPTIONAL_PARTS).into_iter().skip(1);
+    let last = parts.rfind(|part| !part.has_attribute(FOLDED_ATTRIBUTE))?;
+    if last.get_attribute("role").as_deref() == Some("note") {
+        return Some(last);
+    }
+    select_all(clamp, SHOWN_COSTS).pop().or(Some(last))
 }
 
 /// Fits the answer or its remedies into the height that CSS gives `.clamp`, by leaving out the last sentences. The box grows
@@ -53,14 +67,13 @@ pub fn Clamp(children: Children) -> impl IntoView {
         !is_open.get()
     };
     let fold_last = move |element: &Element, _| {
-        let parts = select_all(element, OPTIONAL_PARTS);
-        // The first part stays, because "1 more" alone would not say what it hides.
-        let Some(last) = parts.iter().skip(1).nth_back(folded.get_untracked()) else {
+        let Some(part) = next_to_fold(element) else {
             overflows.set(true);
             return false;
         };
-        folded.update(|count| *count += 1);
-        last.set_attribute(FOLDED_ATTRIBUTE, "").is_ok()
+        let is_folded = part.set_attribute(FOLDED_ATTRIBUTE, "").is_ok();
+        folded.set(select_all(element, FOLDED_PARTS).len());
+        is_folded
     };
     shrink_to_fit(node, restore, fold_last);
     let label = move || {

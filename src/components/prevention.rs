@@ -106,5 +106,6 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
         });
         focus::after_render(UNDO_BUTTON_ID);
     };
+    let costs = (!costs.is_empty()).then(|| view! { <span class="prevention-cost">{costs}</span> });
     view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{costs}</span>" " }
 }
