@@ -145,6 +145,11 @@ impl Client {
         }
     }
 
+    /// Whether the client has an idempotent producer. kafka-go's `Writer` has none.
+    pub fn supports_idempotence(self) -> bool {
+        self != Client::KafkaGo
+    }
+
     /// Replaces the producer's settings with this client's defaults. Set the Kafka release in `settings` first.
     ///
     /// A setting that the client or the release lacks gets the Java client's default.

@@ -3,9 +3,11 @@
 use highwater_core::clients::{Client, UNLIMITED_RETRIES};
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_core::sim::{self, Impact, Run};
 
+use crate::impact::duration;
 use crate::{Text, say};
 
 /// Returns a note that the run uses `client`'s default settings but the Java client's logic. `None` for Java itself.
@@ -52,16 +54,52 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_silent_leader) {
         found.push(say!(text, ClientKeepsSilentLeader, name));
     }
-    let never_expires = client
-        .defaults(settings.release())
-        .delivery_timeout
-        .is_none();
-    if never_expires
-        && writes
-            .iter()
-            .any(|write| write.delivery == Delivery::TimedOut)
+    let has_duplicate = verdict.records.iter().any(|record| record.duplicated);
+    if !client.supports_idempotence() && (has_duplicate || settings.idempotence_in_force()) {
+        found.push(say!(text, ClientNoIdempotence, name));
+    }
+    found.extend(describe_unapplied_defaults(
+        text,
+        client,
+        settings,
+        &writes,
+        has_duplicate,
+    ));
+    found
+}
+
+/// Names the defaults of `client` that would have mattered in a run, but that the Java client of its release cannot express.
+fn describe_unapplied_defaults(
+    text: &Text,
+    client: Client,
+    settings: &Settings,
+    writes: &[Write],
+    has_duplicate: bool,
+) -> Vec<String> {
+    let (name, version) = (client.name(), settings.release_name());
+    let (defaults, rules) = (client.defaults(settings.release()), &settings.rules);
+    let has_expired = writes.iter().any(|it| it.delivery == Delivery::TimedOut);
+    let waits = writes.iter().filter_map(|it| it.ack.as_ref()?.duration());
+    let longest_wait = waits.max().unwrap_or_default();
+    let mut found = Vec::new();
+    match defaults.delivery_timeout {
+        None if has_expired => found.push(say!(text, ClientNoDeliveryTimeout, name)),
+        Some(max) if !rules.delivery_timeout && (has_expired || longest_wait > max) => {
+            let [wait, max] = [settings.request_timeout, max].map(duration);
+            found.push(say!(text, ClientJavaExpiry, name, version, wait, max));
+        }
+        _ => {}
+    }
+    // A back-off first grows before the third attempt.
+    if !rules.exponential_backoff
+        && defaults.retry_backoff_max > defaults.retry_backoff
+        && writes.iter().any(|write| write.attempts > 2)
     {
-        found.push(say!(text, ClientNoDeliveryTimeout, name));
+        let [wait, max] = [settings.retry_backoff, defaults.retry_backoff_max].map(duration);
+        found.push(say!(text, ClientJavaBackoff, name, version, wait, max));
+    }
+    if defaults.idempotence && !rules.idempotence && has_duplicate {
+        found.push(say!(text, ClientIdempotenceTooNew, name, version));
     }
     found
 }

@@ -223,6 +223,7 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::UnreadableRecords => say!(text, CostHidden),
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),
         ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
+        ChangeCost::AnotherClient(client) => say!(text, CostAnotherClient, name = client.name()),
         ChangeCost::MoreBrokers(count) => say!(text, CostBrokers, n = *count),
     }
 }

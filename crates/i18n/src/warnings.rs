@@ -1,5 +1,6 @@
 //! Warnings and notes about a run, such as skipped steps or settings that Kafka would reject.
 
+use highwater_core::clients::Client;
 use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
@@ -31,6 +32,10 @@ pub struct Warning {
 
 /// The caveats of a run, the severe ones first.
 pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
+    warnings_for_client(text, run, Client::Java)
+}
+
+fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
     let scenario = &run.scenario;
     let version = scenario.settings.release_name();
     let invalid = invalid_configs(scenario).into_iter().map(|config| {
@@ -56,6 +61,10 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
                 if scenario.settings.rules.controller == ControllerKind::KRaft =>
             {
                 say!(text, WarningMissingInKRaft, name, version, since)
+            }
+            // In another library, these settings do not depend on the brokers' release.
+            "delivery.timeout.ms" | "retry.backoff.max.ms" if client != Client::Java => {
+                say!(text, ClientSettingNotApplied, name, version)
             }
             _ => say!(text, WarningMissingFeature, name, version, since),
         }
@@ -99,7 +108,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
 /// Returns the [`warnings`] of a run, plus those about its script's client library and controller quorum (`voters`).
 pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> {
     let with = |severity| move |text| Warning { severity, text };
-    let mut all = warnings(text, run);
+    let mut all = warnings_for_client(text, run, script.client().unwrap_or(Client::Java));
     if let Some(client) = script.client() {
         let differences = other_clients::describe_differences(text, client, run);
         all.extend(differences.into_iter().map(with(WarningSeverity::Warning)));

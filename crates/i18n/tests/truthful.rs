@@ -196,3 +196,60 @@ fn another_clients_run_names_the_differences_that_it_depends_on() {
     );
     assert!(!notes(&format!("set client=java\n{silent}")).contains("Java"));
 }
+
+#[test]
+fn a_run_names_what_its_client_lacks_and_whose_values_it_uses() {
+    let warnings = |settings: &str, steps: &str| {
+        let script = highwater_core::scenario::Script::parse(&format!("set {settings}\n{steps}"))
+            .expect("a valid script");
+        let all = highwater_i18n::warnings::script_warnings(
+            &Text::english(),
+            &script,
+            &highwater_core::sim::run(script.scenario()),
+        );
+        String::from_iter(all.into_iter().map(|warning| warning.text))
+    };
+    let (down, retry) = (
+        "at 0 stop 1,2,3\nafter 1s produce",
+        "then produce lose=response",
+    );
+    let rejected = "then stop 2,3\nthen produce\nafter 2s start 2";
+    for (shared, [affected, other], steps, phrase) in [
+        (
+            "client=librdkafka",
+            ["version=0.11", "version=2.1"],
+            down,
+            "after 30 s (request.timeout.ms), as in the Java client of Kafka 0.11",
+        ),
+        (
+            "version=0.11 message.timeout.ms=600000",
+            ["client=librdkafka", "client=java"],
+            down,
+            "delivery.timeout.ms is not applied",
+        ),
+        (
+            "client=librdkafka",
+            ["version=3.6", "version=3.7"],
+            rejected,
+            "back-off stays at 100 ms",
+        ),
+        (
+            "client=kafka-python",
+            ["version=0.10", "version=2.8"],
+            retry,
+            "so it is off in this run",
+        ),
+        (
+            "acks=all enable.idempotence=true",
+            ["client=kafka-go", "client=kafkajs"],
+            retry,
+            "needs another client",
+        ),
+    ] {
+        let said = [affected, other].map(|own| warnings(&format!("{own} {shared}"), steps));
+        assert!(
+            said[0].contains(phrase) && !said[1].contains(phrase),
+            "{said:?}"
+        );
+    }
+}

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use highwater_core::clients::Client;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Script;
 use highwater_core::sim::impact::Delivery;
@@ -50,6 +51,8 @@ pub enum ChangeCost {
     WeakerDurability,
     /// The cluster needs this many more brokers.
     MoreBrokers(usize),
+    /// The change needs idempotence, which the script's client library lacks.
+    AnotherClient(Client),
 }
 
 impl ChangeCost {
@@ -100,6 +103,10 @@ impl Harm {
         // A loss in this run says more than the risk of one.
         if !has_loss {
             costs.extend(risks);
+        }
+        if settings.map(Settings::idempotence_in_force) == [false, true] {
+            let lacking = (runs[1].script.client()).filter(|client| !client.supports_idempotence());
+            costs.extend(lacking.map(ChangeCost::AnotherClient));
         }
         let [old_brokers, new_brokers] = settings.map(|settings| settings.brokers.len());
         if new_brokers > old_brokers {
@@ -247,7 +254,7 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
         }
         ChangeCost::Slower(_, how) => (Rank::Delay, how.length().0),
         ChangeCost::MoreBrokers(count) => (Rank::OutsideRun, *count as u64),
-        ChangeCost::WeakerDurability => (Rank::OutsideRun, 0),
+        ChangeCost::WeakerDurability | ChangeCost::AnotherClient(_) => (Rank::OutsideRun, 0),
     };
     let mut weights = Vec::from_iter(costs.iter().map(weight));
     weights.sort_by_key(|weight| Reverse(*weight));
