@@ -12,6 +12,7 @@ use highwater_core::sim::{self, Run};
 use highwater_i18n::answer::{Answer, format_lines};
 use highwater_i18n::because::because;
 use highwater_i18n::headline::headline;
+use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
 use highwater_summary::prevention::Harm;

@@ -119,6 +119,12 @@ impl Narrator<'_> {
                 leader,
                 result: Err(_),
             } if rule == Rule::AlterPartitionAnswer => say!(text, IsrSuperseded, leader),
+            EventKind::IsrAnswered {
+                leader,
+                result: Err(error),
+            } if self.is_error_for_committed_isr(event) => {
+                say!(text, IsrAnsweredWith, leader, error)
+            }
 
             _ => return None,
         })

@@ -15,6 +15,29 @@ use crate::headline::rejected_marker;
 use crate::say;
 
 impl Narrator<'_> {
+    /// Whether the event is the error with which the controller reports that it committed an ISR change and moved the
+    /// leadership. The code does not tell, because early KRaft releases lack `NEW_LEADER_ELECTED`.
+    pub(super) fn is_error_for_committed_isr(&self, event: &Event) -> bool {
+        let EventKind::IsrAnswered {
+            leader,
+            result: Err(_),
+        } = event.kind
+        else {
+            return false;
+        };
+        let mut earlier = self.run.events.iter().take(event.id.0 as usize).rev();
+        let has_moved = earlier.find_map(|other| match &other.kind {
+            EventKind::IsrProposed { leader: own, .. } if *own == leader => Some(false),
+            EventKind::PartitionChanged { after, reason, .. }
+                if *reason == ChangeReason::AlterPartition(leader) =>
+            {
+                Some(after.leader != Some(leader))
+            }
+            _ => None,
+        });
+        event.cause.rule == Rule::AlterPartitionError && has_moved == Some(true)
+    }
+
     /// Explains an event. Returns `None` if its caption already gives the reason.
     pub(super) fn why(&self, event: &Event) -> Option<String> {
         match event.kind {
@@ -49,6 +72,9 @@ impl Narrator<'_> {
                 election: Election::Unclean,
                 ..
             } => return Some(say!(self.text, WhyElectNamedUnclean)),
+            EventKind::IsrAnswered { .. } if self.is_error_for_committed_isr(event) => {
+                return Some(say!(self.text, WhyAlterNewLeader));
+            }
             EventKind::ConfigSet {
                 name: "min.insync.replicas",
                 result: Ok(()),
