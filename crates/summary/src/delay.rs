@@ -134,6 +134,14 @@ impl RecordWait<'_> {
             end: self.period.end,
             by: Blocker::Network,
         });
+        // A cause that ends while another still holds the record decides nothing, as with a follower that catches up before a
+        // slower one. Here the other is a consumer's fetch that was already waiting at the append.
+        let held = (delivery.as_ref()).filter(|part| part.length() > facts.settings().link_latency);
+        if total <= facts.settings().consumer_fetch_wait_max
+            && let Some(cause) = held.and_then(|part| explain_consumer_fetch_wait(facts, part))
+        {
+            return vec![cause];
+        }
         if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
             && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {

@@ -71,6 +71,11 @@ fn a_cause_names_only_a_setting_that_decided_the_wait() {
             "set retries=3 retry.backoff.max.ms=100 link.latency=40ms / at 7s produce lose=request",
             "retry.backoff.max.ms",
         ),
+        // The followers fetch while the consumer's fetch is still waiting.
+        (
+            "set acks=1 replica.fetch.min.bytes=150 fetch.min.bytes=500 / at 18ms stop 1 / at 4869ms produce",
+            "replica.fetch.wait.max.ms",
+        ),
         // The old leader returns before the periodic unclean election.
         (
             "set replicas=2,1 min.insync.replicas=1 unclean.leader.election.enable=true / then wipe 1 / then await-fenced 1 \
@@ -153,7 +158,7 @@ fn writes_stay_stopped_while_a_follower_is_slower_than_the_producer_waits() {
 #[test]
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
-    for seed in [945_340, 946_105, 417_469, 1_244_166, 1_238_705] {
+    for seed in [945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142] {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);
