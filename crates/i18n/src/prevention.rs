@@ -238,6 +238,7 @@ fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Slowdown::Endless => say!(text, CostEndless, traffic),
         Slowdown::Unfinished => say!(text, CostUnfinished, traffic),
         Slowdown::Late(time) => say!(text, CostLate, traffic, time = duration(time)),
+        Slowdown::UnbatchedExpiry(_) => say!(text, CostUnbatchedExpiry, traffic),
         Slowdown::Unbatched(_) => say!(text, CostSlower, traffic),
         Slowdown::MoreOutages {
             count: n, longest, ..

@@ -324,3 +324,13 @@ fn a_cost_quotes_no_wait_that_batching_would_shorten() {
         "Loss prevented by: acks=all (writes take longer)",
     )]);
 }
+
+#[test]
+fn sends_that_expire_for_lack_of_batching_are_charged_to_the_model() {
+    let script = "set defaults=kafka acks=1 / at 0 slow-fetch 2,3 1s / repeat 200 after 50ms produce / after 0 stop 1";
+    let line = prevention::format_remedy_lines(&Text::english(), &search(script).unwrap()).concat();
+    assert!(
+        line.contains("this model does not batch") && !line.contains("writes stop"),
+        "{line}"
+    );
+}

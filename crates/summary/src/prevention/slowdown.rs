@@ -37,6 +37,8 @@ pub enum Slowdown {
     Late(Millis),
     /// Like `Late`, but a producer that batches would wait less, so the duration must not be quoted.
     Unbatched(Millis),
+    /// Like `Unbatched`, and the queue grows until sends expire in it.
+    UnbatchedExpiry(Millis),
 }
 
 impl Slowdown {
@@ -49,7 +51,8 @@ impl Slowdown {
             | MoreOutages { total: time, .. }
             | Total(time)
             | Late(time)
-            | Unbatched(time) => time,
+            | Unbatched(time)
+            | UnbatchedExpiry(time) => time,
         }
     }
 
@@ -78,9 +81,11 @@ impl Slowdown {
 
 /// Finds the worst way in which writes are slower in the second run, and the worst for reads.
 pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> {
-    let writes =
-        worst(&runs.map(|run| Stops::new(&run.summary.outages.writes, run.answer().writes)));
-    let reads = worst(&runs.map(|run| Stops::new(&run.summary.outages.reads, run.answer().reads)));
+    let timeout = runs[1].script.settings().delivery_timeout;
+    let expiry = (runs[1].answer().failed > 0).then_some(timeout);
+    let writes = runs.map(|run| Stops::new(&run.summary.outages.writes, run.answer().writes));
+    let reads = runs.map(|run| Stops::new(&run.summary.outages.reads, run.answer().reads));
+    let (writes, reads) = (worst(&writes, expiry), worst(&reads, None));
     match (writes, reads) {
         (Some(a), Some(b)) if a.is_similar_to(b) => vec![(Traffic::Both, a)],
         _ => [(Traffic::Writes, writes), (Traffic::Reads, reads)]
@@ -116,10 +121,15 @@ fn grows(before: Millis, after: Millis) -> bool {
     RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
 
-/// Prefers a change of the stops, unless a record waits for longer than they last.
-fn worst(runs: &[Stops<'_>; 2]) -> Option<Slowdown> {
-    match (compare_stops(runs), compare_waits(runs)) {
-        (Some(stops), late @ Some(Slowdown::Late(wait))) if grows(stops.length(), wait) => late,
+/// Prefers a change of the stops, unless a record waits for longer than they last. `expiry` is the delivery timeout, if sends fail.
+fn worst(runs: &[Stops<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
+    use Slowdown::*;
+    match (compare_stops(runs), compare_waits(runs, expiry)) {
+        (Some(stops), late @ Some(Late(wait) | UnbatchedExpiry(wait)))
+            if grows(stops.length(), wait) =>
+        {
+            late
+        }
         (stops, wait) => stops.or(wait),
     }
 }
@@ -156,11 +166,14 @@ fn compare_stops([old, new]: &[Stops<'_>; 2]) -> Option<Slowdown> {
     }
 }
 
-fn compare_waits([old, new]: &[Stops<'_>; 2]) -> Option<Slowdown> {
+fn compare_waits([old, new]: &[Stops<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
     let before = (old.availability.longest_wait).map_or(Millis(0), Period::length);
     let wait = new.availability.longest_wait?.duration()?;
     (wait >= SHORTEST_STALL && grows(before, wait)).then_some(
         match new.availability.is_wait_unbatched {
+            true if expiry.is_some_and(|timeout| !grows(wait, timeout)) => {
+                Slowdown::UnbatchedExpiry(wait)
+            }
             true => Slowdown::Unbatched(wait),
             false => Slowdown::Late(wait),
         },

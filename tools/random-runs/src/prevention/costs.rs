@@ -108,7 +108,7 @@ fn find_unstated_delay([old, new]: &[Service; 2], stated: &[Slowdown]) -> Option
             is_about(wait, new.longest_wait) && !new.is_wait_unbatched,
             wait.0,
         ),
-        [Unbatched(wait)] => (new.longest_wait > old.longest_wait, wait.0),
+        [Unbatched(wait) | UnbatchedExpiry(wait)] => (new.longest_wait > old.longest_wait, wait.0),
         _ => return Some("only one clause"),
     };
     let covers = |time: u64| said >= time - time / 5;
