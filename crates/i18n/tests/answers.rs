@@ -12,6 +12,7 @@ use highwater_core::sim::{self, Run};
 use highwater_i18n::answer::{Answer, format_lines};
 use highwater_i18n::because::because;
 use highwater_i18n::headline::headline;
+use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
 use highwater_summary::prevention::Harm;
@@ -607,4 +608,101 @@ fn a_stop_below_hidden_records_is_told_apart_from_them() {
         "",
         "Reads: records still hidden (there was also a stop of",
     );
+}
+
+#[test]
+fn an_ignored_unclean_setting_is_not_quoted_as_off() {
+    assert_answer("setting-misquoted", "", "broker 2 was not in the ISR.");
+    assert_answer(
+        "set version=3.9 / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2",
+        "",
+        "broker 2 was not in the ISR (unclean.leader.election.enable=false).",
+    );
+}
+
+#[test]
+fn an_ignored_unclean_setting_makes_no_copy_electable() {
+    for (version, data) in [
+        ("3.8", "Data: m1 lost"),
+        ("3.9", "Data: nothing lost so far"),
+    ] {
+        let steps = "then produce / then stop 2,3 / then wipe 1 / then await-fenced 1";
+        assert_answer(
+            &format!("set version={version} unclean=true / {steps}"),
+            "",
+            data,
+        );
+    }
+}
+
+#[test]
+fn a_wait_behind_earlier_batches_is_called_the_models() {
+    let slow =
+        |sends| format!("set client=java / at 0 slow-fetch 2,3 200ms / repeat {sends} produce");
+    assert_answer(
+        &slow("60 after 50ms"),
+        "",
+        "Writes: acks took up to … s in this model (a real producer batches queued sends)",
+    );
+    // Batching shortens neither a wait for requests in flight nor an election.
+    for script in [
+        &slow("4 after 50ms"),
+        &slow("20 after 1s"),
+        "set client=java / at 0 kill 1 / repeat 60 after 200ms produce",
+    ] {
+        assert!(!words(script, "").contains("model"), "{script}");
+    }
+}
+
+#[test]
+fn an_isr_change_that_moves_the_leader_is_called_committed() {
+    for version in ["3.0", "4.1"] {
+        let run = run(
+            &format!("set version={version} brokers=1,2,3,4 / then reassign 2,3,4"),
+            "",
+        );
+        let events = transcript(&Text::english(), &run, Detail::Everything);
+        assert!(
+            events.contains("committed the change, and elected another leader"),
+            "{events}"
+        );
+        assert!(!events.contains("proposal fails"), "{events}");
+    }
+}
+
+#[test]
+fn a_deposed_leader_that_serves_every_send_causes_no_stop() {
+    for (count, interval) in [(10, "2s"), (4, "5s"), (60, "300ms")] {
+        let script = format!(
+            "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / repeat {count} after {interval} produce"
+        );
+        let phrases = "Writes: never stopped | Reads: never stopped … went on acknowledging";
+        assert_answer(&script, "", phrases);
+    }
+    assert_answer(
+        "split-brain-min-isr-1",
+        "unclean.leader.election.enable=true",
+        "m1–m10 lost … Writes: never stopped | Reads: never stopped … went on acknowledging … m10",
+    );
+}
+
+#[test]
+fn a_deposed_leader_hides_no_stop_that_it_did_not_prevent() {
+    let fenced = "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1";
+    for (steps, phrases) in [
+        (
+            "at 1s produce / at 20s heal 1",
+            "Writes: a send … have waited",
+        ),
+        (
+            "at 15s produce / at 16s kill 1",
+            "Writes: still stopped … Reads: still stopped",
+        ),
+        (
+            "at 1s cut consumer 1 / at 15s produce",
+            "Writes: never stopped | Reads: still stopped",
+        ),
+    ] {
+        assert_answer(&format!("{fenced} / {steps}"), "", phrases);
+    }
 }

@@ -10,6 +10,7 @@ use crate::cause::{
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period, merge_preferring_first};
 use crate::outages::ServiceOutage;
+use crate::trial::RelativeOutcome;
 
 /// One record's wait for its ack, or for the consumer to receive it.
 #[derive(Clone, Copy)]
@@ -97,6 +98,28 @@ impl RecordWait<'_> {
         causes_of(facts, &intervals, self.period, explain)
     }
 
+    /// Whether this wait for an ack would be shorter if the model batched sends. A real producer merges what it has queued, so
+    /// a send waits only for the requests in flight and then for its own.
+    pub fn is_due_to_no_batching(&self, facts: Facts<'_>) -> bool {
+        let was_queued = (self.wait.holds.iter()).any(|hold| hold.by == Blocker::ProducerQueue);
+        let Some(length) = self.period.duration().filter(|_| was_queued) else {
+            return false;
+        };
+        let acks = facts
+            .verdict
+            .records
+            .iter()
+            .filter_map(|record| Some(record.acknowledged?.at));
+        let mut acks = Vec::from_iter(acks.filter(|at| self.period.contains(*at)));
+        acks.sort();
+        acks.dedup();
+        acks.get(facts.settings().max_in_flight as usize)
+            .is_some_and(|batched| {
+                RelativeOutcome::compare_durations(batched.since(self.period.start), length)
+                    == RelativeOutcome::Worse
+            })
+    }
+
     /// The causes of a wait for the consumer, the most important first. `outages` are those of reads.
     pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
         let mut causes = causes_of(
@@ -111,6 +134,14 @@ impl RecordWait<'_> {
             end: self.period.end,
             by: Blocker::Network,
         });
+        // A cause that ends while another still holds the record decides nothing, as with a follower that catches up before a
+        // slower one. Here the other is a consumer's fetch that was already waiting at the append.
+        let held = (delivery.as_ref()).filter(|part| part.length() > facts.settings().link_latency);
+        if total <= facts.settings().consumer_fetch_wait_max
+            && let Some(cause) = held.and_then(|part| explain_consumer_fetch_wait(facts, part))
+        {
+            return vec![cause];
+        }
         if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
             && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {

@@ -60,7 +60,9 @@ pub enum Finding {
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
     EarlyAck { records: Records, crashed: bool },
-    /// A leader that had already been replaced acknowledged these records.
+    /// A fenced or replaced leader went on acknowledging these records.
+    KeptAcknowledging { broker: BrokerId, records: Records },
+    /// With `acks=1`, a leader that had already been replaced acknowledged these records, which were never committed.
     DeposedLeaderAck { broker: BrokerId, records: Records },
     /// An unclean election chose a broker without the lost records. `records` is empty if they predate the first step.
     UncleanLoss { broker: BrokerId, records: Records },
@@ -115,6 +117,8 @@ pub enum Finding {
         record: u64,
         period: Period,
     },
+    /// The wait before this finding is that long only because the model makes a batch of each send.
+    Unbatched,
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.

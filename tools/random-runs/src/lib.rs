@@ -3,6 +3,7 @@
 pub mod claims;
 pub mod incidents;
 pub mod prevention;
+pub mod steady_sends;
 pub mod views;
 
 use std::collections::BTreeMap;
@@ -117,6 +118,18 @@ pub const EXPERIMENTS: &[Experiment] = &[
         random::scenario,
         prevention::check_prevention_advice,
     ),
+    experiment(
+        "pauses at any send rate",
+        7,
+        incidents::scenario_with_any_send_rate,
+        steady_sends::check_pauses_between_sends,
+    ),
+    experiment(
+        "pauses between sends",
+        9,
+        random::scenario,
+        steady_sends::check_pauses_between_sends,
+    ),
     experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(
         "roles in incidents",
@@ -148,6 +161,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_occasional_sends,
         views::durations::check_durations,
     ),
+    experiment(
+        "durations at any send rate",
+        29,
+        incidents::scenario_with_any_send_rate,
+        views::durations::check_durations,
+    ),
     experiment("bars", 5, random::scenario, views::bars::check_bars),
     experiment(
         "bars in incidents",
@@ -171,6 +190,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "prevented incidents",
         41,
         incidents::scenario_with_occasional_sends,
+        prevention::check_prevention_advice,
+    ),
+    experiment(
+        "prevented at any send rate",
+        31,
+        incidents::scenario_with_any_send_rate,
         prevention::check_prevention_advice,
     ),
 ];

@@ -34,6 +34,12 @@ fn outages_without_an_end_are_reported() {
 }
 
 #[test]
+fn a_fenced_leader_that_serves_to_the_end_promises_nothing_after_it() {
+    let text = "set client=java min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / at 15s produce";
+    assert_eq!(check_recovery_claims(&script(text)), Ok(0));
+}
+
+#[test]
 fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
     for (fault, claims) in [
         ("kill 1", 1),
@@ -64,6 +70,11 @@ fn a_cause_names_only_a_setting_that_decided_the_wait() {
         (
             "set retries=3 retry.backoff.max.ms=100 link.latency=40ms / at 7s produce lose=request",
             "retry.backoff.max.ms",
+        ),
+        // The followers fetch while the consumer's fetch is still waiting.
+        (
+            "set acks=1 replica.fetch.min.bytes=150 fetch.min.bytes=500 / at 18ms stop 1 / at 4869ms produce",
+            "replica.fetch.wait.max.ms",
         ),
         // The old leader returns before the periodic unclean election.
         (
@@ -147,7 +158,7 @@ fn writes_stay_stopped_while_a_follower_is_slower_than_the_producer_waits() {
 #[test]
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
-    for seed in [945_340, 946_105, 417_469, 1_244_166, 1_238_705] {
+    for seed in [945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142] {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);
