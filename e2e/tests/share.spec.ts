@@ -237,7 +237,7 @@ test("More leaves parts out of a figure, and makes a grid of a table @phone", as
 test("the gallery says that its buttons ignore a figure's toggles", async ({ page }) => {
   await open(page, "gallery/en/");
   const note = (name: RegExp) => page.getByRole("region", { name }).getByText("use the original settings");
-  await expect(note(/Can acks=all lose/)).toHaveCount(1);
+  await expect(note(/can acks=all lose/)).toHaveCount(1);
   await expect(note(/Truncating to the HW|States A–E/)).toHaveCount(0);
 });
 

@@ -173,6 +173,18 @@ static ENTRIES: &[LibraryEntry] = &[
         ScenarioRollingRestart,
         ScenarioRollingRestartAbout
     ),
+    entry!("split-brain", ScenarioSplitBrain, ScenarioSplitBrainAbout),
+    entry!(
+        "two-restarts",
+        ScenarioTwoRestarts,
+        ScenarioTwoRestartsAbout
+    ),
+    entry!("lost-ack", ScenarioLostAck, ScenarioLostAckAbout),
+    entry!(
+        "acks-with-retries",
+        ScenarioAcksRetries,
+        ScenarioAcksRetriesAbout
+    ),
 ];
 
 /// All entries, in the order of the menu.

@@ -6,6 +6,7 @@ use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
+use highwater_summary::answer::Data;
 use highwater_summary::trial::SettingsChange;
 
 use super::{at, open, set};
@@ -116,4 +117,29 @@ fn fewer_brokers_shorten_a_scenario_until_they_are_restored() {
     assert_eq!(session.link(None), link);
     session.apply(set("replication.factor", "3"));
     assert_eq!(session.text(), Session::new("input-isr-two").text());
+}
+
+#[test]
+fn the_textbook_scenarios_end_as_their_figures_say() {
+    let data = |link| {
+        Session::from_link(&format!("?scenario={link}&v=1"))
+            .result()
+            .answer()
+            .data
+            .clone()
+    };
+    for (link, lost) in [
+        ("split-brain", &[1, 2][..]),
+        ("split-brain&min.insync.replicas=2", &[]),
+        ("split-brain&unclean=false", &[]),
+        ("two-restarts", &[2]),
+        ("two-restarts&kafka.version=0.11", &[]),
+        ("acks-with-retries&acks=0", &[2]),
+        ("acks-with-retries&acks=1", &[2]),
+    ] {
+        assert_eq!(data(link).lost_records(), lost, "{link}");
+    }
+    assert_eq!(data("acks-with-retries&acks=all"), Data::NothingLost);
+    assert_eq!(data("lost-ack"), Data::Duplicated(vec![1], 2));
+    assert_eq!(data("lost-ack&enable.idempotence=true"), Data::NothingLost);
 }
