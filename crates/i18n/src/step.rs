@@ -16,7 +16,7 @@ pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
         .steps
         .iter()
         .map(|step| {
-            let words = describe_action(text, &step.action, Some(next_record));
+            let words = describe_step(text, &scenario.steps, step, next_record);
             next_record = next_record.saturating_add(new_records(step));
             words
         })
@@ -29,9 +29,40 @@ pub fn step_of_run(text: &Text, run: &Run, index: u32) -> String {
     let Some(step) = steps.get(index as usize) else {
         return format!("#{index}");
     };
-    let before = steps.iter().take(index as usize);
-    let first_record = before.fold(1_u64, |next, step| next.saturating_add(new_records(step)));
-    describe_action(text, &step.action, Some(first_record))
+    describe_step(text, steps, step, record_after(&steps[..index as usize]))
+}
+
+/// Describes one of `steps`. A send begins at `next_record`, unless it resends the records of an earlier step.
+fn describe_step(text: &Text, steps: &[Step], step: &Step, next_record: u64) -> String {
+    match &step.action {
+        Action::Produce(
+            call @ Produce {
+                retry_of: Some(name),
+                ..
+            },
+        ) => describe_produce(text, call, batch_records(steps, name)),
+        action => describe_action(text, action, Some(next_record)),
+    }
+}
+
+/// The first record and the number of records of the batch that `steps` call `name`.
+fn batch_records<'a>(steps: &'a [Step], mut name: &'a str) -> Option<(u64, u64)> {
+    for (index, step) in steps.iter().enumerate().rev() {
+        if let Action::Produce(call) = &step.action
+            && call.id.as_deref() == Some(name)
+        {
+            match &call.retry_of {
+                Some(earlier) => name = earlier,
+                None => return Some((record_after(&steps[..index]), call.records)),
+            }
+        }
+    }
+    None
+}
+
+/// The number of the first record that is sent after `steps`.
+fn record_after(steps: &[Step]) -> u64 {
+    steps.iter().map(new_records).fold(1, u64::saturating_add)
 }
 
 /// The number of new records that a step sends. A resent batch adds none.
@@ -45,7 +76,9 @@ fn new_records(step: &Step) -> u64 {
 /// Describes a script action. `first_record` lets a send name its records (`m3–m4`). With `None` it counts them (`2 records`).
 pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) -> String {
     match action {
-        Action::Produce(call) => describe_produce(text, call, first_record),
+        Action::Produce(call) => {
+            describe_produce(text, call, first_record.map(|first| (first, call.records)))
+        }
         Action::Freeze(broker) => say!(text, StepFreeze, broker),
         Action::Thaw(broker) => say!(text, StepThaw, broker),
         Action::Wipe(broker) => say!(text, StepWipe, broker),
@@ -166,15 +199,14 @@ pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) 
     }
 }
 
-fn describe_produce(text: &Text, call: &Produce, first_record: Option<u64>) -> String {
-    let records = match first_record {
-        Some(first) => Arg::Records {
-            first,
-            count: call.records,
-        },
+/// `batch` is the first record and the number of records, if they are known.
+fn describe_produce(text: &Text, call: &Produce, batch: Option<(u64, u64)>) -> String {
+    let records = match batch {
+        Some((first, count)) => Arg::Records { first, count },
         None => Arg::SomeRecords(call.records),
     };
     let mut words = match (&call.retry_of, call.to, call.acks) {
+        (Some(_), _, _) if batch.is_some() => say!(text, StepResend, records),
         (Some(name), _, _) => say!(text, StepRetry, name),
         (None, None, None) => say!(text, StepProduce, records),
         (None, Some(broker), None) => say!(text, StepProduceTo, records, broker),

@@ -93,7 +93,7 @@ fn records_are_numbered_through_the_script_and_a_retry_keeps_its_own() {
             "send m2–m6 to broker 1 with acks=all, lose the request",
             "send m7 with acks=1",
             "send m8 to broker 2, lose the response",
-            "resend batch b",
+            "resend m7",
             "begin a transaction",
             "send m9, in the transaction",
         ]
