@@ -7,6 +7,7 @@
 //! [`style`] write exported pictures.
 
 pub mod charts;
+mod checkpoint;
 pub mod clock;
 pub mod cluster;
 pub mod file;

@@ -6,6 +6,7 @@
 mod changes;
 pub mod idle;
 mod layout;
+mod retries;
 mod rows;
 #[cfg(test)]
 mod tests;
@@ -13,4 +14,5 @@ mod write;
 
 pub use changes::BrokerRoles;
 pub use layout::{Diagram, Layout};
+pub use retries::Retries;
 pub use rows::{Arrow, ArrowEnd, MessageRow, RowKind};

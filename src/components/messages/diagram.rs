@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
-use highwater_diagram::messages::{Diagram, MessageRow, RowKind};
+use highwater_diagram::messages::{Diagram, Layout, MessageRow, RowKind};
 use highwater_diagram::part::Parts;
 use highwater_lab::session::{Command, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use crate::browser::fit::shrink_to_fit;
 use crate::browser::observe::use_width;
 use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
@@ -36,12 +37,15 @@ pub fn SequenceDiagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
     #[prop(optional)]
     overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
+    /// Whether the rows that do not fit are cut off. A diagram with a retry then leaves out routine fetches first.
+    #[prop(optional, into)]
+    compact: Signal<bool>,
 ) -> impl IntoView {
     let (lab, timelines) = (use_lab(), use_timelines());
     view! {
         <div class="messages-runs">
-            <RunDiagram is_b=false timelines overlay />
-            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true timelines overlay /></Show>
+            <RunDiagram is_b=false timelines overlay compact />
+            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true timelines overlay compact /></Show>
         </div>
     }
 }
@@ -51,9 +55,20 @@ fn RunDiagram(
     is_b: bool,
     timelines: RunTimelines,
     overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
+    compact: Signal<bool>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let diagram = use_diagram(is_b, timelines, use_width(scroller));
+    let brief = RwSignal::new(false);
+    let diagram = use_diagram(is_b, timelines, use_width(scroller), brief);
+    let restore = move || {
+        lab.track_content();
+        brief.set(false);
+        compact.get() && !lab.peek(|session| session.idle)
+    };
+    shrink_to_fit(scroller, restore, move |_, _| {
+        brief.set(diagram.get_untracked().has_retry());
+        false
+    });
     let scrolled = RwSignal::new(0);
     let measure = move |_| {
         scrolled.set(
@@ -130,10 +145,18 @@ fn RunDiagram(
     }
 }
 
-fn use_diagram(is_b: bool, timelines: RunTimelines, width: Memo<u32>) -> Memo<Arc<Diagram>> {
+fn use_diagram(
+    is_b: bool,
+    timelines: RunTimelines,
+    width: Memo<u32>,
+    brief: RwSignal<bool>,
+) -> Memo<Arc<Diagram>> {
     let (lab, text) = (use_lab(), use_text());
     let parts = use_context::<Parts>().unwrap_or_default();
-    let layout = lab.select(move |session| views::message_layout(session, width.get(), parts));
+    let layout = lab.select(move |session| Layout {
+        brief: brief.get(),
+        ..views::message_layout(session, width.get(), parts)
+    });
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
     shared_memo(move || {
         let (timelines, clock, layout) = (timelines.get(), clock.get(), layout.get());

@@ -3,8 +3,12 @@
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::kafka::map::Map;
-use highwater_i18n::{Text, say};
+use highwater_core::sim::Run;
+use highwater_i18n::{Arg, Text, say};
 use highwater_summary::{ClusterStatus, RunIndex};
+
+use super::retries::{Retries, first_record};
+use crate::checkpoint::has_older_hw;
 
 /// The state that decides how the sequence diagram draws each broker's vertical line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,15 +30,25 @@ impl From<&ClusterStatus> for BrokerRoles {
 
 /// Turns events into notes on the brokers' lines in the sequence diagram, such as "HW 1 → 2". A follower's reported LEO
 /// gets a note only when it changes.
-#[derive(Default)]
-pub struct NoteWriter {
+pub struct NoteWriter<'a> {
+    run: &'a Run,
+    retries: &'a Retries,
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
     follower_leos: Map<(BrokerId, BrokerId), Offset>,
     /// The old LEO in a pending "LEO 3 → 5" note, saved while a broker appends several batches that share the note.
     append_start: Option<Offset>,
 }
 
-impl NoteWriter {
+impl<'a> NoteWriter<'a> {
+    pub fn new(run: &'a Run, retries: &'a Retries) -> Self {
+        NoteWriter {
+            run,
+            retries,
+            follower_leos: Map::default(),
+            append_start: None,
+        }
+    }
+
     /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a higher LEO than the follower
     /// last reported to this leader. `later` holds the events after the arrival, not yet passed to `note_for_event`.
     pub fn is_follower_ack(&self, later: &[Event]) -> bool {
@@ -64,6 +78,14 @@ impl NoteWriter {
             } => {
                 // A broker's consecutive appends in the same millisecond, such as the batches of one fetch, share a note.
                 let from = self.append_start.take().unwrap_or(batch.base);
+                let note = format!("LEO {from} → {leo}");
+                if self.retries.duplicates.contains(&event.id) {
+                    let records = Arg::Records {
+                        first: first_record(batch)?,
+                        count: batch.count,
+                    };
+                    return Some((broker, say!(text, MessagesDuplicate, records, note)));
+                }
                 let next = later
                     .iter()
                     .find(|next| !matches!(next.kind, EventKind::EpochAssigned { .. }));
@@ -71,7 +93,7 @@ impl NoteWriter {
                     self.append_start = Some(from);
                     return None;
                 }
-                Some((broker, format!("LEO {from} → {leo}")))
+                Some((broker, note))
             }
             EventKind::Truncated {
                 broker, from, to, ..
@@ -116,7 +138,13 @@ impl NoteWriter {
             EventKind::BrokerStopped { broker, .. } => Some((broker, say!(text, ClusterDown))),
             EventKind::BrokerStarted {
                 broker, leo, hw, ..
-            } => Some((broker, format!("LEO {leo}, HW {hw}"))),
+            } => {
+                let mut note = format!("LEO {leo}, HW {hw}");
+                if has_older_hw(self.run, broker, event.id) {
+                    note = say!(text, MessagesOlderHw, note);
+                }
+                Some((broker, note))
+            }
             _ => None,
         }
     }

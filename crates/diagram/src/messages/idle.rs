@@ -202,6 +202,20 @@ fn message_category(body: &Body) -> &'static str {
     }
 }
 
+/// Whether the message is a fetch request, or a response that brings nothing but the HW.
+pub(super) fn is_fetch_without_records(body: &Body) -> bool {
+    match body {
+        Body::FetchRequest(_) => true,
+        Body::FetchResponse(response) => {
+            response.batches.is_empty()
+                && response.error.is_none()
+                && response.diverging.is_none()
+                && response.preferred_read_replica.is_none()
+        }
+        _ => false,
+    }
+}
+
 /// Why a message did not arrive, if it did not.
 pub fn loss(run: &Run, message: &MessageRecord) -> Option<Loss> {
     let event = run.events.get(message.end_event?.0 as usize)?;

@@ -34,6 +34,8 @@ pub struct Layout {
     pub width: u32,
     /// Whether to draw all polling, heartbeats and repeated failures, not just those in periods that the user has expanded.
     pub idle: bool,
+    /// Whether to save height: fetches that neither carry nor confirm records count as idle, and no note repeats a fetch.
+    pub brief: bool,
     /// The selected record. Messages that carry it are emphasized.
     pub record: Option<u64>,
     /// The time range to draw (inclusive), or `None` for the whole run.
@@ -156,6 +158,10 @@ impl Diagram {
 
     pub fn arrows(&self) -> impl DoubleEndedIterator<Item = &Arrow> + Clone {
         self.rows.iter().filter_map(MessageRow::arrow)
+    }
+
+    pub fn has_retry(&self) -> bool {
+        self.arrows().any(|arrow| arrow.is_retry)
     }
 
     pub fn row_of_message(&self, id: MessageId) -> Option<&MessageRow> {

@@ -11,8 +11,9 @@ use highwater_i18n::{Text, say};
 use highwater_summary::ClusterStatus;
 
 use super::changes::{BrokerRoles, NoteWriter};
-use super::idle::MessageIndex;
+use super::idle::{MessageIndex, is_fetch_without_records};
 use super::layout::Layout;
+use super::retries::Retries;
 use crate::clock::{Clock, Segment, SegmentKind};
 use crate::cluster::labels::{Tone, message};
 use crate::pause;
@@ -75,6 +76,7 @@ pub struct Arrow {
     pub(super) end: ArrowEnd,
     pub(super) tone: Tone,
     pub(super) is_response: bool,
+    pub(super) is_retry: bool,
     pub(super) idle: bool,
     /// Whether the message carries [`Layout::record`], or is the response to a produce request that did.
     pub(super) carries: bool,
@@ -121,7 +123,8 @@ pub fn build_rows(
             steps.insert(mark.event, mark);
         }
     }
-    let (labeller, mut brokers) = (Labeller::new(text, source), NoteWriter::default());
+    let (labeller, retries) = (Labeller::new(text, source), Retries::new(run));
+    let mut brokers = NoteWriter::new(run, &retries);
     let mut start = source.index.status_after_events(0);
     let mut list = RowCollector {
         text,
@@ -146,13 +149,16 @@ pub fn build_rows(
                 is_idle_or_hidden = true;
                 continue;
             }
-            is_idle_or_hidden = index.is_idle(record.id);
+            let is_ack = end == ArrowEnd::Arrived && brokers.is_follower_ack(&events[place + 1..]);
+            let is_routine = end == ArrowEnd::Arrived
+                && !is_ack
+                && is_fetch_without_records(&record.message.body);
+            is_idle_or_hidden = index.is_idle(record.id) || (layout.brief && is_routine);
             if is_idle_or_hidden && !layout.idle && !list.is_near_expanded_period(event.at) {
                 list.idle.push(None);
                 continue;
             }
-            let is_ack = end == ArrowEnd::Arrived && brokers.is_follower_ack(&events[place + 1..]);
-            let (arrow, label) = arrow_and_label(text, record, end, event.at, is_ack);
+            let (arrow, label) = arrow_and_label(text, &retries, record, end, event.at, is_ack);
             let carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
@@ -182,6 +188,8 @@ pub fn build_rows(
                 event,
                 status,
             ));
+        } else if layout.brief && is_detail_of_fetch(event) {
+            continue;
         } else if let Some((broker, note)) = note {
             list.push(MessageRow::new(RowKind::Note(broker), note, event, status));
         } else if let (EventKind::FetchParked { broker, .. }, false) =
@@ -198,6 +206,7 @@ pub fn build_rows(
     // Add a final pause row if the range ends with a long stretch of only idle messages, such as minutes of retries.
     if let Some(last) = events
         .last()
+        .filter(|_| !layout.brief)
         .filter(|last| last.at.since(list.latest) > LONG_PAUSE && !list.idle.is_empty())
     {
         list.fill_gap_before(&MessageRow::new(
@@ -209,6 +218,16 @@ pub fn build_rows(
     }
     let omits_idle = list.omits_idle || !list.idle.is_empty();
     (start.into(), list.rows, omits_idle)
+}
+
+/// Whether the event's note only repeats the fields of a fetch or its response, or says that the fetch waits.
+fn is_detail_of_fetch(event: &Event) -> bool {
+    matches!(
+        event.kind,
+        EventKind::FollowerStateUpdated { .. }
+            | EventKind::FetchParked { .. }
+            | EventKind::HwChanged { leads: false, .. }
+    )
 }
 
 /// Returns the message to draw at this event. A message is drawn when it arrives or is lost, or when it is sent if
@@ -226,6 +245,7 @@ fn message_drawn_at<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecor
 
 fn arrow_and_label(
     text: &Text,
+    retries: &Retries,
     record: &MessageRecord,
     end: ArrowEnd,
     at: Millis,
@@ -233,6 +253,13 @@ fn arrow_and_label(
 ) -> (Arrow, String) {
     let message = &record.message;
     let mut label = message::sequence_diagram_label(text, &message.body);
+    let is_retry = retries.requests.contains(&record.id);
+    if is_retry {
+        label.text = say!(text, MessagesRetry, message = label.text);
+    }
+    if retries.acks_of_skipped.contains(&record.id) {
+        label.text = say!(text, MessagesDuplicateSkipped, message = label.text);
+    }
     if is_ack {
         label.text = say!(text, MessagesActsAsAck, message = label.text);
         label.tone = Tone::Good;
@@ -255,6 +282,7 @@ fn arrow_and_label(
         end,
         tone: label.tone,
         is_response: message.reply_to.is_some() || matches!(message.body, Body::Disconnected),
+        is_retry,
         idle: false,
         carries: false,
     };

@@ -21,11 +21,13 @@ const ONE: &str = "at 0ms produce";
 const PIGGYBACK: &str = "set replication.factor=2\nat 10ms produce";
 const TWICE: &str = "set retries=3\nat 0ms produce\nat 20ms produce lose=response\nthen produce 3";
 const SIX: &str = "set replication.factor=6\nat 0ms produce 3\nat 9ms kill 1\nthen await-fenced 1\nafter 3ms produce";
+const RESENT: &str = include_str!("../../../../scenarios/input-lost-response.hw");
 const GC_PAUSE: &str = include_str!("../../../../scenarios/gc-pause.hw");
 const REASSIGNMENT: &str = include_str!("../../../../scenarios/reassignment.hw");
 const WIDE: Layout = Layout {
     width: 1072,
     idle: false,
+    brief: false,
     record: None,
     range: None,
     until: None,
@@ -416,4 +418,61 @@ fn a_diagram_says_that_it_omits_idle_messages_even_if_it_draws_none() {
     let range = Some((Millis(400), Millis(600)));
     let closed = diagram(&run, Layout { range, ..WIDE });
     assert!(closed.rows.is_empty() && closed.omits_idle);
+}
+
+#[test]
+fn a_retry_is_named_and_is_a_duplicate_only_if_the_log_has_its_records() {
+    const RETRY: &str = "Producer > 1: retry: produce m1, acks=all";
+    const DUPLICATE: &str = "1: duplicate m1: LEO 1 → 2";
+    for (script, expected) in [
+        ("produce\nthen produce", &[][..]),
+        (RESENT, &[RETRY, DUPLICATE]),
+        ("set retries=3\nproduce lose=response", &[RETRY, DUPLICATE]),
+        ("set retries=3\nproduce lose=request", &[RETRY]),
+        (
+            "set client=java\nproduce lose=response",
+            &[RETRY, "1 > Producer: ✓ ack, offset 0 (duplicate skipped)"],
+        ),
+        (
+            "set rf=1 min.insync.replicas=1\nproduce id=a\nthen bounce 1 keep=0\nthen produce\nthen produce retry-of=a",
+            &[RETRY],
+        ),
+    ] {
+        let mut named = lines(&diagram(&of(script).0, WIDE));
+        named.retain(|line| line.contains("retry:") || line.contains("duplicate"));
+        assert_eq!(named, expected, "{script}");
+    }
+}
+
+#[test]
+fn a_brief_diagram_keeps_every_record_and_ack() {
+    let (run, _) = of(RESENT);
+    let [full, brief] = [false, true].map(|brief| lines(&diagram(&run, Layout { brief, ..WIDE })));
+    let mut expected = full;
+    expected.retain(|line| {
+        line.contains(" > ")
+            && ["m1", "ack", "Producer"]
+                .iter()
+                .any(|word| line.contains(word))
+    });
+    assert_eq!(
+        Vec::from_iter(brief.into_iter().filter(|line| line.contains(" > "))),
+        expected
+    );
+}
+
+#[test]
+fn a_restart_says_when_its_hw_is_older() {
+    for (steps, expected) in [
+        ("at 1s bounce 2", "LEO 1, HW 0 (older checkpoint)"),
+        ("at 6s bounce 2", "LEO 1, HW 1"),
+        ("at 1s restart 2", "LEO 1, HW 1"),
+        ("at 1s bounce 2 keep=0", "LEO 0, HW 0"),
+    ] {
+        let lines = lines(&diagram(&of(&format!("{ONE}\n{steps}")).0, WIDE));
+        assert!(
+            lines.iter().any(|line| line.ends_with(expected)),
+            "{lines:#?}"
+        );
+    }
 }

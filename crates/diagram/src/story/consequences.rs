@@ -16,6 +16,7 @@ use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
 use super::context::SceneContext;
 use super::{clients, outages, partition};
+use crate::checkpoint::has_older_hw;
 use crate::steps::labels::{duration, with_non_breaking_durations};
 
 const MAX_LISTED_EFFECTS: usize = 3;
@@ -46,6 +47,7 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
         &clients::lost_records(context),
     ));
     if !with_isr {
+        all.extend(describe_older_hws(context));
         all.extend(partition::describe_isr_rejoins(
             context.text,
             context.run(),
@@ -54,6 +56,28 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
         ));
     }
     with_non_breaking_durations(&join_first_phrases(context.text, all))
+}
+
+/// Explains why a row shows a lower HW for brokers that restarted in it. A truncation has its own phrase.
+fn describe_older_hws(context: &SceneContext<'_>) -> Option<String> {
+    let (mut restarted, last) = (BrokerSet::new(), context.events().last()?);
+    for event in context.events() {
+        match event.kind {
+            EventKind::BrokerStarted { broker, .. }
+                if has_older_hw(context.run(), broker, last.id) =>
+            {
+                restarted.insert(broker);
+            }
+            EventKind::Truncated {
+                broker, from, to, ..
+            } if to < from => {
+                restarted.remove(broker);
+            }
+            _ => {}
+        }
+    }
+    let brokers = broker_list(&restarted);
+    (!brokers.is_empty()).then(|| say!(context.text, SceneOlderHw, brokers))
 }
 
 fn join_first_phrases(text: &Text, phrases: Vec<String>) -> String {
@@ -88,7 +112,7 @@ fn consequence_phrases(
     let (election, isr) = describe_partition_changes(text, run, scene, events, lost);
     let has_election = election.is_some();
     phrases.extend(election);
-    phrases.extend(describe_truncations(text, events));
+    phrases.extend(describe_truncations(text, run, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
@@ -275,12 +299,13 @@ fn describe_partition_changes(
 }
 
 /// Returns phrases such as "broker 2 truncates to its HW" and "broker 3 truncates to match". Skips brokers with a wiped disk.
-fn describe_truncations(text: &Text, events: &[Event]) -> Vec<String> {
+fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String> {
     let is_wiped = |broker| {
         let what = Incident::DiskWiped;
         (events.iter()).any(|e| e.kind == EventKind::Incident { broker, what })
     };
-    let phrase_of = |rule| match rule {
+    let phrase_of = |event: &Event, broker| match event.cause.rule {
+        Rule::TruncateToHw if has_older_hw(run, broker, event.id) => Key::SceneTruncatesToOlderHw,
         Rule::TruncateToHw => Key::SceneTruncatesToHw,
         Rule::LogDeleted => Key::SceneDeletesReplica,
         _ => Key::SceneTruncates,
@@ -289,15 +314,14 @@ fn describe_truncations(text: &Text, events: &[Event]) -> Vec<String> {
         let truncating = events.iter().filter_map(|event| match event.kind {
             EventKind::Truncated {
                 broker, from, to, ..
-            } if to < from && phrase_of(event.cause.rule) == key && !is_wiped(broker) => {
-                Some(broker)
-            }
+            } if to < from && phrase_of(event, broker) == key && !is_wiped(broker) => Some(broker),
             _ => None,
         });
         let brokers = broker_list(&truncating.collect());
         (!brokers.is_empty()).then(|| text.fill(key, &[(slot::brokers, Arg::from(&brokers))]))
     };
     let keys = [
+        Key::SceneTruncatesToOlderHw,
         Key::SceneTruncatesToHw,
         Key::SceneTruncates,
         Key::SceneDeletesReplica,

@@ -760,3 +760,30 @@ fn no_duration_can_break_across_lines() {
     }
     assert!(durations > 50, "only {durations} durations were seen");
 }
+
+#[test]
+fn a_restart_that_brings_back_an_older_hw_says_so() {
+    for (script, expected) in [
+        (
+            "two-restarts",
+            &[
+                "roker 2 truncates to its HW",
+                "roker 1 truncates to an older HW from disk",
+            ][..],
+        ),
+        (
+            "at 0 produce / at 1s pause-fetch 2 / at 2s bounce 2",
+            &["roker 2 loads an older HW from disk"],
+        ),
+    ] {
+        let story = story_without(
+            &Text::english(),
+            &[&run(script)],
+            None,
+            &[FigurePart::Lateness],
+        );
+        let all = lines_of(&story).join("\n");
+        assert!(expected.iter().all(|phrase| all.contains(phrase)), "{all}");
+        assert_eq!(all.matches("older HW").count(), 1, "{all}");
+    }
+}

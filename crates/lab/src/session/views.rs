@@ -134,6 +134,7 @@ pub fn message_layout(session: &Session, width: u32, parts: Parts) -> Layout {
     Layout {
         width,
         idle: session.idle,
+        brief: false,
         record: session.selected(),
         range: session.shown(),
         until: session.until(),

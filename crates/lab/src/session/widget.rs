@@ -3,8 +3,10 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
 use highwater_core::sim::Instant;
+use highwater_diagram::messages::Retries;
 use highwater_diagram::part::FigurePart;
 use highwater_diagram::style::Theme;
+use highwater_summary::answer::Data;
 
 use super::command::Command;
 use super::state::Session;
@@ -40,6 +42,14 @@ impl Session {
             if !has_playhead {
                 self.playhead = self.default_focus().1;
             }
+        }
+        // Open Messages at the duplicate, because a diagram that is too tall scrolls to the playhead.
+        if options.figure.parts.has(FigurePart::Requests)
+            && !has_playhead
+            && matches!(self.result.answer().data, Data::Duplicated(..))
+            && let Some(duplicate) = Retries::new(&self.result.run).first_duplicate()
+        {
+            self.playhead = self.result.run.after(duplicate);
         }
         // Open the cluster view at the script's `check` step, which marks the moment that its author wants to show.
         if options.figure.parts.has(FigurePart::Cluster)
