@@ -148,10 +148,10 @@ test("Share shows the kind that it marks, says when scenes are folded, and keeps
   const story = dialog.getByRole("radio", { name: "Story" });
   await expect(story).toBeChecked();
   expect(await snippetOf(dialog)).toContain("view=story");
-  await expect(dialog.getByText(/scenes are folded/)).toBeVisible();
+  await expect(dialog.getByText(/of the figure is hidden/)).toBeVisible();
   await more(dialog);
   await dialog.getByLabel("Height in px").fill("3000");
-  await expect(dialog.getByText(/scenes are folded/)).toHaveCount(0);
+  await expect(dialog.getByText(/of the figure is hidden/)).toHaveCount(0);
   await dialog.getByRole("combobox").filter({ hasText: "Steps" }).selectOption("Steps");
   await expect(story).not.toBeChecked();
   await story.check();

@@ -21,8 +21,8 @@ const DEBOUNCE_MS: u32 = 200;
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
 /// How long a story gets to fold its scenes after the widget has reported its height, in ms.
 const FOLDING_DELAY_MS: u32 = 400;
-/// Selects the line that stands for a story's folded scenes.
-const FOLDED_SCENES: &str = ".st-more";
+/// Selects the line that stands for a story's folded scenes, and a diagram that is cut off.
+const HIDDEN_PARTS: &str = ".st-more, [data-cut]";
 
 #[component]
 pub fn Preview() -> impl IntoView {
@@ -135,7 +135,7 @@ fn WidgetPreview(
     url: Memo<Option<String>>,
     shown: Signal<bool>,
     available: Memo<u32>,
-    /// Set to whether the widget folds scenes at this width.
+    /// Set to whether the widget folds scenes or cuts off a diagram at this width.
     folds: RwSignal<bool>,
 ) -> impl IntoView {
     let (share, frame) = (use_share(), NodeRef::<html::Iframe>::new());
@@ -161,7 +161,7 @@ fn WidgetPreview(
         share.heights.read()[column]?;
         Some(Timeout::new(FOLDING_DELAY_MS, move || {
             let widget = frame_window().and_then(|frame| frame.document());
-            let line = widget.and_then(|widget| widget.query_selector(FOLDED_SCENES).ok()?);
+            let line = widget.and_then(|widget| widget.query_selector(HIDDEN_PARTS).ok()?);
             folds.try_set(line.is_some());
         }))
     });
