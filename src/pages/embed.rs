@@ -9,7 +9,7 @@ mod table;
 use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_lab::export::settings_for_display;
+use highwater_lab::export::{missing_retries, settings_for_display};
 use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
 use highwater_lab::session::{Session, naming};
@@ -165,6 +165,12 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
         let is_named = names_acks && lab.run_b.read().is_none();
         is_named.then(|| Toggle::Acks.describe(text, &lab.settings.read()) + " · ")
     };
+    let retries = Memo::new(move |_| match &*widget.outcomes.read_value() {
+        // A table names it in its line of settings.
+        Some(_) if figure.parts.has(FigurePart::Settings) => None,
+        Some(table) => missing_retries(&table.results()),
+        None => lab.with_content(|session| missing_retries(&Vec::from_iter(session.runs()))),
+    });
     // Building the link is too slow for every frame, so during playback it is updated only when the script or a run changes.
     let href = move || {
         let link =
@@ -187,7 +193,12 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
                 {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
             </button>
             {assets::lab_link("").map(|_| view! { <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a> })}
-            <span>{acks}"Highwater · Kafka "{move || lab.settings.read().release_name()}</span>
+            <span>
+                {acks}
+                {move || retries.get().map(|setting| setting + " · ")}
+                <span class:widget-wide-only=move || retries.read().is_some()>"Highwater · "</span>
+                "Kafka "{move || lab.settings.read().release_name()}
+            </span>
         </p>
     }
 }

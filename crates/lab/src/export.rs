@@ -7,19 +7,19 @@ pub mod metadata;
 mod options;
 pub mod palette;
 pub mod png;
+mod settings;
 mod table;
 
-use highwater_core::scenario::{Scenario, print};
 use highwater_diagram::file::SvgFile;
-use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::part::FigurePart;
 use highwater_diagram::picture::{Figure, TextStyle};
 use highwater_diagram::view::Panel;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
+pub use self::settings::{missing_retries, settings_for_display, shared_settings_for_display};
 use crate::link::widget::{self, Height};
 use crate::session::{Session, describe, naming};
-use crate::toggle::Toggle;
 
 /// A picture of a run as SVG, with the texts that accompany it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl Export {
                 &options.figure.caption,
                 sentences,
             );
-            settings = shared_settings_for_display(text, outcomes.scenarios(), parts);
+            settings = shared_settings_for_display(text, &outcomes.results(), parts);
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
@@ -75,11 +75,7 @@ impl Export {
                 &options.figure.caption,
                 sentences,
             );
-            settings = shared_settings_for_display(
-                text,
-                session.runs().map(|result| result.script.scenario()),
-                parts,
-            );
+            settings = shared_settings_for_display(text, &Vec::from_iter(session.runs()), parts);
         }
         if !options.figure.caption.is_empty() {
             about = format!("{about} {}", options.figure.caption);
@@ -192,36 +188,6 @@ fn title_and_description(
         .map(|(run, verdict)| say!(text, InRun, run, text = verdict))
         .join(" ");
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
-}
-
-/// Lists the main settings ([`Toggle`]) that exist in the scenario's Kafka release, then all other non-default settings.
-pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
-    let toggles = (Toggle::ALL.into_iter())
-        .filter(|toggle| toggle.exists_in(&scenario.settings))
-        .map(|toggle| toggle.describe(text, &scenario.settings));
-    let script = print(scenario);
-    let set_lines = script.lines().filter_map(|line| line.strip_prefix("set "));
-    let is_toggle = |pair: &str| pair.split('=').next().and_then(Toggle::from_name).is_some();
-    let others = (set_lines.flat_map(str::split_whitespace)).filter(|pair| !is_toggle(pair));
-    toggles.chain(others.map(str::to_owned)).collect()
-}
-
-/// Returns the [`settings_for_display`] that all the scenarios share. Even a figure that hides its settings names a shared
-/// non-default release, such as "Kafka 3.9".
-pub fn shared_settings_for_display<'a>(
-    text: &Text,
-    scenarios: impl Iterator<Item = &'a Scenario>,
-    parts: Parts,
-) -> Vec<String> {
-    let mut each = scenarios.map(|scenario| match parts.has(FigurePart::Settings) {
-        true => settings_for_display(text, scenario),
-        false => Vec::from_iter(naming::non_default_release_name(&scenario.settings)),
-    });
-    let mut common = each.next().unwrap_or_default();
-    for settings in each {
-        common.retain(|pair| settings.contains(pair));
-    }
-    common
 }
 
 /// A short hash (FNV-1a) that gives different pictures of one scenario different file names.

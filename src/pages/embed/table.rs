@@ -17,7 +17,7 @@ pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
     let outcomes = outcomes.as_ref()?;
     let parts = widget.options.read_value().figure.parts;
     let table = outcomes.table(text, parts);
-    let settings = shared_settings_for_display(text, outcomes.scenarios(), parts);
+    let settings = shared_settings_for_display(text, &outcomes.results(), parts);
     let is_grid = table.is_grid;
     let shares: String = table
         .columns

@@ -9,7 +9,7 @@ use highwater_i18n::Text;
 use highwater_summary::trial::SettingsChange;
 
 use super::state::{CommandError, Session};
-use super::{Command, naming};
+use super::{Command, RunResult, naming};
 use crate::figure::TableEntry;
 use crate::link::widget::{MAX_RUNS, WidgetOptions};
 use crate::link::{self, Content, LinkError};
@@ -77,6 +77,10 @@ impl Outcomes {
             rows,
             columns,
         })
+    }
+
+    pub fn results(&self) -> Vec<&RunResult> {
+        self.runs.iter().map(|run| &*run.result).collect()
     }
 
     pub fn scenarios(&self) -> impl Iterator<Item = &Scenario> {

@@ -49,7 +49,7 @@ impl Embed {
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
             let settings =
-                shared_settings_for_display(text, outcomes.scenarios(), parts).join(" · ");
+                shared_settings_for_display(text, &outcomes.results(), parts).join(" · ");
             return table_lines(text, settings, outcomes.table(text, parts));
         }
         if let Some(question) = run.question() {

@@ -251,3 +251,20 @@ fn another_language_translates_a_ready_figure_but_not_the_authors_edits() {
         ["ko", "Mine", "ko: acks=1"]
     );
 }
+
+#[test]
+fn a_figure_names_the_missing_retries_only_if_a_send_needed_one() {
+    let text = Text::english();
+    for (query, is_named) in [
+        ("acknowledged-by-one&rows=acks=0|acks=1|acks=all", true),
+        ("acknowledged-by-one&acks=all", true),
+        ("acknowledged-by-one&b.acks=all", true),
+        ("acknowledged-by-one", false),
+        ("acks-with-retries&rows=acks=0|acks=1|acks=all", false),
+        ("state-c&retries=1", false),
+    ] {
+        let (session, form) = EmbedForm::of_widget(&format!("?scenario={query}&v=1"), Locale::En);
+        let picture = Embed::new(&session, &text, SITE, form).picture(&session, &text);
+        assert_eq!(picture.svg.contains("retries=0<"), is_named, "{query}");
+    }
+}
