@@ -248,8 +248,9 @@ impl Session {
     }
 
     /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays where it is, if that is
-    /// still within the run.
+    /// still within the run. One at the end moves to the new end.
     pub(super) fn run_script(&mut self, script: Script) {
+        let was_at_end = self.playhead >= self.end();
         let overrides =
             (self.compared()).map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
         self.result = self.cache.get_or_run(&script);
@@ -261,6 +262,9 @@ impl Session {
             matrix.reset_if_script_changed(&self.result.script);
         }
         self.set_compared(overrides.map(Arc::new));
+        if was_at_end {
+            self.playhead = self.last();
+        }
         self.selected = self.selected.filter(|record| self.has_record(*record));
     }
 }
