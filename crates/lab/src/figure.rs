@@ -2,6 +2,8 @@
 
 mod entry;
 pub mod fragment;
+mod html;
+pub mod published;
 
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;

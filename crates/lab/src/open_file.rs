@@ -1,4 +1,5 @@
-//! Recognizes a file or pasted text by its content: a script, JSON, a cluster trace, an exported picture or a link.
+//! Recognizes a file or pasted text by its content: a script, JSON, a cluster trace, an exported picture, a snippet
+//! or a link.
 
 use highwater_core::scenario::file::{self as scenario_file, File};
 use highwater_core::scenario::{ScriptError, parse, parser};
@@ -6,6 +7,7 @@ use highwater_i18n::mistake::mistake;
 use highwater_i18n::{Text, say};
 
 use crate::export::metadata;
+use crate::figure::published;
 use crate::recording;
 use crate::session::Command;
 use crate::session::editing::insert::exceeds_step_limit;
@@ -78,13 +80,18 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
 /// Returns the command that opens pasted text. A paste may be accidental, so a script with errors is rejected.
 ///
 /// # Errors
-/// Fails if the text is too large, or is neither a link nor a valid scenario, trace or exported picture.
+/// Fails if the text is too large, or is neither a link, a snippet nor a valid scenario, trace or exported picture.
 pub fn pasted(text: &str) -> Result<Command, OpenError> {
     let word = text.trim();
     if word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace) {
-        return Ok(Command::OpenLink(word.to_owned()));
+        let link = published::lab_link(word).unwrap_or_else(|| word.to_owned());
+        return Ok(Command::OpenLink(link));
     }
-    open_strictly(text.as_bytes())
+    open_strictly(text.as_bytes()).or_else(|error| {
+        published::lab_link(text)
+            .map(Command::OpenLink)
+            .ok_or(error)
+    })
 }
 
 /// A warning if the file repeats a setting. Such a file still opens.

@@ -2,6 +2,7 @@
 
 use highwater_core::scenario::normalize;
 use highwater_i18n::say;
+use highwater_lab::figure::published;
 use highwater_lab::open_file::{self, MAX_FILE_BYTES, OpenError};
 use highwater_lab::session::{Command, naming};
 use leptos::ev;
@@ -11,6 +12,7 @@ use leptos::task::spawn_local;
 use web_sys::HtmlInputElement;
 
 use super::keyboard::is_typing;
+use super::script::EDITOR_ID;
 use super::state::{Page, Tab, use_page};
 use crate::browser::download;
 use crate::browser::observe::on_window;
@@ -39,11 +41,19 @@ pub fn accept_drop_and_paste(page: Page) {
         if redirect_if_kafka_text(page, &event, event.clipboard_data()) {
             return;
         }
-        let Some(data) = event.clipboard_data().filter(|_| !is_typing(&event)) else {
+        let Some(data) = event.clipboard_data() else {
             return;
         };
-        event.prevent_default();
         let pasted = data.get_data("text/plain").unwrap_or_default();
+        // A snippet is never part of a script, so it opens from the script editor too.
+        let opens_figure = || {
+            event_target::<web_sys::Element>(&event).id() == EDITOR_ID
+                && published::lab_link(&pasted).is_some()
+        };
+        if is_typing(&event) && !opens_figure() {
+            return;
+        }
+        event.prevent_default();
         if let Some(file) = data.files().and_then(|files| files.get(0)) {
             open(page, file);
         } else if !pasted.trim().is_empty() {
@@ -85,11 +95,17 @@ fn redirect_if_kafka_text(
         .and_then(|data| data.get_data("text/plain").ok())
         .unwrap_or_default();
     let is_input = event_target::<web_sys::Node>(event).node_name() == "INPUT";
-    let accepted = !is_input && import_handover::open_if_kafka_text(&text, page.text().locale());
+    let accepted = !is_input && open_if_kafka_text(page, &text);
     if accepted {
         event.prevent_default();
     }
     accepted
+}
+
+/// A snippet stays in the lab, although its caption may quote Kafka's settings and errors.
+fn open_if_kafka_text(page: Page, text: &str) -> bool {
+    published::lab_link(text).is_none()
+        && import_handover::open_if_kafka_text(text, page.text().locale())
 }
 
 fn open(page: Page, file: web_sys::File) {
@@ -109,7 +125,7 @@ fn open(page: Page, file: web_sys::File) {
 }
 
 fn open_or_show_error(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
-    if import_handover::open_if_kafka_text(&normalize::decode(content), page.text().locale()) {
+    if open_if_kafka_text(page, &normalize::decode(content)) {
         return;
     }
     page.modal.set(None);

@@ -15,7 +15,7 @@ use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
-const EDITOR_ID: &str = "script-text";
+pub const EDITOR_ID: &str = "script-text";
 const MAX_ERRORS: usize = 20;
 
 #[component]

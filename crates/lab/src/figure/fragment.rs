@@ -6,6 +6,11 @@ use crate::link::{query, widget};
 /// The attributes that belong to the page around a figure, and not to the figure.
 const HOST_ATTRIBUTES: [&str; 3] = ["lab", "load", "autoplay"];
 
+/// Whether a fragment may carry the widget attribute `name`.
+pub(super) fn is_of_figure(name: &str) -> bool {
+    widget::NAMES.contains(&name) && !HOST_ATTRIBUTES.contains(&name)
+}
+
 /// Writes `attributes` as a fragment, including the `#`. A figure without attributes gets one at its default, so that its link
 /// differs from a link to the bare run.
 pub fn write(attributes: &[(&str, String)]) -> String {
@@ -24,7 +29,6 @@ pub fn widget_query(link: &str) -> Option<String> {
     // An author may copy the link from the source of a post.
     let link = link.replace("&amp;", "&");
     let (run, fragment) = link.split_once('#')?;
-    let is_of_figure = |name| widget::NAMES.contains(&name) && !HOST_ATTRIBUTES.contains(&name);
     let mut attributes = Vec::from_iter(fragment.split('&'));
     attributes.retain(|pair| {
         pair.split_once('=')
