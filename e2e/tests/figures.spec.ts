@@ -196,3 +196,62 @@ test("a figure of a recording opens once the recording has loaded, and a new fra
   await page.evaluate(() => location.assign("#heading=Another"));
   await expect(labTitle(page)).toHaveText("Another");
 });
+
+test("a pasted snippet reopens its figure, which outlasts an edit and a reload but not another scenario", async ({ page }) => {
+  await open(page, "?scenario=acknowledged-by-one&v=1");
+  const dialog = await openTable(page);
+  await dialog.getByRole("textbox", { name: "Title" }).fill("Mine & #1");
+  await dialog.getByText("More", { exact: true }).click();
+  await dialog.getByLabel("Caption").fill("No NotEnoughReplicasException with min.insync.replicas=1");
+  await dialog.getByLabel("Serve the widget from my own site").check();
+  await button(dialog, "Close").click();
+  await toggle(page, "acks", "all").check();
+  const snippet = await snippetOf(await openBuilder(page));
+  expect(snippet).toContain('rows="acks=0 | acks=1 | acks=all"');
+  await expect(preview(dialog).getByText("retries=0")).toBeVisible();
+
+  await open(page, LAB);
+  await paste(page, snippet);
+  await expect(labTitle(page)).toHaveText("Mine & #1");
+  await expect(page.getByRole("alert")).toHaveCount(0);
+  await button(page, "Change this figure").click();
+  expect(await snippetOf(dialog)).toBe(snippet);
+  await dialog.getByRole("textbox", { name: "Title" }).fill("Revised");
+  await button(dialog, "Close").click();
+  await toggle(page, "min.insync.replicas", "1").check();
+  await expect(page).toHaveURL(/replicas=1.*#heading=Revised/);
+  await page.reload();
+  await expect(labTitle(page)).toHaveText("Revised");
+  await expect(page.getByText("No NotEnoughReplicasException")).toBeVisible();
+
+  await button(page, "Revised").click();
+  await page.getByRole("button", { name: /^Can acks=1 lose/ }).click();
+  await expect(labTitle(page)).toHaveText("Can acks=1 lose a record?");
+  await expect(page).not.toHaveURL(/#/);
+  await page.goBack();
+  await expect(labTitle(page)).toHaveText("Revised");
+});
+
+test("a figure of Messages makes room for its retry, and Share warns if it is still cut off", async ({ page }) => {
+  await open(page, "?scenario=input-lost-response&view=messages&v=1");
+  const dialog = await openBuilder(page);
+  await snippetOf(dialog);
+  for (const frame of await dialog.locator("iframe").all()) {
+    await expect(frame.contentFrame().getByText("duplicate m1")).toBeAttached();
+    await expect(frame.contentFrame().getByText("fetch offset 0")).toHaveCount(0);
+    await expect(frame.contentFrame().locator("[data-cut]")).toHaveCount(0);
+  }
+  await dialog.getByText("More", { exact: true }).click();
+  await dialog.getByLabel("Height").fill("500");
+  await expect(dialog.getByText("Part of the figure is hidden")).toBeVisible();
+});
+
+test("a playhead at the end follows a longer script", async ({ page }) => {
+  await open(page, "?script=set_client=java&v=1");
+  await button(page, "Send a record").click();
+  await expect(page).toHaveURL(/produce/);
+  await expect(button(page, "Play")).toBeVisible();
+  await typeScript(page, "produce\nat 5s produce\nat 9s produce");
+  await showTab(page, "Timelines");
+  await expect(page.getByRole("table", { name: "Story" }).getByText(/m3 acked/)).toBeVisible();
+});

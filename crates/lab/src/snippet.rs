@@ -190,7 +190,7 @@ impl Embed {
         session: &Session,
     ) -> (Session, widget::WidgetOptions, Option<Outcomes>) {
         let mut attributes = self.form.attributes(self.form.snippet_theme());
-        attributes.extend(self.custom_height().map(|height| ("height", height)));
+        attributes.extend(self.form.custom_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_query(attributes));
         let mut session = session.with_link_view(&options.link);
         session.apply_widget_options(&mut options);
@@ -228,14 +228,10 @@ impl Embed {
         }
     }
 
-    fn custom_height(&self) -> Option<String> {
-        Some(self.form.height.trim().to_owned()).filter(|height| !height.is_empty())
-    }
-
     /// Returns the value of the `height` attribute: the typed height, or else the measured heights plus a margin, as
     /// `desktop,phone`. `None` if there is neither.
     fn height_attribute(&self) -> Option<String> {
-        self.custom_height().or_else(|| {
+        self.form.custom_height().or_else(|| {
             let measured = self.measured?;
             let [wide, narrow] = [0, 1].map(|column| {
                 let feedback =

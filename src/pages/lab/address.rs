@@ -4,10 +4,12 @@ use gloo_timers::callback::Timeout;
 use highwater_lab::figure::fragment;
 use highwater_lab::link::{self, LONGEST};
 use highwater_lab::session::{Command, Session};
+use highwater_lab::snippet::Draft;
 use leptos::ev;
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
+use super::share::with_shown_draft;
 use super::state::Page;
 use crate::browser::observe::on_window;
 use crate::browser::root::{prefers_reduced_motion, query};
@@ -53,7 +55,7 @@ pub fn autoplay_if_requested(page: Page) {
 }
 
 /// Keeps the session's link in the address bar, if it fits, and reloads the session from the URL on Back or Forward.
-/// Opens the figure in the URL's fragment, if there is one.
+/// Opens the figure in the URL's fragment, if there is one, and keeps it there for a reload.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     let current_key = StoredValue::new(lab.peek(history_entry_key));
@@ -74,7 +76,8 @@ pub fn synchronize(page: Page) {
         let link = link(page);
         let fits = link.len() <= LONGEST;
         page.oversized_link.set((!fits).then_some(link.len()));
-        let url = if fits { link } else { base() };
+        let figure = with_shown_draft(page, Draft::fragment).unwrap_or_default();
+        let url = if fits { link + &figure } else { base() };
         // A sandboxed frame cannot change its address, so the error is ignored.
         let _ = if current_key
             .get_value()
@@ -105,6 +108,7 @@ pub fn synchronize(page: Page) {
                 view.get(),
                 lab.script.get(),
                 lab.run_b.get(),
+                page.figure.get(),
                 language.text(),
             )
         },
@@ -121,9 +125,7 @@ pub fn synchronize(page: Page) {
     );
     on_window(ev::popstate, move |_| {
         // A new fragment must not reopen the scenario, because the skip link sets one. It may be another figure of this run.
-        if query() == current_query.get_value() {
-            open_figure();
-        } else {
+        if query() != current_query.get_value() {
             lab.dispatch(Command::OpenLink(link::query_or_front_page(&query())));
             if link::opens_front_page(&query()) {
                 page.wants_front.set(true);
@@ -131,5 +133,6 @@ pub fn synchronize(page: Page) {
             current_key.set_value(lab.peek(history_entry_key));
             current_query.set_value(query());
         }
+        open_figure();
     });
 }

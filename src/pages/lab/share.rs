@@ -4,7 +4,7 @@
 use highwater_i18n::say;
 use highwater_lab::link::CORRECTIONS;
 use highwater_lab::session::Session;
-use highwater_lab::snippet::{Drafts, EmbedForm, FigureKind};
+use highwater_lab::snippet::{Draft, Drafts, EmbedForm, FigureKind};
 use leptos::prelude::*;
 
 use super::address;
@@ -17,6 +17,14 @@ use crate::i18n::use_text;
 /// Makes Share start a new figure of the open scenario.
 pub fn discard_draft(page: Page) {
     with_drafts(|drafts| page.lab.peek(|session| drafts.discard(session)));
+}
+
+/// Reads the draft of the figure that the page shows, if it shows one.
+pub fn with_shown_draft<T>(page: Page, read: impl FnOnce(&Draft, &Session) -> T) -> Option<T> {
+    page.figure.get_untracked()?;
+    page.lab.peek(|session| {
+        with_drafts(|drafts| Some(read(drafts.get(&Drafts::key(session))?, session)))
+    })
 }
 
 /// Passes the figure of each [`Page::opened_link`] to Share and to the page, once the link's run has loaded.
@@ -47,7 +55,7 @@ pub fn open_figures(page: Page) {
 pub fn FigureNotice() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     move || {
-        let figure = page.figure()?;
+        let figure = page.figure.get()?;
         let texts = [&figure.heading, &figure.caption, &figure.rows];
         texts.iter().any(|words| !words.is_empty()).then(|| {
             view! {
@@ -76,7 +84,12 @@ pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoVie
     };
     let mut form = EmbedForm::new(text.locale());
     form.choose_kind(kind, &session);
-    let on_close = Callback::new(move |()| page.modal.set(None));
+    let on_close = Callback::new(move |()| {
+        if let Some(edited) = with_shown_draft(page, |draft, _| draft.form.figure.clone()) {
+            page.set_figure(Some(edited));
+        }
+        page.modal.set(None);
+    });
     let corrections = CORRECTIONS.lines().filter(|line| !line.starts_with('#'));
     view! {
         <ShareDialog session form draft_key link=address::link(page) starts_in_builder on_close>

@@ -81,8 +81,10 @@ pub struct Page {
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The link that the user has just opened, until its figure has been read.
     pub opened_link: RwSignal<Option<String>>,
-    /// The figure that a link or a picture opened, and its script. A change of script hides the figure's texts.
-    figure: RwSignal<Option<(FigureSpec, Arc<str>)>>,
+    /// The figure that a link or a picture opened, and the [`Session::script_id`] of its run.
+    opened_figure: RwSignal<Option<(FigureSpec, u64)>>,
+    /// The figure from [`Page::set_figure`], while its script is open.
+    pub figure: Memo<Option<FigureSpec>>,
     /// The length of the current link, if it is too long for the address bar.
     pub oversized_link: RwSignal<Option<usize>>,
 }
@@ -123,7 +125,11 @@ impl Page {
             },
             false,
         );
-        let figure = RwSignal::new(None);
+        let (opened_figure, script_id) = (RwSignal::new(None), lab.select(Session::script_id));
+        let figure = Memo::new(move |_| {
+            let (figure, id): (FigureSpec, u64) = opened_figure.get()?;
+            (id == script_id.get()).then_some(figure)
+        });
         Page {
             lab,
             language,
@@ -134,7 +140,7 @@ impl Page {
             wants_front,
             is_front,
             name: Memo::new(move |_| {
-                let heading = while_script_is_open(lab, figure).map(|one: FigureSpec| one.heading);
+                let heading = figure.get().map(|figure| figure.heading);
                 heading
                     .filter(|heading| !heading.is_empty())
                     .unwrap_or_else(|| {
@@ -144,6 +150,7 @@ impl Page {
             modal,
             error,
             opened_link: RwSignal::new(None),
+            opened_figure,
             figure,
             oversized_link: RwSignal::new(None),
         }
@@ -157,18 +164,15 @@ impl Page {
 
     /// The message from [`Page::set_error`], unless the script has changed since. Reactive.
     pub fn error(self) -> Option<String> {
-        while_script_is_open(self.lab, self.error)
+        let (message, script) = self.error.get()?;
+        (script == self.lab.script.get()).then_some(message)
     }
 
-    /// Shows a figure's title and caption until they are replaced or the script changes.
+    /// Shows a figure's title and caption until they are replaced or another script is opened.
     pub fn set_figure(self, figure: Option<FigureSpec>) {
-        self.figure
-            .set(figure.map(|figure| (figure, self.lab.script.get_untracked())));
-    }
-
-    /// The figure from [`Page::set_figure`], unless the script has changed since. Reactive.
-    pub fn figure(self) -> Option<FigureSpec> {
-        while_script_is_open(self.lab, self.figure)
+        let script_id = self.lab.peek(Session::script_id);
+        self.opened_figure
+            .set(figure.map(|figure| (figure, script_id)));
     }
 
     pub fn select_tab_and_scroll(self, tab: Tab) {
@@ -187,15 +191,6 @@ impl Page {
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }
-}
-
-/// Returns the value that was stored with a script, if that script is the open one.
-fn while_script_is_open<T: Clone + Send + Sync + 'static>(
-    lab: Lab,
-    stored: RwSignal<Option<(T, Arc<str>)>>,
-) -> Option<T> {
-    let (value, script) = stored.get()?;
-    (script == lab.script.get()).then_some(value)
 }
 
 pub fn use_page() -> Page {

@@ -193,6 +193,7 @@ impl Session {
 
     /// Opens the script `text`, ends any comparison and resets the view. If `text` is invalid, the previous run A is kept.
     pub(super) fn open(&mut self, text: Arc<str>) {
+        self.script_id = self.revision();
         self.compared = None;
         self.unfolded = Set::default();
         self.timeline_view = None;
@@ -232,6 +233,7 @@ impl Session {
         self.remark = None;
         self.error = None;
         self.origin = point.origin;
+        self.script_id = point.script_id;
         let (script, errors) = match Script::parse(&point.text) {
             Ok(script) => (script, Vec::new()),
             Err(errors) => (Scenario::clone(&point.scenario).into(), errors),

@@ -29,7 +29,7 @@ impl Session {
             _ => Session::with_script(library::DEFAULT_ID, ""),
         };
         session.open_link(link);
-        session.history = Default::default();
+        (session.history, session.script_id) = Default::default();
         session
     }
 

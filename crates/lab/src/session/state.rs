@@ -85,6 +85,7 @@ impl CommandError {
 #[derive(Clone, Debug)]
 pub struct Session {
     pub(super) origin: Origin,
+    pub(super) script_id: u64,
     pub(super) text: Arc<str>,
     pub(super) errors: Arc<Vec<ScriptError>>,
     pub(super) scenario: Arc<Scenario>,
@@ -142,6 +143,7 @@ impl Session {
         let unfolded = Set::new();
         let mut session = Session {
             origin: Origin::Library(id),
+            script_id: 0,
             text: Arc::from(text),
             errors: Arc::new(errors),
             scenario: Arc::new(script.into()),
@@ -173,6 +175,12 @@ impl Session {
     /// The built-in scenario or recording that was opened last. The script may have been edited or replaced since.
     pub fn origin(&self) -> &Origin {
         &self.origin
+    }
+
+    /// Identifies the open script within this session. Edits keep the id, opening another script changes it, and undo
+    /// restores it.
+    pub fn script_id(&self) -> u64 {
+        self.script_id
     }
 
     /// The open recording of a real cluster. `None` if there is none or the user has edited its script.
@@ -271,6 +279,7 @@ impl Session {
             text: self.text.clone(),
             scenario: self.scenario.clone(),
             origin: self.origin.clone(),
+            script_id: self.script_id,
             overrides: self.overrides(),
         }
     }

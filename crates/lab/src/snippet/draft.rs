@@ -62,10 +62,10 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// Returns the form for `session`, whose run may have been edited. The author's choices stay, and the options that still
-    /// had their defaults get those of the new run.
+    /// Returns the form for `session`, whose run may have been edited. The author's choices and a table's rows stay. Other
+    /// options that still had their defaults get those of the new run.
     pub fn resume(&self, session: &Session, text: &Text) -> EmbedForm {
-        let mut form = self.form.clone();
+        let mut form = self.form_with_rows_for(session);
         let [before, now] = [&self.session, session].map(|run| defaults(form.kind, run));
         let follows_defaults = !self.is_reopened;
         if follows_defaults && form.locale == self.page_locale {
@@ -79,10 +79,18 @@ impl Draft {
         if form.playhead == before.playhead || !is_offered {
             form.playhead = now.playhead;
         }
+        form
+    }
+
+    /// The URL fragment that reopens this figure when it follows the link of `session`.
+    pub fn fragment(&self, session: &Session) -> String {
+        self.form_with_rows_for(session).fragment()
+    }
+
+    fn form_with_rows_for(&self, session: &Session) -> EmbedForm {
+        let mut form = self.form.clone();
         let rows = TableEntry::parse_all(&form.figure.rows);
-        if follows_defaults && form.figure.rows == before.figure.rows {
-            form.figure.rows = now.figure.rows;
-        } else if rows.iter().any(TableEntry::has_own_scenario) {
+        if rows.iter().any(TableEntry::has_own_scenario) {
             // This table collects several runs, so the rows that varied the previous run keep it.
             let saved = TableEntry::save(&rows, &TableEntry::of_session(&self.session));
             let rows = TableEntry::restore(&saved, &TableEntry::of_session(session));

@@ -6,7 +6,7 @@ use highwater_i18n::Locale;
 
 use super::kind::{self, FigureKind};
 use super::platform::Platform;
-use crate::figure::FigureSpec;
+use crate::figure::{FigureSpec, fragment};
 use crate::link::{self, Playhead};
 use crate::session::{Session, views};
 
@@ -251,6 +251,17 @@ impl EmbedForm {
             ("auto", Platform::Frame | Platform::Tistory | Platform::DevTo) => "light",
             (theme, _) => theme,
         }
+    }
+
+    pub(super) fn custom_height(&self) -> Option<String> {
+        Some(self.height.trim().to_owned()).filter(|height| !height.is_empty())
+    }
+
+    /// The URL fragment in which a lab link carries this figure.
+    pub(super) fn fragment(&self) -> String {
+        let mut attributes = self.attributes(self.figure.theme.name());
+        attributes.extend(self.custom_height().map(|height| ("height", height)));
+        fragment::write(&attributes)
     }
 
     /// The widget attributes that differ from their defaults, except the height. `theme` replaces the figure's.

@@ -2,7 +2,6 @@
 
 use super::hosting::{self, Hosting};
 use super::{Embed, FigureKind, LessonStep};
-use crate::figure::fragment;
 use crate::link::{self, query};
 
 /// The scenario and its options are too long to encode in a URL.
@@ -64,9 +63,7 @@ impl Embed {
 
     /// The query and fragment that reopen the figure in any copy of the lab. They depend on neither the platform nor the hosts.
     pub(super) fn figure_link(&self) -> String {
-        let mut attributes = self.form.attributes(self.form.figure.theme.name());
-        attributes.extend(self.custom_height().map(|height| ("height", height)));
-        format!("{}{}", self.query, fragment::write(&attributes))
+        format!("{}{}", self.query, self.form.fragment())
     }
 
     /// The URL that opens the figure in the lab, or its lesson step in the course.
@@ -110,7 +107,7 @@ impl Embed {
     fn unmeasured_height_attribute(&self) -> (&'static str, String) {
         (
             "height",
-            self.custom_height().unwrap_or("content".to_owned()),
+            self.form.custom_height().unwrap_or("content".to_owned()),
         )
     }
 

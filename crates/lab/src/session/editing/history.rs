@@ -16,6 +16,8 @@ pub struct UndoPoint {
     pub scenario: Arc<Scenario>,
     /// The built-in scenario or recording that the script came from.
     pub origin: Origin,
+    /// See [`Session::script_id`](crate::session::Session::script_id).
+    pub script_id: u64,
     /// The settings that run B overrides, during a comparison.
     pub overrides: Option<Arc<SettingsChange>>,
 }

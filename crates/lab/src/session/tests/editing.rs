@@ -86,3 +86,33 @@ fn a_restart_under_traffic_does_not_wait() {
             .contains("at 451ms start 3 no-wait\nat 500ms produce\n")
     );
 }
+
+#[test]
+fn a_playhead_at_the_end_stays_at_the_end_of_a_longer_script() {
+    let mut session = open("produce");
+    session.apply(Command::First);
+    session.apply(Command::Last);
+    session.apply(Command::EditText(TRAFFIC.into()));
+    assert_eq!(session.playhead(), session.result().end());
+    session.apply(Command::Seek(at(300)));
+    session.apply(Command::EditText(SCRIPT.into()));
+    assert_eq!(session.playhead(), at(300));
+}
+
+#[test]
+fn a_script_keeps_its_id_until_another_is_opened() {
+    let mut session = crate::session::Session::from_link("?script=produce&v=1");
+    let id = session.script_id();
+    for command in [
+        Command::New,
+        Command::LoadScenario("acknowledged-by-one".into()),
+        Command::OpenText(SCRIPT.into()),
+    ] {
+        session.apply(command);
+        assert_ne!(session.script_id(), id);
+        session.apply(Command::Undo);
+    }
+    session.apply(set("acks", "0"));
+    session.apply(Command::EditText(TRAFFIC.into()));
+    assert_eq!(session.script_id(), id);
+}

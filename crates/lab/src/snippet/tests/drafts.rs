@@ -31,6 +31,11 @@ fn an_edited_run_keeps_the_authors_choices_and_gets_its_own_defaults() {
     for kind in FigureKind::RUN_KINDS {
         let mut expected = EmbedForm::new(Locale::En);
         expected.choose_kind(kind, &Session::from_link(ALONE));
+        if kind == FigureKind::Table {
+            let first_rows = "acks=0 | acks=1 | acks=all";
+            assert_ne!(expected.figure.rows, first_rows);
+            expected.figure.rows = first_rows.into();
+        }
         write(&mut expected);
         assert_eq!(resume(kind, [HEALTHY, ALONE], write), expected);
     }

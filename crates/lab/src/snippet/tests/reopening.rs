@@ -1,4 +1,4 @@
-//! A published figure comes back from its link and from its picture.
+//! A published figure comes back from its link, its snippet and its picture, and outlasts an edit of its run.
 
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::every_language;
@@ -19,6 +19,13 @@ const RUNS: &[&str] = &[
     "?scenario=acknowledged-by-one&at=524&record=2&v=1",
     "?script=title_한_번_!h1~0_produce~1s_stop_2~2s_produce&acks=1&v=1",
     "?script=0_produce~600_kill_1&version=0.10&v=1",
+];
+/// Changes of a setting, each of which alters the defaults of some figures.
+const EDITS: &[(&str, &str)] = &[
+    ("acks", "all"),
+    ("acks", "0"),
+    ("client", "java"),
+    ("min.insync.replicas", "1"),
 ];
 /// Text with the characters that mean something in a URL, in HTML, in Markdown or in a row.
 const WORDS: &str = "(a|가|水| |&|&amp;|#|%41|\\+|=|\\?|\"|<|\\)|\\.|`|: |\\||&v=1){0,6}";
@@ -109,10 +116,11 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
     #[test]
-    fn a_figure_comes_back_from_its_links_and_its_picture(
+    fn a_figure_comes_back_from_its_links_its_snippet_and_its_picture_and_after_an_edit(
         (run, form) in figure(),
         (_, other) in figure(),
         page in any::<Index>(),
+        (own_files, is_reopened, (name, value)) in (any::<bool>(), any::<bool>(), select(EDITS)),
     ) {
         let texts = every_language();
         let (text, page) = (&texts[form.locale as usize], page.get(&texts));
@@ -142,6 +150,35 @@ proptest! {
                 prop_assert_eq!(link_in_widget(&again.own_page_query(), form.locale), in_widget.clone());
             }
         }
+
+        let publish = |session: &Session, form| {
+            Embed::new(session, text, "http://localhost/", form)
+                .with_hosting(&Hosting { own_files, ..Hosting::default() })
+                .with_measured_heights(Some([400, 500]))
+                .with_fallback_text(session, text)
+        };
+        let published = publish(&session, form.clone());
+        for pasted in [published.code(), published.frame_url()] {
+            let (opened, mut again) = reopen(open_file::pasted(&pasted).expect(&pasted), &other, page);
+            prop_assert_eq!(opened.text(), session.text());
+            prop_assert_eq!((again.kind, &again.height), (form.kind, &form.height));
+            again.set_platform(form.platform);
+            prop_assert_eq!(publish(&opened, again).frame_url(), published.frame_url());
+        }
+
+        let mut edited = session.clone();
+        edited.apply(Command::SetSetting { name: name.into(), value: value.into() });
+        edited.apply(Command::EditText(format!("{}\nthen produce", edited.text())));
+        let draft = Draft { session, form: form.clone(), page_locale: page.locale(), is_reopened };
+        let address = edited.link(None) + &draft.fragment(&edited);
+        let (reloaded, after_reload) = reopen(Command::OpenLink(address), &other, page);
+        prop_assert_eq!(reloaded.text(), edited.text());
+        prop_assert_eq!(after_reload.fragment(), form.fragment());
+        let mut resumed = draft.resume(&edited, page);
+        if !is_reopened {
+            resumed.figure.controls.clone_from(&form.figure.controls);
+        }
+        prop_assert_eq!((resumed.kind, resumed.figure), (form.kind, form.figure));
     }
 }
 
