@@ -80,7 +80,7 @@ impl Story {
             }
         };
         Story {
-            logs_title: match parts.has(FigurePart::Lateness) {
+            logs_title: match parts.has(FigurePart::Lateness) && brokers.len() > 1 {
                 true => Panel::Lag.heading(text),
                 false => say!(text, StoryLogs),
             },
