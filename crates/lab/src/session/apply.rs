@@ -193,6 +193,7 @@ impl Session {
 
     /// Opens the script `text`, ends any comparison and resets the view. If `text` is invalid, the previous run A is kept.
     pub(super) fn open(&mut self, text: Arc<str>) {
+        self.script_id = self.revision();
         self.compared = None;
         self.unfolded = Set::default();
         self.timeline_view = None;
@@ -232,6 +233,7 @@ impl Session {
         self.remark = None;
         self.error = None;
         self.origin = point.origin;
+        self.script_id = point.script_id;
         let (script, errors) = match Script::parse(&point.text) {
             Ok(script) => (script, Vec::new()),
             Err(errors) => (Scenario::clone(&point.scenario).into(), errors),
@@ -248,8 +250,9 @@ impl Session {
     }
 
     /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays where it is, if that is
-    /// still within the run.
+    /// still within the run. One at the end moves to the new end.
     pub(super) fn run_script(&mut self, script: Script) {
+        let was_at_end = self.playhead >= self.end();
         let overrides =
             (self.compared()).map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
         self.result = self.cache.get_or_run(&script);
@@ -261,6 +264,9 @@ impl Session {
             matrix.reset_if_script_changed(&self.result.script);
         }
         self.set_compared(overrides.map(Arc::new));
+        if was_at_end {
+            self.playhead = self.last();
+        }
         self.selected = self.selected.filter(|record| self.has_record(*record));
     }
 }
