@@ -37,7 +37,6 @@ impl<'a> SubjectMessage<'a> {
 
     /// A label such as "fetch offset 2". An ack names its records, because it is shown without its request.
     pub fn label(self, text: &Text, parts: Parts) -> String {
-        let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));
         let label = |record: &MessageRecord| short_label(text, &record.message.body, parts).text;
         match (&self.record.message.body, self.record.message.reply_to) {
             (Body::ProduceResponse(response), Some(request)) if response.result.is_ok() => {

@@ -12,8 +12,6 @@ use crate::part::{FigurePart, Mask, Parts};
 
 /// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in "held: m3 (+2 more)".
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
-    // A fetch response tells its receiver the HW, so it would show a value that is asked for.
-    let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));
     let mut label = short_label(text, &flight.message.body, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);
@@ -68,6 +66,8 @@ pub fn sequence_diagram_label(text: &Text, body: &Body) -> Label {
 
 /// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its error.
 pub fn short_label(text: &Text, body: &Body, parts: Parts) -> Label {
+    // A fetch response tells its receiver the HW, so it would show a value that is asked for.
+    let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));
     let error_or = |error: Option<KafkaError>, label| {
         error.map_or(label, |error| Tone::Bad.label(error.name()))
     };
