@@ -119,7 +119,9 @@ fn spread_dedicated_voters(cluster: &Script) -> String {
 
 /// The chosen client library, if it has no idempotent producer.
 pub fn client_without_idempotence(cluster: &Script) -> Option<Client> {
-    cluster.client().filter(|client| *client == Client::KafkaGo)
+    cluster
+        .client()
+        .filter(|client| !client.supports_idempotence())
 }
 
 /// Adds idempotence to `change`. `None` if that needs an upgrade, or if the client library lacks it.
