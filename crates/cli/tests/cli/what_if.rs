@@ -60,18 +60,31 @@ fn the_released_json_keeps_its_keys_and_types() {
         let rows = table["failures"].as_array().expect("a list");
         Vec::from_iter(rows.iter().map(|row| row["failure"].clone()))
     };
-    for (released, line) in [
+    let parse = |text| serde_json::from_str::<Value>(text).expect("JSON");
+    let mut one_replica = parse(include_str!("what-if-653ca528.json"));
+    // That release reported an endless stop for an isolated broker that serves every send.
+    for key in ["writes_stopped_ms", "reads_stopped_ms"] {
+        one_replica["failures"][5]["answer"][key] = json!(0);
+    }
+    for (old, line) in [
         (
-            include_str!("what-if-bd2b9009.json"),
+            parse(include_str!("what-if-bd2b9009.json")),
             "--set broker.rack=1:a,2:b,3:c --set voters=1,2,3",
         ),
-        (include_str!("what-if-653ca528.json"), ONE_REPLICA),
+        (one_replica, ONE_REPLICA),
     ] {
-        let old: Value = serde_json::from_str(released).expect("JSON");
         let new = json_of("what-if", line, "");
         assert_same_shape(&old, &new, "");
         assert_eq!(names(&old), names(&new));
     }
+}
+
+#[test]
+fn a_single_replica_that_loses_only_the_controller_stops_nothing() {
+    let row = &json_of("what-if", ONE_REPLICA, "")["failures"][5];
+    assert_eq!(row["failure"], "network_partition");
+    assert_eq!(row["answer"]["writes_stopped_ms"], 0);
+    assert_eq!(row["answer"]["reads_stopped_ms"], 0);
 }
 
 #[test]
