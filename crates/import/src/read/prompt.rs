@@ -13,6 +13,8 @@ pub struct OwnPrompts {
     texts: BTreeSet<String>,
     /// The last marks, with the number of spaces before them. They identify a prompt whose host or directory has changed.
     endings: BTreeSet<(usize, char)>,
+    /// The last marks alone, including those that are common in output.
+    marks: BTreeSet<char>,
 }
 
 impl OwnPrompts {
@@ -20,6 +22,8 @@ impl OwnPrompts {
         self.texts
             .insert(prompt.replace(|c: char| c.is_ascii_digit(), ""));
         self.endings.extend(distinctive_ending(prompt.trim_end()));
+        let last = prompt.trim_end().chars().next_back();
+        self.marks.extend(last.filter(|c| !c.is_alphanumeric()));
     }
 
     /// The command after the longest of the prompts that starts `line`.
@@ -39,6 +43,16 @@ impl OwnPrompts {
             }
         }
         command
+    }
+
+    /// The command after a prompt that shares only its last mark with these, as `kafka1 [1]>` does with `kafka1>`. Output has
+    /// such marks too, so the command must be one that needs no prompt.
+    pub fn strip_similar<'a>(&self, line: &'a str) -> Option<&'a str> {
+        let start = line.char_indices().take(MAX_PROMPT_CHARACTERS);
+        start
+            .filter(|(_, c)| self.marks.contains(c))
+            .map(|(index, mark)| line[index + mark.len_utf8()..].trim_start())
+            .find(|rest| obvious_command(rest).is_some() || starts_with_script(rest))
     }
 }
 

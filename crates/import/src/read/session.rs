@@ -159,7 +159,9 @@ impl Terminal {
             word.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
         let after_angle =
             (self.has_angle_prompt && line.is_quoted && starts_with_word).then_some(text);
-        let obvious = prompt::obvious_command(text).filter(|_| Some(line.indent()) == self.margin);
+        let obvious = prompt::obvious_command(text)
+            .or_else(|| self.prompts.strip_similar(text))
+            .filter(|_| Some(line.indent()) == self.margin);
         self.prompts
             .strip(text)
             .or(prompt::strip_common(text))

@@ -186,6 +186,25 @@ fn a_kill_above_the_first_query_counts_with_any_prompt() {
 }
 
 #[test]
+fn a_stop_counts_after_the_prompt_has_changed() {
+    let (query, output) = TOPICS;
+    for (first, second) in [
+        ("kafka1>", "kafka1 [1]>"),
+        ("kafka →", "kafka (main) →"),
+        ("[10:01 kafka]", "[10:02 bin]"),
+    ] {
+        for (command, is_safe) in [
+            ("docker stop kafka-3", false),
+            ("./kafka-server-stop.sh", false),
+            ("systemctl status kafka", true),
+        ] {
+            let paste = [format!("{first} {query}\n{output}\n{second} {command}\n")];
+            assert_eq!(are_safe(&paste), [is_safe; 2], "{}", paste[0]);
+        }
+    }
+}
+
+#[test]
 fn only_a_start_of_the_same_target_ends_the_doubt_about_a_kill() {
     let (query, output) = TOPICS;
     let check = |commands: &str, is_safe| {
