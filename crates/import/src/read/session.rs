@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use super::line::Line;
+use super::program;
 use super::prompt::{self, OwnPrompts};
 use super::shell::{self, Statement};
 use crate::answer::Reason;
@@ -13,6 +14,9 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 use crate::transcript::{Change, CommandFacts, Filter, Subject, Transcript};
+
+/// Limits the text that is copied into each command of a remote shell.
+const MAX_LOGIN_CHARACTERS: usize = 500;
 
 /// Text that shows which state a line of output belongs to.
 const OUTPUT_MARKERS: [(&str, Subject); 17] = [
@@ -75,6 +79,8 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
     };
     terminal.prompts = terminal.find_own_prompts(lines);
     let (mut start, mut follows_query) = (0, false);
+    // The `ssh HOST` commands whose shells are still open.
+    let mut logins: Vec<String> = Vec::new();
     while start < lines.len() {
         let command = terminal.command(&lines[start..]);
         terminal.follows_prompt = command.as_ref().is_some_and(|it| !it.prompt.is_empty());
@@ -91,7 +97,23 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
         if command.is_none() {
             reading.transcript.add_unrequested_output(&shown);
         }
-        if let Some(command) = command {
+        if let Some(mut command) = command {
+            // A prompt such as `$` does not say on which host a command runs.
+            if let Some(login) = logins.last() {
+                command.prompt.extend([" ", login]);
+            }
+            match program::name(&command.text) {
+                "ssh" => logins.push(
+                    command
+                        .text
+                        .trim()
+                        .chars()
+                        .take(MAX_LOGIN_CHARACTERS)
+                        .collect(),
+                ),
+                "exit" => drop(logins.pop()),
+                _ => {}
+            }
             if follows_query && command.text.contains("$?") && command.number.is_some() {
                 reading.warn(command.at, Problem::CommandFailed);
             }

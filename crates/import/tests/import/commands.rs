@@ -216,6 +216,7 @@ fn only_a_start_of_the_same_target_ends_the_doubt_about_a_kill() {
         "$ docker pause kafka-1 kafka-3\n$ docker unpause kafka-3; docker unpause kafka-1",
         "$ ssh kafka-3 'sudo systemctl kill kafka'\n$ ssh kafka-3 systemctl start kafka",
         "ops@k3:~$ systemctl kill kafka\nroot@k3:/opt# systemctl start kafka",
+        "$ ssh a\n$ systemctl kill kafka\n$ exit\n$ ssh a\n$ systemctl start kafka",
         "$ ./kill-broker.sh 3\n$ ./start-broker.sh 3",
     ] {
         check(same, true);
@@ -230,6 +231,8 @@ fn only_a_start_of_the_same_target_ends_the_doubt_about_a_kill() {
         "$ ssh kafka-3 systemctl kill kafka\n$ ssh kafka-1 systemctl start kafka",
         "$ ssh k3 'date; systemctl kill kafka'\n$ ssh k1 'date; systemctl start kafka'",
         "ops@k3:~$ systemctl kill kafka\nops@k1:~$ systemctl start kafka",
+        "$ ssh a\n$ systemctl kill kafka\n$ exit\n$ ssh b\n$ systemctl start kafka",
+        "$ ssh a\n$ systemctl kill kafka\n$ exit\n$ systemctl start kafka",
         "$ docker -H east kill kafka\n$ docker -H west start kafka",
         "$ docker kill $(cat broker)\n$ docker start $(cat proxy)",
         "$ ./kill-broker.sh 3\n$ ./start-proxy.sh 3",
