@@ -678,6 +678,11 @@ fn a_deposed_leader_that_serves_every_send_causes_no_stop() {
         );
         let phrases = "Writes: never stopped | Reads: never stopped … went on acknowledging";
         assert_answer(&script, "", phrases);
+        assert_answer(
+            &script,
+            "acks=0",
+            "Writes: never stopped | Reads: never stopped",
+        );
     }
     assert_answer(
         "split-brain-min-isr-1",

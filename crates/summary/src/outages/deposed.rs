@@ -14,15 +14,11 @@ use crate::interval::{Interval, remove_overlaps};
 /// The times in which a deposed leader completed sends at once.
 pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     let waits_for_isr = facts.uses_acks_all();
-    serving(facts, Node::Producer, &|record, term| {
+    serving(facts, Node::Producer, &|record, _| {
         let done = match facts.acks(record)? {
             Acks::All => record.acknowledged,
             _ if waits_for_isr => return None,
-            // Without acks, nothing is claimed about a term that outlasts the run.
-            Acks::None => term
-                .end
-                .and(record.appended.first())
-                .map(|append| append.since),
+            Acks::None => record.appended.first().map(|append| append.since),
             Acks::Leader => record.acknowledged,
         };
         Some(done.is_some_and(|done| done.at.since(record.sent.at) <= prompt_response(facts)))
