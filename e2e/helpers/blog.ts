@@ -35,8 +35,9 @@ export const widget = (page: Page, nth = 0): FrameLocator => page.locator("highw
 
 export const height = (page: Page, nth = 0): Promise<number> =>
   page
-    .locator("highwater-lab iframe")
+    .locator("highwater-lab")
     .nth(nth)
+    .locator("iframe")
     .evaluate((frame) => frame.getBoundingClientRect().height);
 
 /** The frame is as tall as its content, so nothing scrolls in it. */
