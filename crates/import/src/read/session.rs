@@ -100,7 +100,7 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
         if let Some(mut command) = command {
             // A prompt such as `$` does not say on which host a command runs.
             if let Some(login) = logins.last() {
-                command.prompt.extend([" ", login]);
+                command.prompt = format!("{} {login}", command.prompt.trim_end_matches(['$', '#']));
             }
             match program::name(&command.text) {
                 "ssh" => logins.push(
