@@ -56,12 +56,11 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last send was completed by a broker that still acts as leader, although it no longer is. The answer then
+    /// Whether the last send was acknowledged or committed by a broker that still acts as leader, although it no longer is. The answer then
     /// has no stop, and says nothing about the time after the clients refresh their metadata.
     fn ends_served_by_deposed_leader(&self) -> bool {
         let last = self.verdict.records.last();
-        let needs_ack = self.run.scenario.settings.acks != Acks::None;
-        let completed = last.filter(|record| record.acknowledged.is_some() || !needs_ack);
+        let completed = last.filter(|record| record.acknowledged.or(record.committed).is_some());
         let append = completed.and_then(|record| record.appended.last());
         append.is_some_and(|append| {
             self.summary.index.last().role_of(append.broker) == ReplicaRole::Deposed

@@ -14,10 +14,12 @@ use crate::interval::{Interval, remove_overlaps};
 /// The times in which a deposed leader completed sends at once.
 pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     let waits_for_isr = facts.uses_acks_all();
-    serving(facts, Node::Producer, &|record, _| {
+    serving(facts, Node::Producer, &|record, term| {
         let done = match facts.acks(record)? {
             Acks::All => record.acknowledged,
             _ if waits_for_isr => return None,
+            // Neither an ack nor a commit shows that writes still work when the run ends.
+            Acks::None if term.end.is_none() && record.committed.is_none() => None,
             Acks::None => record.appended.first().map(|append| append.since),
             Acks::Leader => record.acknowledged,
         };
