@@ -711,3 +711,12 @@ fn a_deposed_leader_hides_no_stop_that_it_did_not_prevent() {
         assert_answer(&format!("{fenced} / {steps}"), "", phrases);
     }
 }
+
+#[test]
+fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
+    assert_answer(
+        "set replicas=3,1,2 brokers=1,2,3,4 / at 45ms pause-fetch 2 / then reassign 3,1,4",
+        "",
+        "waited for broker 2, because the slowest in-sync replica sets the HW.",
+    );
+}

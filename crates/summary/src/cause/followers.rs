@@ -43,7 +43,11 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         None => None,
     };
     let limit = removal.or_else(|| {
-        let mut running = brokers.iter().filter(|_| fault == FollowerFault::Slow);
+        // No timeout makes a paused follower fetch again.
+        let paused = &facts.index.at(interval.end_or_forever()).paused;
+        let mut running = brokers
+            .iter()
+            .filter(|id| fault == FollowerFault::Slow && !paused.contains(*id));
         running.find_map(|id| timeout_that_delayed_fetch(facts, interval, id))
     });
     let cause = WaitReason::Followers {
