@@ -158,7 +158,9 @@ fn writes_stay_stopped_while_a_follower_is_slower_than_the_producer_waits() {
 #[test]
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
-    for seed in [945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142] {
+    for seed in [
+        945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142, 2_417_272, 2_428_965,
+    ] {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);

@@ -121,10 +121,12 @@ fn find_waits(states: &[HwState], run: &Run) -> Vec<Lag> {
             (own < leader).then_some(leader)
         };
         for (index, state) in states.iter().enumerate() {
-            let previous = states[..index].last().and_then(lacked);
-            let Some(hw) = lacked(state).filter(|hw| Some(*hw) != previous) else {
+            let Some(hw) = lacked(state) else { continue };
+            // A new leader can return to a HW that the follower is still waiting for.
+            let earlier = states[..index].iter().rev().map_while(lacked);
+            if earlier.take_while(|it| *it >= hw).any(|it| it == hw) {
                 continue;
-            };
+            }
             let knows = |state: &&HwState| state.hws(broker).is_some_and(|(own, _)| own >= hw);
             let end = states[index..]
                 .iter()
