@@ -56,8 +56,8 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last send was acknowledged or committed by a broker that still acts as leader, although it no longer is. The answer then
-    /// has no stop, and says nothing about the time after the clients refresh their metadata.
+    /// Whether the last send was acknowledged or committed by a deposed leader. The answer then has no stop, and says
+    /// nothing about the time after the clients refresh their metadata.
     fn ends_served_by_deposed_leader(&self) -> bool {
         let last = self.verdict.records.last();
         let completed = last.filter(|record| record.acknowledged.or(record.committed).is_some());
