@@ -13,6 +13,7 @@ const sentences = (page: Page) => page.getByRole("list", { name: "What happens" 
 const next = (page: Page) => page.getByRole("link", { name: "Next", exact: true });
 
 test("the keyboard alone answers, and then walks forwards and backwards", async ({ page }) => {
+  await page.addInitScript("window.realFrames = { requestAnimationFrame, cancelAnimationFrame }");
   await page.clock.install();
   await open(page, LOST);
   await page.clock.pauseAt(Date.now() + 60_000);
@@ -37,6 +38,8 @@ test("the keyboard alone answers, and then walks forwards and backwards", async 
   await expect(page.locator(".walk-announcer")).toHaveText(/^The leader sends its ack/);
   await expect(next(page)).toBeHidden();
   await press("Enter");
+  // The last sentence scrolls the page, and only a real frame is sure to come after the scroll event.
+  await page.evaluate("void Object.assign(window, realFrames)");
   await press("Enter", 3_200);
   await expect(next(page)).toBeFocused();
   await expect(page.getByText(/dropped$/).filter({ visible: true })).toHaveText([/ack of m2/, /m3/]);
