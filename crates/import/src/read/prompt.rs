@@ -48,6 +48,9 @@ impl OwnPrompts {
     /// The command after a prompt that shares only its last mark with these, as `kafka1 [1]>` does with `kafka1>`. Output has
     /// such marks too, so the command must be one that needs no prompt.
     pub fn strip_similar<'a>(&self, line: &'a str) -> Option<&'a str> {
+        if self.marks.is_empty() {
+            return None;
+        }
         let start = line.char_indices().take(MAX_PROMPT_CHARACTERS);
         start
             .filter(|(_, c)| self.marks.contains(c))
