@@ -63,6 +63,8 @@ struct Terminal {
     follows_prompt: bool,
     /// Whether a leading `>` is a prompt, because the output is not quoted with it.
     has_angle_prompt: bool,
+    /// The `ssh HOST` commands whose shells are still open.
+    logins: Vec<String>,
 }
 
 /// `width` is the length of the longest line before wrapped lines were joined.
@@ -76,11 +78,10 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
         prompts: OwnPrompts::default(),
         follows_prompt: false,
         has_angle_prompt: has_output && output.all(|it| !it.is_quoted || it.text.contains("--")),
+        logins: Vec::new(),
     };
     terminal.prompts = terminal.find_own_prompts(lines);
     let (mut start, mut follows_query) = (0, false);
-    // The `ssh HOST` commands whose shells are still open.
-    let mut logins: Vec<String> = Vec::new();
     while start < lines.len() {
         let command = terminal.command(&lines[start..]);
         terminal.follows_prompt = command.as_ref().is_some_and(|it| !it.prompt.is_empty());
@@ -98,22 +99,7 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
             reading.transcript.add_unrequested_output(&shown);
         }
         if let Some(mut command) = command {
-            // A prompt such as `$` does not say on which host a command runs.
-            if let Some(login) = logins.last() {
-                command.prompt = format!("{} {login}", command.prompt.trim_end_matches(['$', '#']));
-            }
-            match program::name(&command.text) {
-                "ssh" => logins.push(
-                    command
-                        .text
-                        .trim()
-                        .chars()
-                        .take(MAX_LOGIN_CHARACTERS)
-                        .collect(),
-                ),
-                "exit" => drop(logins.pop()),
-                _ => {}
-            }
+            terminal.track_logins(&mut command);
             if follows_query && command.text.contains("$?") && command.number.is_some() {
                 reading.warn(command.at, Problem::CommandFailed);
             }
@@ -172,6 +158,21 @@ impl Terminal {
             }
         }
         prompts
+    }
+
+    /// Adds the current `ssh` login to the command's prompt, because a prompt such as `$` does not name its host.
+    fn track_logins(&mut self, command: &mut Command) {
+        if let Some(login) = self.logins.last() {
+            command.prompt = format!("{} {login}", command.prompt.trim_end_matches(['$', '#']));
+        }
+        match program::name(&command.text) {
+            "ssh" => {
+                let login = command.text.trim().chars().take(MAX_LOGIN_CHARACTERS);
+                self.logins.push(login.collect());
+            }
+            "exit" => drop(self.logins.pop()),
+            _ => {}
+        }
     }
 
     fn strip_prompt<'a>(&self, line: &Line<'a>) -> Option<&'a str> {
