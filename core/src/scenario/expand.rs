@@ -19,6 +19,7 @@ use crate::sim::{self, Instant, State};
 /// Limits the cost of parsing: how often an [`Expander`] may simulate the script to learn the voters' state. Past the limit,
 /// the expander assumes that every step succeeds and that no failover is cancelled.
 const MAX_SIMULATIONS: u32 = 32;
+const IMMEDIATELY: When = When::After(Millis(0));
 
 /// Expands a script's step lines in order, and tracks their effect on the controller quorum.
 #[derive(Default)]
@@ -109,6 +110,11 @@ impl Expander {
         for target in &line.targets {
             if line.restarts {
                 self.stop_for_restart(target, scenario);
+                // A shutdown hangs without a controller, and a voter that is still registering may exit in the meantime.
+                if self.controller_down && !self.actions.is_empty() {
+                    let stopped = with_actions(scenario, line.when, &self.actions);
+                    self.confirm_voter_states(IMMEDIATELY, &stopped);
+                }
             }
             match target {
                 Target::Single(action) => self.expand_action(action.clone()),
@@ -266,17 +272,7 @@ impl Expander {
                 *wait &= !self.controller_down;
             }
             Action::Stop(broker) => {
-                let host = Host::Broker(*broker);
-                let was_running =
-                    self.unconfirmed.insert(*broker) && self.quorum.stopped_cleanly.contains(&host);
-                // Without a controller, the controlled shutdown hangs. Mark the voter as stopping, so that `start` has no effect.
-                if was_running
-                    && self.controller_down
-                    && self.is_kraft
-                    && self.quorum.voters().contains(&host)
-                {
-                    self.quorum.stopping.insert(host);
-                }
+                self.unconfirmed.insert(*broker);
                 self.actions.push(action);
                 return self.sync_controller_with_quorum();
             }
@@ -355,11 +351,7 @@ impl Expander {
             return None;
         }
         self.simulation_count += 1;
-        let mut probe = scenario.clone();
-        probe.steps.push(Step {
-            when,
-            action: Action::Check,
-        });
+        let probe = with_actions(scenario, when, &[Action::Check]);
         if !check(&probe).is_empty() {
             return None;
         }
@@ -398,6 +390,16 @@ impl Expander {
             self.unconfirmed.remove(broker);
         }
     }
+}
+
+/// Appends `actions` to a copy of `scenario`. The first runs at `when`, and each later one right after the previous.
+fn with_actions(scenario: &Scenario, mut when: When, actions: &[Action]) -> Scenario {
+    let mut longer = scenario.clone();
+    longer.steps.extend(actions.iter().map(|action| Step {
+        when: std::mem::replace(&mut when, IMMEDIATELY),
+        action: action.clone(),
+    }));
+    longer
 }
 
 fn broker_ids(hosts: &[Host]) -> Vec<BrokerId> {

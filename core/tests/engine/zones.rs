@@ -320,6 +320,18 @@ fn a_voter_that_cannot_finish_its_shutdown_is_not_restarted() {
     assert_eq!(cluster.controller.partition.leader, Some(BrokerId(1)));
 }
 
+#[test]
+fn a_voter_that_exits_during_a_restart_does_not_count_towards_the_majority() {
+    for targets in ["zone:c", "4,2"] {
+        // Broker 3 gives up registering while broker 4 waits for a controller to approve its shutdown.
+        let run = run(&format!(
+            "set rf=4 broker.rack=1:a,2:c,3:b,4:c voters=1,2,3 / at 1s kill 1,2,3 / at 2s start 3 / at 3s restart {targets}"
+        ));
+        assert!(!run.last().cluster().controller.running, "{targets}");
+        assert!(fencings(&run).is_empty(), "{targets}");
+    }
+}
+
 /// The zone of each of brokers 1 to 4.
 fn racks() -> impl Strategy<Value = [char; 4]> {
     prop::array::uniform4(prop::char::range('a', 'c'))
