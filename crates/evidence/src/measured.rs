@@ -76,6 +76,10 @@ impl TestResults {
 
     /// Fails unless every case either passed or was skipped.
     pub fn validate(&self) -> Result<()> {
+        ensure!(
+            !self.checked.is_empty(),
+            "found no test results, expected at least one suite"
+        );
         for SuiteResults {
             source,
             count,

@@ -43,3 +43,10 @@ fn failed_or_inconsistent_results_are_rejected() {
     inconsistent.checked[0].count += 1;
     assert!(inconsistent.validate().is_err());
 }
+
+#[test]
+fn empty_results_are_rejected() {
+    let mut empty = TestResults::load(&root()).unwrap();
+    empty.checked.clear();
+    assert!(empty.validate().is_err());
+}
