@@ -1,6 +1,7 @@
 //! Classifies the damage that remains when a run ends.
 
 use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use crate::Records;
@@ -72,8 +73,14 @@ impl Harm {
     /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`] reports only the worst
     /// problem, so a rerun that loses records, for example, does not prove that duplicates are gone.
     pub(super) fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
+        let lacks_leader = matches!(
+            verdict.unavailable,
+            Some(Unavailable::NoLeader { .. } | Unavailable::LeaderDown(_))
+        );
         match (self, &other.data) {
             _ if other.cut_off => false,
+            // A fenced leader may still serve the clients, but only until they refresh their metadata.
+            _ if self.is_stop() && lacks_leader => false,
             (
                 &Harm::Stall {
                     writes,
