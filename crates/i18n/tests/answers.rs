@@ -720,3 +720,12 @@ fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
         "waited for broker 2, because the slowest in-sync replica sets the HW.",
     );
 }
+
+#[test]
+fn a_misdirected_send_stops_writes_only_until_a_later_one_is_acknowledged() {
+    assert_answer(
+        "start leader=1 isr=1,2 / at 0 blackhole 3 / at 1s produce to=3 / at 3s produce / at 9s produce",
+        "",
+        "Writes: stopped for 2 s",
+    );
+}

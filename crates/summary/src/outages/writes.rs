@@ -61,7 +61,7 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write], faults: &[Interval]) -> Vec<
     acks.sort();
 
     // Waits in the producer or on the network do not name the fault, so they go last in `layers`, where earlier entries win.
-    let waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
+    let waits = ack_waits(writes);
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter()).partition(|wait| {
         matches!(
             wait.by,
@@ -86,12 +86,6 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write], faults: &[Interval]) -> Vec<
         let overlaps = |list: &[Interval], least| {
             (list.iter()).any(|other| other.period().overlap(period) >= least)
         };
-        let is_misdirected = |part: &Interval| {
-            matches!(
-                part.by,
-                Blocker::WrongLeader(_) | Blocker::Unreachable(_) | Blocker::Connecting(_)
-            )
-        };
         match period.length() {
             time if time < NOTICEABLE => false,
             time if time < SHORTEST_STALL => overlaps(&outages, NOTICEABLE),
@@ -106,6 +100,35 @@ fn outage_gaps(facts: Facts<'_>, writes: &[&Write], faults: &[Interval]) -> Vec<
         }
     });
     gaps
+}
+
+fn is_misdirected(part: &Interval) -> bool {
+    matches!(
+        part.by,
+        Blocker::WrongLeader(_) | Blocker::Unreachable(_) | Blocker::Connecting(_)
+    )
+}
+
+/// The periods in which sends waited for their results. A misdirected send counts only until a later send is acknowledged,
+/// because the producer has then found the leader.
+fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
+    let (mut waits, mut overtaken_at) = (Vec::new(), FOREVER);
+    for write in writes.iter().rev() {
+        for part in intervals_of_waits(write.ack.iter()) {
+            if is_misdirected(&part) {
+                waits.extend(part.clipped(part.start, overtaken_at));
+            } else {
+                waits.push(part);
+            }
+        }
+        if write.delivery == Delivery::Acknowledged
+            && let Some(acked_at) = write.ack.as_ref().and_then(|wait| wait.end)
+        {
+            overtaken_at = overtaken_at.min(acked_at);
+        }
+    }
+    waits.reverse();
+    remove_overlaps(waits)
 }
 
 /// The periods in which the producer's link to the leader is cut, or is held in either direction.
