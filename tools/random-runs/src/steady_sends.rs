@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::Scenario;
+use highwater_core::scenario::{Scenario, When};
 use highwater_core::sim::{self, Run};
 
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -33,7 +33,8 @@ impl ObservedSend {
 ///
 /// # Errors
 ///
-/// Fails if a stop of writes lies between them, or a stop of reads although the consumer received both at once.
+/// Fails if a stop of writes lies between them, or a stop of reads although the consumer received both at once. A
+/// stop is accepted if it does hold up a send, as when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let (mut received_at, mut seen) = (BTreeMap::new(), 0);
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
@@ -71,7 +72,11 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
             if first.is_prompt(done[0])
                 && second.is_prompt(done[1])
                 && let Some(stop) = periods.find(|stop| {
-                    stop.start < second.at && (stop.end.is_none() || stop.end > done[0])
+                    let from = stop.start.max(first.at);
+                    let to = stop.end.map_or(second.at, |end| end.min(second.at));
+                    stop.start < second.at
+                        && (stop.end.is_none() || stop.end > done[0])
+                        && is_acked_at_once(scenario, second, Millis(from.0.midpoint(to.0)))
                 })
             {
                 return Err(format!(
@@ -82,6 +87,15 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
         checked += 1;
     }
     Ok(checked)
+}
+
+/// Whether `send` is still acknowledged at once if its step runs at the earlier time `at`.
+fn is_acked_at_once(scenario: &Scenario, send: &ObservedSend, at: Millis) -> bool {
+    let mut probe = scenario.clone();
+    probe.steps.truncate(send.step as usize + 1);
+    probe.steps[send.step as usize].when = When::At(at);
+    let sends = observe_sends(&sim::run(&probe));
+    (sends.iter()).any(|moved| moved.step == send.step && moved.is_prompt(moved.acked_at))
 }
 
 /// The run's sends, indexed by their ids.

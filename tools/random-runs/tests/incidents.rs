@@ -159,7 +159,8 @@ fn writes_stay_stopped_while_a_follower_is_slower_than_the_producer_waits() {
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
     for seed in [
-        945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142, 2_417_272, 2_428_965,
+        945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142, 2_417_272, 2_428_965, 17_792,
+        10_719, 17_649,
     ] {
         run_seed(seed, &mut tally);
     }
