@@ -34,7 +34,7 @@ impl ObservedSend {
 /// # Errors
 ///
 /// Fails if a stop of writes lies between them, or a stop of reads although the consumer received both at once. A
-/// stop is accepted if it does hold up a send, as when an earlier step takes effect between the two.
+/// stop of writes is accepted if it does hold up a send, as when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let (mut received_at, mut seen) = (BTreeMap::new(), 0);
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
@@ -60,13 +60,10 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
             continue;
         }
         let read_at = [0, 1].map(|index| received_at.get(&records[index].record).copied());
-        for (name, stops, done) in [
-            (
-                "writes",
-                &summary.outages.writes,
-                pair.map(|send| send.acked_at),
-            ),
-            ("reads", &summary.outages.reads, read_at),
+        let acked_at = pair.map(|send| send.acked_at);
+        for (name, stops, done, is_probed) in [
+            ("writes", &summary.outages.writes, acked_at, true),
+            ("reads", &summary.outages.reads, read_at, false),
         ] {
             let mut periods = stops.iter().map(|stop| stop.period);
             if first.is_prompt(done[0])
@@ -74,9 +71,10 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
                 && let Some(stop) = periods.find(|stop| {
                     let from = stop.start.max(first.at);
                     let to = stop.end.map_or(second.at, |end| end.min(second.at));
+                    let middle = Millis(from.0.midpoint(to.0));
                     stop.start < second.at
                         && (stop.end.is_none() || stop.end > done[0])
-                        && is_acked_at_once(scenario, second, Millis(from.0.midpoint(to.0)))
+                        && (!is_probed || is_acked_at_once(scenario, second, middle))
                 })
             {
                 return Err(format!(
