@@ -17,7 +17,7 @@ use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
 /// Limits the cost of parsing: how often an [`Expander`] may simulate the script to learn the voters' state. Past the limit,
-/// the expander assumes that every step succeeds and that no failover is cancelled.
+/// the expander assumes that no failover is cancelled, and that every step succeeds except a restart without a controller.
 const MAX_SIMULATIONS: u32 = 32;
 const IMMEDIATELY: When = When::After(Millis(0));
 
@@ -105,6 +105,8 @@ impl Expander {
             .iter()
             .any(|target| affected_broker(target.action()).is_some())
         {
+            // Without a simulation, assume that the shutdowns of earlier lines have ended.
+            self.quorum.stopping = Default::default();
             self.confirm_voter_states(line.when, scenario);
         }
         for target in &line.targets {
@@ -272,7 +274,17 @@ impl Expander {
                 *wait &= !self.controller_down;
             }
             Action::Stop(broker) => {
-                self.unconfirmed.insert(*broker);
+                let host = Host::Broker(*broker);
+                let was_running =
+                    self.unconfirmed.insert(*broker) && self.quorum.stopped_cleanly.contains(&host);
+                // Without a controller, the controlled shutdown hangs. This holds until a simulation shows otherwise.
+                if was_running
+                    && self.controller_down
+                    && self.is_kraft
+                    && self.quorum.voters().contains(&host)
+                {
+                    self.quorum.stopping.insert(host);
+                }
                 self.actions.push(action);
                 return self.sync_controller_with_quorum();
             }
@@ -371,10 +383,10 @@ impl Expander {
         if voters.is_empty() || !self.is_kraft {
             return;
         }
-        self.quorum.stopping = Default::default();
         let Some(state) = self.simulate_until(when, scenario) else {
             return;
         };
+        self.quorum.stopping = Default::default();
         for broker in voters {
             let host = Host::Broker(broker);
             match state.cluster().broker(broker).map(|broker| broker.process) {

@@ -321,6 +321,18 @@ fn a_voter_that_cannot_finish_its_shutdown_is_not_restarted() {
 }
 
 #[test]
+fn a_restart_without_a_controller_hangs_past_the_limit_of_simulations() {
+    // Each restart makes the parser simulate the script once more.
+    let restarts = "then restart 1 / ".repeat(33);
+    let run = run(&format!(
+        "set rf=4 broker.rack=1:a,2:c,3:c,4:a voters=1,2,3 / {restarts}then kill 1 / after 1s restart zone:c / after 30s check"
+    ));
+    let cluster = run.last().cluster();
+    assert!(!cluster.controller.running);
+    assert!(run.steps.iter().all(|step| step.began.is_some()));
+}
+
+#[test]
 fn a_voter_that_exits_during_a_restart_does_not_count_towards_the_majority() {
     for targets in ["zone:c", "4,2"] {
         // Broker 3 gives up registering while broker 4 waits for a controller to approve its shutdown.
