@@ -127,6 +127,7 @@ fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
             overtaken_at = overtaken_at.min(acked_at);
         }
     }
+    // Restore the order of the sends, so that the earlier one wins if two waits start together.
     waits.reverse();
     remove_overlaps(waits)
 }
