@@ -16,6 +16,11 @@ use crate::tools::{self, Trunk, WASM_TARGET};
 const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
+/// Selects the app as Trunk does, without `--package`. Another selection has other features, and Trunk would compile again.
+const APP_BINARIES: &[&str] = &["--bin=lab", "--bin=widget", "--bin=pages"];
+/// Trunk builds the worker from its own manifest, which selects only that package.
+const WORKER_BINARY: &[&str] = &["--package=highwater-worker", "--bin=worker"];
+
 /// Keeps `--cfg=erase_components` in effect when the user sets `RUSTFLAGS` or `CARGO_ENCODED_RUSTFLAGS`. Either variable
 /// makes Cargo ignore the flags in `.cargo/config.toml`.
 pub fn add_erase_components_to_rustflags(sh: &Shell) {
@@ -40,19 +45,19 @@ pub fn release(sh: &Shell) -> Result<()> {
     let trunk = thread::scope(|scope| {
         // Each profile has its own folder, so neither build waits for the other's lock.
         let wasm = [
-            (1, "Compile the app to wasm", "highwater", "wasm-release"),
-            (2, "Compile the worker", "highwater-worker", "wasm-worker"),
+            (1, "Compile the app to wasm", APP_BINARIES, "wasm-release"),
+            (2, "Compile the worker", WORKER_BINARY, "wasm-worker"),
         ]
-        .map(|(number, name, package, profile)| {
+        .map(|(number, name, selection, profile)| {
             let sh = shell_without_progress_bar(sh);
-            scope.spawn(move || phases.run(number, name, || compile_wasm(&sh, package, profile)))
+            scope.spawn(move || phases.run(number, name, || compile_wasm(&sh, selection, profile)))
         });
         let sh = &shell_without_progress_bar(sh);
         let trunk = phases.run(3, "Set up Trunk and wasm-bindgen", || {
             Trunk::find_or_install(sh)
         })?;
         phases.run(4, "Compile the page renderer", || {
-            Ok(cmd!(sh, "cargo build --locked --package highwater-site").run()?)
+            Ok(cmd!(sh, "cargo build --locked --bin highwater-site").run()?)
         })?;
         for build in wasm {
             build.join().unwrap_or_else(|panic| resume_unwind(panic))?;
@@ -71,10 +76,10 @@ fn shell_without_progress_bar(sh: &Shell) -> Shell {
     sh
 }
 
-fn compile_wasm(sh: &Shell, package: &str, profile: &str) -> Result<()> {
+fn compile_wasm(sh: &Shell, selection: &[&str], profile: &str) -> Result<()> {
     Ok(cmd!(
         sh,
-        "cargo build --locked --package {package} --bins --profile {profile} --target {WASM_TARGET}"
+        "cargo build --locked {selection...} --profile {profile} --target {WASM_TARGET}"
     )
     .run()?)
 }

@@ -29,7 +29,7 @@ pub fn run(sh: &Shell, as_tested: bool) -> Result<()> {
     let reports = REPORTS.map(|name| folder.join(name));
     Ok(cmd!(
         sh,
-        "cargo run --quiet --locked --package highwater-evidence -- {commit} {reports...}"
+        "cargo run --quiet --locked --bin highwater-evidence -- {commit} {reports...}"
     )
     .run()?)
 }
@@ -84,7 +84,7 @@ pub fn wasm(sh: &Shell, full: bool) -> Result<Counts> {
     let report = target().join(REPORTS[2]);
     let command = cmd!(
         sh,
-        "cargo run --quiet --locked --package wasm-digest -- {module} {random_runs} {report}"
+        "cargo run --quiet --locked --bin compare-digests -- {module} {random_runs} {report}"
     );
     Counts::of(command, |line| line.starts_with("digests:"))
 }

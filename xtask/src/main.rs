@@ -106,7 +106,7 @@ fn run(command: Command) -> Result<()> {
     let sh = &Shell::new()?;
     sh.change_dir(paths::root());
     build::add_erase_components_to_rustflags(sh);
-    let cli = |name, rest: Forwarded| forward("highwater-cli", &[name], &rest.arguments);
+    let cli = |name, rest: Forwarded| forward("highwater", &[name], &rest.arguments);
     match command {
         Command::Serve(options) => serve::run(sh, &options),
         Command::Test(options) => test::run(sh, &options),
@@ -119,7 +119,7 @@ fn run(command: Command) -> Result<()> {
         Command::Lesson(Lesson::Serve(port)) => serve::watch(sh, &port, "lessons/"),
         Command::Lesson(Lesson::Check { slug }) => {
             std::env::set_current_dir(paths::root())?;
-            forward("highwater-cli", &["lesson", "check"], slug.as_slice())
+            forward("highwater", &["lesson", "check"], slug.as_slice())
         }
         Command::Run(rest) => cli("run", rest),
         Command::Check(rest) => cli("check", rest),
@@ -132,14 +132,14 @@ fn run(command: Command) -> Result<()> {
 }
 
 /// Runs a workspace binary with the caller's directory and standard streams, and exits with its status.
-fn forward(package: &str, command: &[&str], arguments: &[OsString]) -> Result<()> {
+fn forward(binary: &str, command: &[&str], arguments: &[OsString]) -> Result<()> {
     let status = process::Command::new("cargo")
         .args([
             "run",
             "--quiet",
             "--locked",
-            "--package",
-            package,
+            "--bin",
+            binary,
             "--manifest-path",
         ])
         .arg(paths::root().join("Cargo.toml"))

@@ -96,7 +96,7 @@ fn run_lints(sh: &Shell, report: &mut TestReport) {
         tools::ensure_wasm_target(sh)?;
         Ok(cmd!(
             sh,
-            "cargo clippy --quiet --locked --target {WASM_TARGET} -- -D warnings"
+            "cargo clippy --quiet --locked --package highwater --target {WASM_TARGET} -- -D warnings"
         )
         .run()?)
     });
@@ -111,11 +111,9 @@ fn run_lints(sh: &Shell, report: &mut TestReport) {
 fn run_native_tests(sh: &Shell, report: &mut TestReport, full: bool) {
     report.tests("native tests", || {
         let ignored = full.then_some("--include-ignored");
-        // These have only browser tests, and leaving them out saves compiling Leptos.
-        let ui = ["--exclude", "highwater", "--exclude", "highwater-site"];
         let command = cmd!(
             sh,
-            "cargo test --quiet --locked --workspace {ui...} --no-fail-fast -- {ignored...}"
+            "cargo test --quiet --locked --no-fail-fast -- {ignored...}"
         );
         Counts::of(command, |line| line.starts_with("test result:"))
     });

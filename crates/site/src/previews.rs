@@ -26,7 +26,7 @@ pub fn write(site: &Site, course: &Course) -> Result<()> {
     let (width, height) = preview::SIZE;
     let status = Command::new("cargo")
         .args(["run", "--quiet", "--locked"])
-        .args(["--package", "highwater-raster", "--"])
+        .args(["--bin", "rasterize", "--"])
         .args([width.to_string(), height.to_string()])
         .args(&cards)
         .status()
