@@ -10,6 +10,7 @@ use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
 
+use crate::decision::Decisions;
 use crate::lanes::StepLanes;
 use crate::marks::LessonMarks;
 use crate::query::Query;
@@ -87,6 +88,7 @@ pub struct LessonClip {
     /// Whether the producer is labelled as a consumer group, whose writes are offset commits.
     pub group: bool,
     pub walkthrough: Option<Walkthrough>,
+    pub decisions: Decisions,
 }
 
 impl LessonClip {

@@ -116,6 +116,29 @@ pub struct Step {
     pub trace: Vec<TraceLine>,
     /// Its question.
     pub prediction: Option<Prediction>,
+    /// The setting that the reader can change. Only a last step that is a still picture of one run has one.
+    pub setting: Option<Setting>,
+}
+
+/// A control that switches between runs of the lesson.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Setting {
+    /// Its name, as plain text.
+    pub label: String,
+    /// Two to five values.
+    pub values: Vec<SettingValue>,
+    /// The index of the value that the step opens with. Its clip is also [`Step::clip`].
+    pub initial: usize,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct SettingValue {
+    /// The value, as plain text.
+    pub label: String,
+    /// The author's line under the picture.
+    pub result: String,
+    /// A still picture of its run. The lanes of all values have the same time axis.
+    pub clip: LessonClip,
 }
 
 /// The question of a step.

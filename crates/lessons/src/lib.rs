@@ -9,6 +9,7 @@ pub mod authoring;
 pub mod challenge;
 pub mod clip;
 pub mod content;
+pub mod decision;
 pub mod lanes;
 pub mod marks;
 pub mod progress;

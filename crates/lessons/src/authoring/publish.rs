@@ -268,6 +268,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         results: runs.and_then(|runs| results::lines(written, runs, &step.clip, text)),
         trace,
         prediction,
+        setting: None,
     }
 }
 

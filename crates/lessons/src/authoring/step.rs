@@ -12,6 +12,7 @@ use super::spec::{self, Expression};
 use super::walkthrough::{self, StepRuns};
 use super::{lanes, marks, masks};
 use crate::clip::{LessonClip, View};
+use crate::decision::Decisions;
 use crate::marks::LessonMarks;
 use crate::query::{Mismatch, Query, anchor, eval};
 
@@ -159,6 +160,7 @@ impl Step {
             metrics,
             group: spec.group,
             walkthrough,
+            decisions: Decisions::default(),
         };
         walkthrough::check_subjects(spec, &clip, &shown, source);
         Some(Step {

@@ -41,6 +41,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         results,
         trace,
         prediction,
+        ..
     } = lesson.steps[number - 1].clone();
     let asked = prediction.map(|prediction| {
         let answer = StepAnswer::restore(lesson.entry.slug.clone(), number, &prediction.question);

@@ -1,0 +1,103 @@
+//! Decision lines: the values that a node compared, and the result. The build writes them, so the app only picks one.
+
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::Instant;
+use serde::{Deserialize, Serialize};
+
+use crate::clip::Cue;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Emphasis {
+    Plain,
+    /// A value that decided the result.
+    Deciding,
+    /// The arrow and the result, which end the line.
+    Result,
+}
+
+/// A line such as "acks=all: in sync 1 < min ISR 2 → reject m3", in one language.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct DecisionLine {
+    /// The pieces of its plain text, with their spaces.
+    pub spans: Vec<(Emphasis, String)>,
+    pub place: Place,
+}
+
+/// Where and when a line is shown. It is the same in every language.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Place {
+    /// The index of its run among those of the step.
+    pub side: usize,
+    /// The broker that decides. `None` for the controller.
+    pub broker: Option<u32>,
+    /// The index of its sentence in the walkthrough. `None` if the step or its answer names it.
+    pub sentence: Option<usize>,
+    /// Whether it stays hidden until the reader has answered.
+    pub is_answer: bool,
+    /// The instant of its event.
+    pub from: Cue,
+    /// The instant at which the picture rests with it.
+    pub moment: Cue,
+}
+
+impl Place {
+    pub fn node(self) -> Node {
+        self.broker
+            .map_or(Node::Controller, |id| Node::Broker(BrokerId(id)))
+    }
+
+    fn is_shown(self, sentence: Option<usize>, playhead: Instant) -> bool {
+        let moment = Instant::from(self.moment);
+        // The lanes move the playhead by whole ms.
+        let is_current = Instant::from(self.from) <= playhead && playhead.at <= moment.at;
+
+        match (self.sentence, sentence) {
+            (Some(own), Some(marked)) => own == marked && is_current,
+            (Some(_), None) => playhead == moment,
+            (None, Some(_)) => self.is_answer && is_current,
+            (None, None) => is_current,
+        }
+    }
+}
+
+impl DecisionLine {
+    /// The line without its emphasis.
+    pub fn text(&self) -> String {
+        self.spans.iter().map(|(_, text)| text.as_str()).collect()
+    }
+}
+
+/// The lines of a step, in the order in which they appear.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Decisions(pub Vec<DecisionLine>);
+
+impl Decisions {
+    /// The line that the step's run number `side` shows while `sentence` of the walkthrough is marked.
+    pub fn shown(
+        &self,
+        side: usize,
+        sentence: Option<usize>,
+        playhead: Instant,
+        is_asking: bool,
+    ) -> Option<&DecisionLine> {
+        self.0.iter().rfind(|DecisionLine { place, .. }| {
+            let is_hidden = is_asking && place.is_answer;
+            place.side == side && !is_hidden && place.is_shown(sentence, playhead)
+        })
+    }
+
+    /// Every line that the card of `node` shows at some time.
+    pub fn of_node(&self, side: usize, node: Node) -> impl Iterator<Item = &DecisionLine> {
+        self.0
+            .iter()
+            .filter(move |line| line.place.side == side && line.place.node() == node)
+    }
+
+    /// The lines of a sentence: at most one for each run.
+    pub fn of_sentence(&self, index: usize) -> impl Iterator<Item = &DecisionLine> {
+        self.0
+            .iter()
+            .filter(move |line| line.place.sentence == Some(index))
+    }
+}
