@@ -51,3 +51,18 @@ test("storage of c0ceb99 restores the language and the answers", async ({ page }
   await open(page, "lessons/en/the-fetch-is-the-ack/#step-3");
   await expect(page.getByText("Correct.")).toBeVisible();
 });
+
+test("storage of 13d9045a opens a half-taken walkthrough as answered", async ({ page }) => {
+  const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-13d9045a.json"));
+  await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+  await open(page, "lessons/en/unknown-outcome/#step-1");
+  await expect(page.getByText("Correct.")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Continue" })).toBeHidden();
+});
+
+test("the walkthrough link of 13d9045a shows one step, a sentence at a time", async ({ page }) => {
+  const lines = fixture("lab/tests/released/13d9045a/links.txt").split("\n");
+  await open(page, lines[lines.indexOf("a walkthrough in a frame") + 1]);
+  await expect(page.getByRole("button", { name: "Continue" })).toBeVisible();
+  await expect(page.locator("#step-2")).toBeHidden();
+});

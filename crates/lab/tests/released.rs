@@ -19,6 +19,7 @@ const BD2B9009: &str = include_str!("released/bd2b9009/links.txt");
 const R5091A75D: &str = include_str!("released/5091a75d/links.txt");
 const R2F23872F: &str = include_str!("released/2f23872f/links.txt");
 const R653CA528: &str = include_str!("released/653ca528/links.txt");
+const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
 /// experiences it, and the full verdict gives the answer's figure.
@@ -364,5 +365,42 @@ fn files_of_653ca528_open() {
     assert_opens_as(
         "653ca528/charts.svg",
         "?scenario=stalled-follower&view=charts&v=1",
+    );
+}
+
+#[test]
+fn links_of_13d9045a_keep_their_outcome() {
+    assert_opens_as(
+        "13d9045a/saved.hw",
+        link(R13D9045A, "a script with shorthand"),
+    );
+
+    let name = "the front page's scenario, opened from a link";
+    let with_elr = Session::from_link(link(R13D9045A, name));
+    assert_eq!(outcome(&with_elr.result().verdict), "2 survived");
+
+    let (retried, options) = open_listed(R13D9045A, "a textbook figure");
+    assert_eq!(attribute(&options, "show"), "messages");
+    assert!(matches!(
+        retried.result().answer().data,
+        Data::Duplicated(..)
+    ));
+}
+
+#[test]
+fn files_of_13d9045a_open() {
+    let saved = open_saved_file("13d9045a/saved.hw");
+    let verdict = &saved.result().verdict;
+    assert_eq!(outcome(verdict), "8 survived");
+    let m5 = verdict.records.iter().find(|fate| fate.record == 5);
+    assert_eq!(m5.unwrap().sent.at.0, 6_505);
+
+    assert_eq!(
+        open_saved_file("13d9045a/story.png").scenario(),
+        saved.scenario()
+    );
+    assert_opens_as(
+        "13d9045a/messages.svg",
+        "?scenario=lost-ack&view=messages&v=1",
     );
 }

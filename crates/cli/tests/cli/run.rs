@@ -132,12 +132,17 @@ fn assert_has_shape(now: &serde_json::Value, released: &serde_json::Value, path:
 #[test]
 fn the_answer_keeps_its_released_keys_and_types() {
     for (scenario, released) in [
-        ("four-toggles.hw", include_str!("answer-5091a75d.json")),
-        ("state-e.hw", include_str!("answer-2f23872f.json")),
+        (
+            "scenarios/four-toggles.hw",
+            include_str!("answer-5091a75d.json"),
+        ),
+        ("scenarios/state-e.hw", include_str!("answer-2f23872f.json")),
+        (
+            "crates/lab/tests/released/13d9045a/saved.hw",
+            include_str!("answer-13d9045a.json"),
+        ),
     ] {
-        let script = crate::support::repository()
-            .join("scenarios")
-            .join(scenario);
+        let script = crate::support::repository().join(scenario);
         let run: serde_json::Value =
             serde_json::from_str(&printed(&[script.to_str().unwrap(), "--json"])).unwrap();
         let released = serde_json::from_str(released).unwrap();

@@ -194,26 +194,49 @@ fn a_folder_of_2f23872f_loads_with_its_lanes() {
     );
 }
 
-#[test]
-fn a_folder_of_653ca528_loads_without_warnings() {
-    const SLUG: &str = "unknown-outcome";
-    let repository = repository("653ca528");
-    let released = root().join("crates/lessons/tests/lessons/released/653ca528");
-    let folder = repository.join("lessons").join(SLUG);
+/// Loads a lesson folder as `release` saved it, beside the recordings that it cites, and requires that it has no warnings.
+fn load_released(release: &str, slug: &str, recordings: &[&str]) -> Course {
+    let repository = repository(release);
+    let released = root().join(format!(
+        "crates/lessons/tests/lessons/released/{release}/{slug}"
+    ));
+    let folder = repository.join("lessons").join(slug);
     fs::create_dir_all(&folder).unwrap();
-    for file in fs::read_dir(released.join(SLUG)).unwrap().flatten() {
+    for file in fs::read_dir(released).unwrap().flatten() {
         fs::copy(file.path(), folder.join(file.file_name())).unwrap();
     }
-    for name in [
-        "retry-with-idempotence",
-        "idempotent-retry-at-new-leader",
-        "idempotent-retry-refused-below-min-isr",
-    ] {
+    for name in recordings {
         let recording = format!("core/cases/cluster-traces/{name}.json");
         fs::copy(root().join(&recording), repository.join(&recording)).unwrap();
     }
-    let course = Course::load(&repository, Some(SLUG)).unwrap();
+
+    let course = Course::load(&repository, Some(slug)).unwrap();
     assert!(course.lessons[0].warnings.is_empty());
+    course
+}
+
+#[test]
+fn a_folder_of_13d9045a_keeps_its_walkthroughs() {
+    let recordings = [
+        "not-enough-replicas-before-append.elr",
+        "rf2-min-isr-3-capped",
+    ];
+    let course = load_released("13d9045a", "min-isr-is-a-threshold", &recordings);
+    let pages = course.pages(&Text::english());
+    let steps = &lessons(&pages).next().unwrap().steps;
+    assert_eq!(steps.len(), 6);
+    assert!(steps[0].sentences_html.len() > 1);
+    assert!(steps[2].prediction.as_ref().unwrap().sentences_html.len() > 1);
+}
+
+#[test]
+fn a_folder_of_653ca528_loads_without_warnings() {
+    let recordings = [
+        "retry-with-idempotence",
+        "idempotent-retry-at-new-leader",
+        "idempotent-retry-refused-below-min-isr",
+    ];
+    let course = load_released("653ca528", "unknown-outcome", &recordings);
     let pages = course.pages(&Text::english());
     let steps = &lessons(&pages).next().unwrap().steps;
     assert_eq!(steps.len(), 5);

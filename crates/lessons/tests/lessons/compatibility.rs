@@ -143,10 +143,20 @@ fn progress_of_653ca528_opens_whole() {
 }
 
 #[test]
-fn lesson_links_of_653ca528_show_one_step() {
+fn progress_of_13d9045a_opens_whole() {
+    let storage = include_str!("released/storage-13d9045a.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "unknown-outcome");
+    assert_answers(&progress, [("unknown-outcome", 1, "m2", true)]);
+}
+
+#[test]
+fn released_lesson_links_show_one_step() {
     for (slug, search, step) in [
         ("leader-epochs", "?only=step-3", 3),
         ("unknown-outcome", "?only=question-1&embed", 1),
+        ("min-isr-is-a-threshold", "?only=step-1&embed", 1),
     ] {
         let address = Address::read(search, "", &lesson(slug).steps, &Text::english());
         assert_eq!(
