@@ -50,8 +50,6 @@ export function walkthrough() {
     await page.goto("./lessons/en/first-ten-minutes/?step=10");
     await page.locator("html[data-app=ready]").waitFor();
     const button = page.locator("#continue-10");
-    // The baseline has no walkthroughs.
-    if ((await button.count()) === 0) return;
     const times = await button.evaluate(async (/** @type {HTMLElement} */ button) => {
       /** @type {number[]} */
       const times = [];

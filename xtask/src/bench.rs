@@ -11,7 +11,7 @@ use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
 /// `TimesBaseline` budgets are multiples of this commit's measurements.
-const BASELINE_COMMIT: &str = "653ca528";
+const BASELINE_COMMIT: &str = "13d9045a";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 

@@ -6,7 +6,7 @@ use xshell::{Shell, cmd};
 use crate::report::Counts;
 use crate::{paths, tools};
 
-const LAST_RELEASE_COMMIT: &str = "653ca528";
+const LAST_RELEASE_COMMIT: &str = "13d9045a";
 
 /// Runs the checks of `cargo semver-checks`. One fails if a program written against the last release could stop compiling.
 pub fn test_api(sh: &Shell) -> Result<Counts> {
