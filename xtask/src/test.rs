@@ -2,13 +2,16 @@
 
 use std::time::UNIX_EPOCH;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::Args;
 use xshell::{Shell, cmd};
 
 use crate::report::{Counts, TestReport};
 use crate::tools::{self, WASM_TARGET};
 use crate::{browser, build, evidence, fuzz, library, package, paths};
+
+/// Ends the name of each test that draws text. Those tests are ignored, so that `cargo test` needs only the toolchain.
+const FONT_TESTS: &str = "with_system_fonts";
 
 #[derive(Args)]
 pub struct Options {
@@ -48,18 +51,33 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     } else if options.api {
         report.tests("API compatibility", || library::test_api(sh));
     } else {
-        // First, because it also installs the fonts that the native PNG tests draw with.
-        let has_browser =
-            !options.native && report.check("browser set-up", || browser::prepare(sh));
-        if !options.browser {
-            run_lints(sh, &mut report);
-            run_native_tests(sh, &mut report, options.full);
-        }
-        if has_browser {
-            run_browser_tests(sh, &mut report, options);
-        }
+        run_phases(sh, &mut report, options);
     }
     report.finish()
+}
+
+/// Runs the phases that are quick and likely to fail first.
+fn run_phases(sh: &Shell, report: &mut TestReport, options: &Options) {
+    if !options.browser {
+        report.check("rustfmt", || Ok(cmd!(sh, "cargo fmt --all --check").run()?));
+        report.tests("native tests", || native_tests(sh, options.full));
+    }
+
+    // The set-up also installs the fonts for the next phase.
+    let has_browser = !options.native && report.check("browser set-up", || browser::prepare(sh));
+    if !options.browser {
+        report.tests("tests with system fonts", || font_tests(sh));
+        run_lints(sh, report);
+        if options.full {
+            run_slow_native_tests(sh, report);
+        } else {
+            report.tests("wasm against native", || evidence::wasm(sh, false));
+        }
+    }
+
+    if has_browser {
+        run_browser_tests(sh, report, options);
+    }
 }
 
 fn configure(sh: &Shell, full: bool) -> Result<()> {
@@ -84,7 +102,6 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
 }
 
 fn run_lints(sh: &Shell, report: &mut TestReport) {
-    report.check("rustfmt", || Ok(cmd!(sh, "cargo fmt --all --check").run()?));
     report.check("clippy", || {
         Ok(cmd!(
             sh,
@@ -108,26 +125,38 @@ fn run_lints(sh: &Shell, report: &mut TestReport) {
     });
 }
 
-fn run_native_tests(sh: &Shell, report: &mut TestReport, full: bool) {
-    report.tests("native tests", || {
-        let ignored = full.then_some("--include-ignored");
-        let command = cmd!(
-            sh,
-            "cargo test --quiet --locked --no-fail-fast -- {ignored...}"
-        );
-        Counts::of(command, |line| line.starts_with("test result:"))
+/// Runs `cargo test`. `full` adds the slow tests, which are ignored otherwise.
+fn native_tests(sh: &Shell, full: bool) -> Result<Counts> {
+    let ignored = full.then_some("--include-ignored");
+    let command = cmd!(
+        sh,
+        "cargo test --quiet --locked --no-fail-fast -- --skip {FONT_TESTS} {ignored...}"
+    );
+    Counts::of(command, |line| line.starts_with("test result:"))
+}
+
+fn font_tests(sh: &Shell) -> Result<Counts> {
+    // The output is shown, because it names any language that the fonts do not cover.
+    let command = cmd!(
+        sh,
+        "cargo test --quiet --locked --tests --no-fail-fast -- --ignored --nocapture {FONT_TESTS}"
+    );
+    let counts = Counts::of(command, |line| line.starts_with("test result:"))?;
+    ensure!(
+        counts != Counts::default(),
+        "no ignored test has `{FONT_TESTS}` in its name"
+    );
+    Ok(counts)
+}
+
+fn run_slow_native_tests(sh: &Shell, report: &mut TestReport) {
+    evidence::run_full_suites(sh, report);
+    report.tests("API compatibility", || library::test_api(sh));
+    report.check("fuzz targets", || fuzz::type_check_targets(sh));
+    report.tests("core as a git dependency", || {
+        library::test_as_dependency(sh)
     });
-    if full {
-        evidence::run_full_suites(sh, report);
-        report.tests("API compatibility", || library::test_api(sh));
-        report.check("fuzz targets", || fuzz::type_check_targets(sh));
-        report.tests("core as a git dependency", || {
-            library::test_as_dependency(sh)
-        });
-        report.check("cargo install", || package::test_installs(sh));
-    } else {
-        report.tests("wasm against native", || evidence::wasm(sh, false));
-    }
+    report.check("cargo install", || package::test_installs(sh));
 }
 
 fn run_browser_tests(sh: &Shell, report: &mut TestReport, options: &Options) {

@@ -18,14 +18,21 @@ fn check_summarizes_a_lesson_and_rejects_an_unknown_slug() {
 }
 
 #[test]
-fn a_preview_has_a_title_and_a_diagram() {
+#[ignore = "needs system fonts; `cargo xtask test` runs it"]
+fn a_preview_has_a_title_and_a_diagram_with_system_fonts() {
     let course = Course::load(&repository(), Some("the-first-fetch")).expect("a valid lesson");
     let rasterizer = Rasterizer::new().expect("this test needs a system font");
     for text in highwater_i18n::every_language() {
         let card = preview::card(&course.lessons[0], &text).expect("a preview");
         let png = match rasterizer.draw(&card, preview::SIZE, 1) {
             // English must always be drawn. The others need CJK fonts, which a system may lack.
-            Err(RasterError::MissingGlyphs(_)) if text.locale() != Locale::En => continue,
+            Err(error @ RasterError::MissingGlyphs(_)) if text.locale() != Locale::En => {
+                eprintln!(
+                    "warning: the {:?} preview was not checked: {error}",
+                    text.locale()
+                );
+                continue;
+            }
             drawn => drawn.expect("a drawing"),
         };
         let image = Pixmap::decode_png(&png).expect("a PNG");

@@ -86,17 +86,25 @@ fn a_picture_opens_the_view_that_it_shows() {
         }
         let svg = String::from_utf8(svg).expect("UTF-8");
         assert_eq!(svg.contains("prefers-color-scheme"), place != 2);
-        // Rasterizing is slow, and the other languages need fonts that may not be installed.
-        if place > 0 {
-            continue;
-        }
-        let png = drawn(link, "view.png", &["--scale", "1"]);
-        assert_eq!(metadata::link(&png), Some(inside));
-        let (width, _) = size(&png);
-        assert!(svg.contains(&format!("width=\"{width}\"")), "{width}");
-        // A picture of one colour is no picture.
-        assert!(png.len() > 20_000, "{}", png.len());
     }
+}
+
+#[test]
+#[ignore = "needs system fonts; `cargo xtask test` runs it"]
+fn a_png_matches_its_svg_with_system_fonts() {
+    let link = "https://example.org/lab/?acks=1&min.insync.replicas=1&at=530.1&record=2&v=1";
+    let svg = drawn(link, "view.svg", &[]);
+    let png = drawn(link, "view.png", &["--scale", "1"]);
+    assert_eq!(
+        metadata::link(&png).expect("a link"),
+        metadata::link(&svg).expect("a link")
+    );
+
+    let (width, _) = size(&png);
+    let svg = String::from_utf8(svg).expect("UTF-8");
+    assert!(svg.contains(&format!("width=\"{width}\"")), "{width}");
+    // A blank picture would compress to far less.
+    assert!(png.len() > 20_000, "{}", png.len());
 }
 
 #[test]
@@ -114,7 +122,8 @@ fn a_recording_of_a_cluster_is_drawn() {
 }
 
 #[test]
-fn sizes_are_as_asked_for() {
+#[ignore = "needs system fonts; `cargo xtask test` runs it"]
+fn png_sizes_follow_the_options_with_system_fonts() {
     let once = size(&drawn(
         "?v=1",
         "once.png",
@@ -126,7 +135,8 @@ fn sizes_are_as_asked_for() {
 }
 
 #[test]
-fn letters_that_no_font_has_are_named() {
+#[ignore = "needs system fonts; `cargo xtask test` runs it"]
+fn missing_glyphs_are_named_with_system_fonts() {
     let output = picture(&[
         "?script=title_%F4%8F%BF%BD~0_produce&v=1",
         "-o",
