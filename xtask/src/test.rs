@@ -10,6 +10,9 @@ use crate::report::{Counts, TestReport};
 use crate::tools::{self, WASM_TARGET};
 use crate::{browser, build, evidence, fuzz, library, package, paths};
 
+/// The seed that `.cargo/config.toml` gives to every program that Cargo runs, including this one.
+const DEFAULT_SEED: &str = "1";
+
 /// Ends the name of each test that draws text. Those tests are ignored, so that `cargo test` needs only the toolchain.
 const FONT_TESTS: &str = "with_system_fonts";
 
@@ -85,20 +88,24 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
     if let Some(folder) = sh.var_os("HIGHWATER_CASES") {
         sh.set_var("HIGHWATER_CASES", std::path::absolute(folder)?);
     }
-    // A fixed seed keeps ordinary runs repeatable. `--full` seeds from the clock to try new inputs.
-    if sh.var_os("PROPTEST_RNG_SEED").is_none() {
-        let seed = if full {
-            UNIX_EPOCH.elapsed()?.as_secs()
-        } else {
-            1
-        };
-        println!("PROPTEST_RNG_SEED={seed}");
-        sh.set_var("PROPTEST_RNG_SEED", seed.to_string());
-    }
+
+    let given = sh.var("PROPTEST_RNG_SEED").ok();
+    let seed = choose_seed(given.as_deref(), full, UNIX_EPOCH.elapsed()?.as_secs());
+    println!("PROPTEST_RNG_SEED={seed}");
+    sh.set_var("PROPTEST_RNG_SEED", seed);
+
     if full {
         sh.set_var("HIGHWATER_FULL", "1");
     }
     Ok(())
+}
+
+/// Chooses the seed of the property tests. `--full` tries new inputs, unless the user has chosen another seed.
+fn choose_seed(given: Option<&str>, full: bool, clock: u64) -> String {
+    match given.unwrap_or(DEFAULT_SEED) {
+        DEFAULT_SEED if full => clock.to_string(),
+        seed => seed.to_owned(),
+    }
 }
 
 fn run_lints(sh: &Shell, report: &mut TestReport) {
@@ -177,4 +184,19 @@ fn run_browser_tests(sh: &Shell, report: &mut TestReport, options: &Options) {
     report.tests("browser tests", || {
         browser::test(sh, &paths::dist(), &options.playwright)
     });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_full_run_replaces_only_the_seed_that_cargo_sets() {
+        let config = include_str!("../../.cargo/config.toml");
+        assert!(config.contains(&format!("PROPTEST_RNG_SEED = \"{DEFAULT_SEED}\"")));
+
+        assert_eq!(choose_seed(Some(DEFAULT_SEED), false, 99), DEFAULT_SEED);
+        assert_eq!(choose_seed(Some(DEFAULT_SEED), true, 99), "99");
+        assert_eq!(choose_seed(Some("7"), true, 99), "7");
+    }
 }
