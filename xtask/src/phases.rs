@@ -49,7 +49,7 @@ impl Phases {
     }
 }
 
-fn format_minutes_and_seconds(time: Duration) -> String {
+pub fn format_minutes_and_seconds(time: Duration) -> String {
     format!("{}:{:02}", time.as_secs() / 60, time.as_secs() % 60)
 }
 

@@ -1,11 +1,13 @@
-//! Adds up the steps of a test run. A failed step does not stop the later ones.
+//! Times and adds up the phases of a test run. A failed phase does not stop the later ones.
 
 use std::io::{BufRead, BufReader};
 use std::process::{Command, Stdio};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use xshell::Cmd;
+
+use crate::phases::format_minutes_and_seconds;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Counts {
@@ -44,52 +46,93 @@ impl Counts {
     }
 }
 
+struct PhaseResult {
+    name: &'static str,
+    counts: Counts,
+    time: Duration,
+}
+
+impl PhaseResult {
+    fn outcome(&self) -> &'static str {
+        if self.counts.failed == 0 {
+            "ok"
+        } else {
+            "FAILED"
+        }
+    }
+}
+
 #[derive(Default)]
 pub struct TestReport {
-    total: Counts,
-    failed_steps: Vec<&'static str>,
+    phases: Vec<PhaseResult>,
 }
 
 impl TestReport {
-    /// Runs a step that has no tests to count, and returns whether it succeeded.
-    pub fn check(&mut self, name: &'static str, step: impl FnOnce() -> Result<()>) -> bool {
-        self.tests(name, || step().map(|()| Counts::default()))
+    /// Runs a phase that has no tests to count, and returns whether it succeeded.
+    pub fn check(&mut self, name: &'static str, run: impl FnOnce() -> Result<()>) -> bool {
+        self.tests(name, || run().map(|()| Counts::default()))
     }
 
-    /// Runs a step of tests, and returns whether all passed.
-    pub fn tests(&mut self, name: &'static str, step: impl FnOnce() -> Result<Counts>) -> bool {
+    /// Runs a phase of tests, and returns whether all passed.
+    pub fn tests(&mut self, name: &'static str, run: impl FnOnce() -> Result<Counts>) -> bool {
         println!("==> {name}");
         let start = Instant::now();
-        let counts = step().unwrap_or_else(|error| {
+        let counts = run().unwrap_or_else(|error| {
             eprintln!("error: {error:#}");
             Counts {
                 passed: 0,
                 failed: 1,
             }
         });
-        let passed = counts.failed == 0;
-        println!(
-            "==> {name}: {} in {} s",
-            if passed { "ok" } else { "FAILED" },
-            start.elapsed().as_secs()
-        );
-        if !passed {
-            self.failed_steps.push(name);
-        }
-        self.total.add(counts);
-        passed
+
+        let time = start.elapsed();
+        let phase = PhaseResult { name, counts, time };
+        println!("==> {name}: {} in {} s", phase.outcome(), time.as_secs());
+        self.phases.push(phase);
+        counts.failed == 0
     }
 
-    /// Prints the total as the last line of standard output.
+    /// Prints the table of phases, then the total as the last line of standard output.
     pub fn finish(self) -> Result<()> {
-        println!("{} passed, {} failed", self.total.passed, self.total.failed);
-        ensure!(
-            self.failed_steps.is_empty(),
-            "failed steps: {}",
-            self.failed_steps.join(", ")
-        );
-        ensure!(self.total.passed > 0, "no test ran");
+        let total = self.total().counts;
+        println!("\n{}", self.table());
+        println!("{} passed, {} failed", total.passed, total.failed);
+
+        let failed: Vec<&str> = self
+            .phases
+            .iter()
+            .filter(|phase| phase.counts.failed > 0)
+            .map(|phase| phase.name)
+            .collect();
+        ensure!(failed.is_empty(), "failed phases: {}", failed.join(", "));
+        ensure!(total.passed > 0, "no test ran");
         Ok(())
+    }
+
+    fn total(&self) -> PhaseResult {
+        let mut total = PhaseResult {
+            name: "total",
+            counts: Counts::default(),
+            time: Duration::ZERO,
+        };
+        for phase in &self.phases {
+            total.counts.add(phase.counts);
+            total.time += phase.time;
+        }
+        total
+    }
+
+    fn table(&self) -> String {
+        let total = self.total();
+        let rows: Vec<&PhaseResult> = self.phases.iter().chain([&total]).collect();
+        let width = rows.iter().map(|row| row.name.len()).max().unwrap_or(0);
+
+        let mut table = format!("{:width$}  Result    Time\n", "Phase");
+        for row in rows {
+            let time = format_minutes_and_seconds(row.time);
+            table += &format!("{:width$}  {:6}  {time:>6}\n", row.name, row.outcome());
+        }
+        table
     }
 }
 
@@ -114,7 +157,26 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_step_or_an_empty_run_fails() {
+    fn the_table_has_each_phase_and_the_total() {
+        let phase = |name, failed, seconds| PhaseResult {
+            name,
+            counts: Counts { passed: 1, failed },
+            time: Duration::from_secs(seconds),
+        };
+        let report = TestReport {
+            phases: vec![phase("native tests", 0, 605), phase("clippy", 1, 7)],
+        };
+        let expected = "\
+Phase         Result    Time
+native tests  ok       10:05
+clippy        FAILED    0:07
+total         FAILED   10:12
+";
+        assert_eq!(report.table(), expected);
+    }
+
+    #[test]
+    fn a_failed_phase_or_an_empty_run_fails() {
         assert!(TestReport::default().finish().is_err());
         let mut report = TestReport::default();
         assert!(report.tests("tests", || Ok(Counts {
