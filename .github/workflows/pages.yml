@@ -20,6 +20,7 @@ jobs:
     # A fork publishes without waiting for the tests.
     if: ${{ github.event_name == 'pull_request' || !github.event.repository.fork }}
     runs-on: ubuntu-latest
+    timeout-minutes: 120
     env:
       HIGHWATER_CHROMIUM: /usr/bin/google-chrome # The runner's `chromium` is a snapshot build.
     steps:
@@ -53,6 +54,7 @@ jobs:
   build:
     if: ${{ github.event_name != 'pull_request' }}
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     permissions:
       contents: read
       pages: read
@@ -90,8 +92,9 @@ jobs:
   deploy:
     needs: [test, build]
     # The status functions let this job run when the tests were skipped.
-    if: ${{ !failure() && !cancelled() && needs.build.result == 'success' && github.ref_type == 'branch' }}
+    if: ${{ !failure() && !cancelled() && needs.build.result == 'success' && github.ref == 'refs/heads/main' }}
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       pages: write
       id-token: write
@@ -106,6 +109,7 @@ jobs:
     needs: [test, build]
     if: ${{ !failure() && !cancelled() && github.ref_type == 'tag' }}
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       contents: write
     env:
