@@ -1,4 +1,4 @@
-//! The answers of built-in scenarios, of reported incidents and of random scripts.
+//! The answers of reported incidents and of random scripts. The CLI's snapshots have those of the built-in scenarios.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::random;
@@ -62,19 +62,6 @@ fn durations_are_those_of_the_application() {
             "consumer-on-deposed-leader",
             "Reads: stopped for 288.9 s … kept polling broker 1",
         ),
-        (
-            "stalled-follower",
-            "Writes: stopped for 10.9 s … max.ms = 10 s, checked every 5 s",
-        ),
-        (
-            "leo-6-4-5",
-            "Writes: never stopped | Reads: up to 1.3 s late … broker 2",
-        ),
-        (
-            "rolling-restart-traffic",
-            "Writes: never stopped | Reads: never stopped",
-        ),
-        ("state-e", "Writes: still stopped"),
         (
             "produce / after 1s kill 2 / then await-fenced 2",
             "Writes: a send would have waited up to 9.1 s | Reads: never",
@@ -344,26 +331,6 @@ fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
 fn data_and_copies_name_what_happened() {
     for (script, settings, phrases) in [
         (
-            "four-toggles",
-            "",
-            "m2 lost after its ack (a copy remains on broker 1) … 2 of 3 … Unclean",
-        ),
-        (
-            "four-toggles",
-            "min.insync.replicas=3",
-            "nothing lost … still stopped (it lasts until repaired",
-        ),
-        (
-            "state-c",
-            "min.insync.replicas=1",
-            "1 of 3 … min.insync.replicas=1 let the leader",
-        ),
-        (
-            "input-elr",
-            "",
-            "acks=all writes: still stopped … ELR let broker 2 take over",
-        ),
-        (
             "timeout-duplicates",
             "",
             "up to 4 copies … Writes: stopped … request.timeout.ms (1 s)",
@@ -378,7 +345,6 @@ fn data_and_copies_name_what_happened() {
             "",
             "m3–m6 lost … made broker 3 the leader",
         ),
-        ("state-d", "", "producer unsure of m2 (it is in the log"),
         (
             "wait 1s",
             "",
@@ -386,30 +352,6 @@ fn data_and_copies_name_what_happened() {
         ),
     ] {
         assert_answer(script, settings, phrases);
-    }
-}
-
-#[test]
-fn featured_answers_fit_their_titles() {
-    for (script, phrases) in [
-        (
-            "input-leader-crash",
-            "nothing lost (new leader 2 has every acked record)",
-        ),
-        (
-            "crash-or-shutdown",
-            "stopped for 8.1 s … was dead … a clean handover to broker 2 took only",
-        ),
-        (
-            "input-lost-response",
-            "m1 duplicated … Writes: 1 send failed (but writes never stopped)",
-        ),
-        (
-            "state-a",
-            "Data: nothing lost | Fewest copies at an ack: 3 of 3",
-        ),
-    ] {
-        assert_answer(script, "", phrases);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The verdicts of the built-in scenarios, of reported incidents and of random scripts.
+//! The verdicts of reported incidents and of random scripts.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::random;
@@ -246,73 +246,6 @@ fn a_power_loss_is_named_as_the_cause() {
         "set replication.factor=1 / then produce / then power-loss 1 keep=0 / then start 1",
         "lost: m1 … power failure",
     );
-}
-
-#[test]
-fn built_in_scenarios_answer_their_titles() {
-    for (name, phrases) in [
-        (
-            "acknowledged-by-one",
-            "acknowledged m3 without waiting … crashed",
-        ),
-        (
-            "crash-or-shutdown",
-            "broker.session.timeout.ms … clean handover",
-        ),
-        ("empty-disk", "lost its disk"),
-        (
-            "four-toggles",
-            "broker 2 the leader although it did not have m2",
-        ),
-        ("gc-pause", "had been replaced"),
-        (
-            "hw-6-4-5",
-            "Broker 2, the slowest in the ISR … replica.lag.time.max.ms",
-        ),
-        ("input-elr", "ELR let broker 2"),
-        (
-            "input-isr-one",
-            "min.insync.replicas=2 … NOT_ENOUGH_REPLICAS",
-        ),
-        ("input-isr-two", "2 copies met"),
-        ("input-late-follower", "stopped for 314 ms … broker 3"),
-        (
-            "input-leader-crash",
-            "Nothing was lost. A send would have waited",
-        ),
-        ("input-lost-response", "duplicated … enable.idempotence"),
-        ("input-unclean", "Unclean election"),
-        (
-            "leo-6-4-5",
-            "broker 2, because the slowest in-sync replica sets the HW",
-        ),
-        ("reassignment", "moved to replicas 2,3,4"),
-        ("reassignment-cancelled", "cancelled … 1,2,3"),
-        ("retention", "skipped … Retention deleted"),
-        ("rolling-restart", "m3 was rejected"),
-        (
-            "rolling-restart-traffic",
-            "no outage … 2 clean handovers … at most 6 ms",
-        ),
-        (
-            "silent-outage",
-            "stopped for 31 s … request.timeout.ms … Reads stopped … consumer's request.timeout.ms",
-        ),
-        (
-            "stalled-follower",
-            "Writes stopped … replica.lag.time.max.ms",
-        ),
-        ("state-a", "broker 3, because the slowest in-sync replica"),
-        ("state-b", "did not wait for broker 3"),
-        (
-            "state-c",
-            "stopped from the start … below min.insync.replicas=2",
-        ),
-        ("state-d", "cannot tell whether m2"),
-        ("state-e", "have been stopped … broker 3 was not in the ISR"),
-    ] {
-        assert_verdict(&read(&format!("scenarios/{name}")), phrases);
-    }
 }
 
 #[test]

@@ -1,0 +1,116 @@
+//! Snapshots of what visitors read: every built-in scenario with each flip of a toggle, and What if's default table.
+//!
+//! `UPDATE_EXPECT=1 cargo test --test snapshots` rewrites the files. Check each difference against the events, which
+//! `highwater run scenarios/NAME.hw --set NAME=VALUE` prints, before you commit it.
+
+use std::path::Path;
+use std::process::Command;
+
+use expect_test::expect_file;
+use highwater_core::kafka::settings::Settings;
+use highwater_i18n::Text;
+use highwater_lab::session::{Session, library};
+use highwater_lab::toggle::Toggle;
+
+/// The front page's scenario, whose snapshot has every combination of the toggles.
+const FRONT_PAGE: &str = "four-toggles";
+
+/// The toggles that differ from the scenario's own values, each as `name=value`.
+type Flips = Vec<String>;
+
+#[test]
+fn built_in_scenarios() {
+    for entry in library::entries() {
+        assert_snapshot(entry.id, &describe_scenario(entry.id));
+    }
+}
+
+#[test]
+fn default_what_if_table() {
+    assert_snapshot("what-if", &highwater(&["what-if"]));
+}
+
+fn assert_snapshot(name: &str, actual: &str) {
+    let path = format!("{}/tests/snapshots/{name}.txt", env!("CARGO_MANIFEST_DIR"));
+    expect_file![path].assert_eq(actual);
+}
+
+/// The scenario's story and full verdict, then each distinct answer below the flips that give it.
+fn describe_scenario(id: &str) -> String {
+    let session = Session::new(id);
+    let (story, own_answer) = story_and_answer(id, &[]);
+    let verdict = session.result().headline(&Text::english());
+
+    let most_flips = if id == FRONT_PAGE {
+        Toggle::ALL.len()
+    } else {
+        1
+    };
+    let mut answers = vec![("## As written\n".to_owned(), own_answer)];
+    for flips in combinations(&session.scenario().settings, most_flips) {
+        let heading = format!("## {}\n", flips.join(" "));
+        let (_, answer) = story_and_answer(id, &flips);
+        match answers.iter_mut().find(|(_, known)| *known == answer) {
+            Some((headings, _)) => headings.push_str(&heading),
+            None => answers.push((heading, answer)),
+        }
+    }
+
+    let mut snapshot = format!("# {story}\n\n## Full verdict\n{}\n", verdict.title);
+    for detail in &verdict.details {
+        snapshot.push_str(&format!("{detail}\n"));
+    }
+    for (headings, answer) in answers {
+        snapshot.push_str(&format!("\n{headings}{answer}"));
+    }
+    snapshot
+}
+
+/// Every way to flip from one to `most_flips` of the toggles that the lab shows, the fewest flips first.
+fn combinations(settings: &Settings, most_flips: usize) -> Vec<Flips> {
+    let mut combinations = vec![Flips::new()];
+    for toggle in Toggle::ALL {
+        if !toggle.exists_in(settings) {
+            continue;
+        }
+
+        let mut values = toggle.values(settings);
+        values.retain(|value| *value != toggle.value(settings));
+        for earlier in combinations.clone() {
+            for value in &values {
+                let mut flips = earlier.clone();
+                flips.push(format!("{}={value}", toggle.name()));
+                combinations.push(flips);
+            }
+        }
+    }
+
+    combinations.retain(|flips| (1..=most_flips).contains(&flips.len()));
+    combinations.sort_by_key(Vec::len);
+    combinations
+}
+
+/// Splits the output of `run --story`. The answer includes the remedies and warnings.
+fn story_and_answer(id: &str, flips: &[String]) -> (String, String) {
+    let file = format!("scenarios/{id}.hw");
+    let mut arguments = vec!["run", &file, "--story"];
+    for flip in flips {
+        arguments.extend(["--set", flip]);
+    }
+
+    let output = highwater(&arguments);
+    let (story, answer) = output
+        .rsplit_once("\n\n")
+        .expect("a blank line before the answer");
+    (story.to_owned(), answer.to_owned())
+}
+
+fn highwater(arguments: &[&str]) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_highwater"))
+        .args(arguments)
+        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))
+        .output()
+        .expect("the binary starts");
+    assert!(output.status.success(), "{arguments:?}: {output:?}");
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
