@@ -30,10 +30,13 @@ pub enum QuorumTrigger {
     Failure,
 }
 
-/// Whether Highwater knows what a command does.
+/// The kind of a command that may have changed the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CommandKind {
+    /// It creates a topic, or alters a topic or a broker.
     Known,
+    /// It kills or pauses something.
+    Crash,
     Unknown,
 }
 

@@ -3,13 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 use std::ops::RangeInclusive;
-use std::rc::Rc;
 
 use crate::answer::{CommandKind, Reason};
 use crate::location::Location;
-
-/// Limits the memory for the targets of kills.
-const MAX_CRASHES: usize = 1_000;
 
 /// The part of a cluster's state that a command prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,16 +27,8 @@ impl Subject {
     }
 }
 
-/// A container, service or process that a command kills or starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct CommandTarget {
-    /// The words that say where the command runs, such as `ssh kafka-3`.
-    pub place: Rc<str>,
-    pub name: String,
-}
-
 /// A command's effect on the cluster.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// It adds a topic, whose settings are read from the command.
     Creation,
@@ -49,9 +37,7 @@ pub enum Change {
     /// It is not known to be harmless, so it may have done anything.
     Unknown,
     /// Like `Unknown`, but it seems to stop a node abruptly, which the output that follows does not show at once.
-    Crash(Vec<CommandTarget>),
-    /// Like `Unknown`, but it seems to start these targets, which ends the doubt about their crash.
-    Start(Vec<CommandTarget>),
+    Crash,
 }
 
 /// How a command limits its output.
@@ -91,8 +77,9 @@ pub struct Transcript {
     /// The lines with a command that is known to change something.
     known_changes: BTreeSet<Location>,
     creation: Option<Location>,
-    /// The targets that were killed and not started again.
-    crashes: BTreeMap<CommandTarget, Location>,
+    /// The last command that kills or pauses something. No later command cancels it: a start can fail, and the ISR lists
+    /// a dead broker until its session expires.
+    crash: Option<Location>,
     partial_roster: Option<Location>,
     /// A line which shows that a server is down, without its node id.
     pub unnamed_outage: Option<Location>,
@@ -189,23 +176,12 @@ impl Transcript {
         if change != Change::Unknown {
             self.known_changes.insert(at);
         }
-        match &change {
+        match change {
             Change::Creation => {
                 self.creation = Some(at);
                 return;
             }
-            Change::Start(targets) => {
-                for target in targets {
-                    self.crashes.remove(target);
-                }
-            }
-            // No start has an empty target, so this doubt stays.
-            Change::Crash(targets) if targets.is_empty() || self.crashes.len() > MAX_CRASHES => {
-                self.crashes.insert(CommandTarget::default(), at);
-            }
-            Change::Crash(targets) => self
-                .crashes
-                .extend(targets.iter().map(|it| (it.clone(), at))),
+            Change::Crash => self.crash = Some(at),
             Change::Alteration | Change::Unknown => {}
         }
         self.last_changes.insert(at.source, at);
@@ -218,7 +194,9 @@ impl Transcript {
     }
 
     fn changed(&self, at: Location) -> Reason {
-        if self.known_changes.contains(&at) {
+        if self.crash == Some(at) {
+            Reason::Changed(at, CommandKind::Crash)
+        } else if self.known_changes.contains(&at) {
             Reason::Changed(at, CommandKind::Known)
         } else {
             Reason::Changed(at, CommandKind::Unknown)
@@ -232,8 +210,7 @@ impl Transcript {
         let may_follow_partitions =
             |at: &&Location| partitions.start() < *at || partitions.end().source != at.source;
         let last = self.last_changes.values().filter(may_follow_partitions);
-        let crash = self.crashes.values().max();
-        crash.or(stale.chain(last).min()).copied()
+        self.crash.or(stale.chain(last).min().copied())
     }
 
     /// The reasons that rule out "safe" for a running cluster. `shows_configs` is whether the input shows each topic's

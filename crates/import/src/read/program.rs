@@ -66,7 +66,7 @@ pub fn words(command: &str) -> impl Iterator<Item = &str> {
     words.filter(|word| !["", "{", "do"].contains(word))
 }
 
-pub fn without_wrappers<'a, 'b>(mut words: &'a [&'b str]) -> &'a [&'b str] {
+fn without_wrappers<'a, 'b>(mut words: &'a [&'b str]) -> &'a [&'b str] {
     while let Some(inner @ [_, ..]) = wrapped_command(words) {
         words = inner;
     }

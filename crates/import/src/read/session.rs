@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use super::line::Line;
-use super::program;
 use super::prompt::{self, OwnPrompts};
 use super::shell::{self, Statement};
 use crate::answer::Reason;
@@ -14,9 +13,6 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 use crate::transcript::{Change, CommandFacts, Filter, Subject, Transcript};
-
-/// Limits the text that is copied into each command of a remote shell.
-const MAX_LOGIN_CHARACTERS: usize = 500;
 
 /// Text that shows which state a line of output belongs to.
 const OUTPUT_MARKERS: [(&str, Subject); 17] = [
@@ -41,8 +37,7 @@ const OUTPUT_MARKERS: [(&str, Subject); 17] = [
 
 struct Command {
     at: Location,
-    /// Empty if the command has none.
-    prompt: String,
+    has_prompt: bool,
     /// The command line without its prompt, joined with its continuations.
     text: String,
     line_count: usize,
@@ -63,8 +58,6 @@ struct Terminal {
     follows_prompt: bool,
     /// Whether a leading `>` is a prompt, because the output is not quoted with it.
     has_angle_prompt: bool,
-    /// The `ssh HOST` commands whose shells are still open.
-    logins: Vec<String>,
 }
 
 /// `width` is the length of the longest line before wrapped lines were joined.
@@ -78,13 +71,12 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
         prompts: OwnPrompts::default(),
         follows_prompt: false,
         has_angle_prompt: has_output && output.all(|it| !it.is_quoted || it.text.contains("--")),
-        logins: Vec::new(),
     };
     terminal.prompts = terminal.find_own_prompts(lines);
     let (mut start, mut follows_query) = (0, false);
     while start < lines.len() {
         let command = terminal.command(&lines[start..]);
-        terminal.follows_prompt = command.as_ref().is_some_and(|it| !it.prompt.is_empty());
+        terminal.follows_prompt = command.as_ref().is_some_and(|it| it.has_prompt);
         let below = start + command.as_ref().map_or(0, |command| command.line_count);
         let output = lines[below..].iter();
         let end = below + output.take_while(|it| !terminal.starts_command(it)).count();
@@ -98,8 +90,7 @@ pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
         if command.is_none() {
             reading.transcript.add_unrequested_output(&shown);
         }
-        if let Some(mut command) = command {
-            terminal.track_logins(&mut command);
+        if let Some(command) = command {
             if follows_query && command.text.contains("$?") && command.number.is_some() {
                 reading.warn(command.at, Problem::CommandFailed);
             }
@@ -158,21 +149,6 @@ impl Terminal {
             }
         }
         prompts
-    }
-
-    /// Adds the current `ssh` login to the command's prompt, because a prompt such as `$` does not name its host.
-    fn track_logins(&mut self, command: &mut Command) {
-        if let Some(login) = self.logins.last() {
-            command.prompt = format!("{} {login}", command.prompt.trim_end_matches(['$', '#']));
-        }
-        match program::name(&command.text) {
-            "ssh" => {
-                let login = command.text.trim().chars().take(MAX_LOGIN_CHARACTERS);
-                self.logins.push(login.collect());
-            }
-            "exit" => drop(self.logins.pop()),
-            _ => {}
-        }
     }
 
     fn strip_prompt<'a>(&self, line: &Line<'a>) -> Option<&'a str> {
@@ -235,7 +211,7 @@ impl Terminal {
         let mut below = lines[1..].iter().take(line_count);
         Some(Command {
             at: first.at,
-            prompt: prompt.to_owned(),
+            has_prompt: !prompt.is_empty(),
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
@@ -283,7 +259,7 @@ fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Read
     let mut unclaimed = shown.clone();
     for statement in &statements {
         if command.is_typed {
-            for change in statement.changes(&command.prompt) {
+            for change in statement.changes() {
                 transcript.add_change(command.at, change);
             }
         }

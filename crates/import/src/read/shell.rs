@@ -182,18 +182,18 @@ impl<'a> Statement<'a> {
     }
 
     /// The changes that its programs may make to the cluster.
-    pub fn changes(&self, prompt: &str) -> Vec<Change> {
+    pub fn changes(&self) -> Vec<Change> {
         if self.text.len() > MAX_STATEMENT_BYTES {
-            return vec![crash::classify(self.text, prompt)];
+            return vec![crash::classify(self.text)];
         }
         let commands = program::commands(self.text).into_iter();
         commands
-            .filter_map(|command| Statement::new(&command, None).change(prompt))
+            .filter_map(|command| Statement::new(&command, None).change())
             .collect()
     }
 
     /// The change that a single command may make. `None` only if the command is known to be harmless.
-    fn change(&self, prompt: &str) -> Option<Change> {
+    fn change(&self) -> Option<Change> {
         if self.subject().is_some() || program::is_harmless(self.text) {
             None
         } else if self.mentions(&["--add-config ", "--add-config=", "--delete-config"]) {
@@ -204,7 +204,7 @@ impl<'a> Statement<'a> {
         } else if self.has("--create") && self.has("--topic") {
             Some(Change::Creation)
         } else {
-            Some(crash::classify(self.text, prompt))
+            Some(crash::classify(self.text))
         }
     }
 }

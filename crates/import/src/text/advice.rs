@@ -118,6 +118,7 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         }
         Reason::Changed(_, CommandKind::Unknown) => say!(text, ImportNextUnknownCommand),
         Reason::Changed(_, CommandKind::Known) => say!(text, ImportNextFreshOutput),
+        Reason::Changed(_, CommandKind::Crash) => say!(text, ImportNextAfterKill),
         Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
         Reason::UnnamedLag => say!(text, ImportNextReplication),
         Reason::Damaged if has_only_empty_sources(report) => say!(text, ImportNextLeaveOut),

@@ -101,6 +101,7 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
             say!(text, ImportUnknownCommand, place = place(at))
         }
         Reason::Changed(at, CommandKind::Known) => say!(text, ImportChanged, place = place(at)),
+        Reason::Changed(at, CommandKind::Crash) => say!(text, ImportKilled, place = place(at)),
         Reason::UnnamedOutage(at) => say!(text, ImportUnnamedOutage, place = place(at)),
         Reason::NoBrokerListed(at) => say!(text, ImportNoBrokerListed, place = place(at)),
         Reason::UnnamedLag => quorum::describe_unnamed_lag(text, &report.cluster.quorum),

@@ -210,7 +210,7 @@ fn a_safe_stop_notes_the_records_in_flight_of_a_weak_producer() {
 fn only_an_unknown_command_is_called_unknown() {
     let after = |command| explain_stop(&format!("{}$ {command}\n", read("healthy-describe.txt")));
     assert!(after("uptime").starts_with("Highwater does not know the command in line"));
-    assert!(after("uptime; docker kill kafka-3").starts_with("A command may have changed"));
+    assert!(after("uptime; docker kill kafka-3").starts_with("A command may have killed"));
 }
 
 #[test]

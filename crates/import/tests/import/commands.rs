@@ -1,6 +1,6 @@
 //! A typed command that is not known to be harmless makes the output above it stale.
 
-use highwater_import::{ImportAnswer, assess_shutdown};
+use highwater_import::{CommandKind, ImportAnswer, Reason, assess_shutdown};
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
 
@@ -205,39 +205,30 @@ fn a_stop_counts_after_the_prompt_has_changed() {
 }
 
 #[test]
-fn only_a_start_of_the_same_target_ends_the_doubt_about_a_kill() {
+fn no_start_cancels_a_kill() {
     let (query, output) = TOPICS;
-    let check = |commands: &str, is_safe| {
-        let paste = [format!("{commands}\n$ {query}\n{output}")];
-        assert_eq!(are_safe(&paste), [is_safe; 2], "{commands}");
-    };
-    for same in [
+    for commands in [
+        "$ systemctl kill kafka\n$ systemctl start kafka\nJob for kafka.service failed.",
+        "$ ssh k3\n$ systemctl kill kafka\n$ logout\n$ systemctl start kafka",
         "$ docker kill -s KILL kafka-3 > log\n$ sudo docker compose up -d grafana kafka-3",
-        "$ docker pause kafka-1 kafka-3\n$ docker unpause kafka-3; docker unpause kafka-1",
+        "$ docker pause kafka-3; docker unpause kafka-3",
         "$ ssh kafka-3 'sudo systemctl kill kafka'\n$ ssh kafka-3 systemctl start kafka",
+        "$ ssh k3 'date; systemctl kill kafka'\n$ ssh k3 'date; systemctl start kafka'",
         "ops@k3:~$ systemctl kill kafka\nroot@k3:/opt# systemctl start kafka",
-        "$ ssh a\n$ systemctl kill kafka\n$ exit\n$ ssh a\n$ systemctl start kafka",
+        "$ ssh kafka-3 poweroff\n$ ssh kafka-3 docker compose up",
+        "$ kill -9 4242\n$ docker compose up -d",
+        "$ docker -H east kill $(cat broker)\n$ docker -H east start $(cat broker)",
         "$ ./kill-broker.sh 3\n$ ./start-broker.sh 3",
     ] {
-        check(same, true);
-    }
-    for other in [
-        "$ docker kill kafka-3\n$ docker start grafana # not kafka-3",
-        "$ docker kill kafka-3\n$ docker start kafka-30",
-        "$ docker kill kafka-1 kafka-3\n$ docker start kafka-3",
-        "$ docker kill kafka-1\n$ docker kill kafka-3\n$ docker start kafka-3",
-        "$ kill -9 4242\n$ docker compose up -d prometheus",
-        "$ ssh kafka-3 poweroff\n$ ssh kafka-3 docker compose up",
-        "$ ssh kafka-3 systemctl kill kafka\n$ ssh kafka-1 systemctl start kafka",
-        "$ ssh k3 'date; systemctl kill kafka'\n$ ssh k1 'date; systemctl start kafka'",
-        "ops@k3:~$ systemctl kill kafka\nops@k1:~$ systemctl start kafka",
-        "$ ssh a\n$ systemctl kill kafka\n$ exit\n$ ssh b\n$ systemctl start kafka",
-        "$ ssh a\n$ systemctl kill kafka\n$ exit\n$ systemctl start kafka",
-        "$ docker -H east kill kafka\n$ docker -H west start kafka",
-        "$ docker kill $(cat broker)\n$ docker start $(cat proxy)",
-        "$ ./kill-broker.sh 3\n$ ./start-proxy.sh 3",
-    ] {
-        check(other, false);
+        let report = import(&format!("{commands}\n$ {query}\n{output}\n"));
+        let stop = assess_shutdown(&report, &[2]).assessment;
+
+        for reasons in [report.assessment.reasons, stop.reasons] {
+            assert!(
+                matches!(reasons[..], [Reason::Changed(_, CommandKind::Crash)]),
+                "{commands}: {reasons:?}"
+            );
+        }
     }
 }
 
