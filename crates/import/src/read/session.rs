@@ -47,6 +47,13 @@ struct Command {
     number: Option<NonZeroU32>,
 }
 
+impl Command {
+    /// Whether it is like `echo $?`, and printed a status other than 0.
+    fn prints_failed_exit_status(&self) -> bool {
+        self.text.contains("$?") && self.number.is_some()
+    }
+}
+
 /// The conventions of one pasted session.
 struct Terminal {
     /// The length of the longest line, at which the terminal may have wrapped a command.
@@ -60,50 +67,63 @@ struct Terminal {
     has_angle_prompt: bool,
 }
 
+/// A command and the output below it.
+struct Exchange {
+    /// `None` for the text above the first command.
+    command: Option<Command>,
+    /// The subjects that the output shows.
+    shown: BTreeSet<Subject>,
+    /// The number of lines of the command and its output together.
+    line_count: usize,
+}
+
+/// Records in `reading.transcript` what each command prints, hides or changes, which decides whether the output is current
+/// and complete. Blanks the options of typed queries in `lines`, so that later readers skip them.
+///
 /// `width` is the length of the longest line before wrapped lines were joined.
-pub fn read(lines: &mut [Line], width: usize, reading: &mut Reading) {
-    let mut output = lines.iter().filter(|line| subject_shown(line).is_some());
-    let has_output = output.clone().next().is_some();
-    let indents = lines.iter().filter(|line| !line.text.is_empty());
-    let mut terminal = Terminal {
-        width,
-        margin: indents.map(Line::indent).min().filter(|_| has_output),
-        prompts: OwnPrompts::default(),
-        follows_prompt: false,
-        has_angle_prompt: has_output && output.all(|it| !it.is_quoted || it.text.contains("--")),
-    };
-    terminal.prompts = terminal.find_own_prompts(lines);
-    let (mut start, mut follows_query) = (0, false);
-    while start < lines.len() {
-        let command = terminal.command(&lines[start..]);
-        terminal.follows_prompt = command.as_ref().is_some_and(|it| it.has_prompt);
-        let below = start + command.as_ref().map_or(0, |command| command.line_count);
-        let output = lines[below..].iter();
-        let end = below + output.take_while(|it| !terminal.starts_command(it)).count();
-        let mut shown = BTreeSet::from_iter(lines[below..end].iter().filter_map(subject_shown));
-        if shown.contains(&Subject::Replication) {
-            shown.insert(Subject::QuorumStatus);
-        }
-        for subject in &shown {
+pub fn read(mut lines: &mut [Line], width: usize, reading: &mut Reading) {
+    let mut terminal = Terminal::detect(lines, width);
+    let mut follows_query = false;
+
+    while !lines.is_empty() {
+        let exchange = terminal.next_exchange(lines);
+        for subject in &exchange.shown {
             reading.transcript.add_output(*subject);
         }
-        if command.is_none() {
-            reading.transcript.add_unrequested_output(&shown);
-        }
-        if let Some(command) = command {
-            if follows_query && command.text.contains("$?") && command.number.is_some() {
+
+        if let Some(command) = &exchange.command {
+            if follows_query && command.prints_failed_exit_status() {
                 reading.warn(command.at, Problem::CommandFailed);
             }
-            follows_query = read_command(&command, &shown, reading);
-            // An option such as `--under-min-isr-partitions` would otherwise look like a setting.
-            for line in lines[start..below].iter_mut().filter(|_| follows_query) {
-                if line.text.contains("--") || line.text.ends_with('\\') {
-                    line.text = "";
-                }
+
+            let is_typed_query = read_command(command, &exchange.shown, reading);
+            if is_typed_query {
+                blank_options(&mut lines[..command.line_count]);
             }
+            follows_query = is_typed_query;
+        } else {
+            reading.transcript.add_unrequested_output(&exchange.shown);
         }
-        start = end;
+
+        lines = &mut lines[exchange.line_count..];
     }
+}
+
+/// Blanks a query's lines with options, because one such as `--under-min-isr-partitions` looks like a setting.
+fn blank_options(query: &mut [Line]) {
+    for line in query {
+        if line.text.contains("--") || line.text.ends_with('\\') {
+            line.text = "";
+        }
+    }
+}
+
+fn subjects_shown(output: &[Line]) -> BTreeSet<Subject> {
+    let mut shown: BTreeSet<_> = output.iter().filter_map(subject_shown).collect();
+    if shown.contains(&Subject::Replication) {
+        shown.insert(Subject::QuorumStatus);
+    }
+    shown
 }
 
 fn subject_shown(line: &Line) -> Option<Subject> {
@@ -118,6 +138,52 @@ fn is_query(text: &str) -> bool {
 }
 
 impl Terminal {
+    fn detect(lines: &[Line], width: usize) -> Terminal {
+        let mut terminal = Terminal {
+            width,
+            margin: None,
+            prompts: OwnPrompts::default(),
+            follows_prompt: false,
+            has_angle_prompt: false,
+        };
+
+        let mut output = lines
+            .iter()
+            .filter(|line| subject_shown(line).is_some())
+            .peekable();
+        if output.peek().is_some() {
+            terminal.margin = lines
+                .iter()
+                .filter(|line| !line.text.is_empty())
+                .map(Line::indent)
+                .min();
+            terminal.has_angle_prompt =
+                output.all(|line| !line.is_quoted || line.text.contains("--"));
+        }
+
+        terminal.prompts = terminal.find_own_prompts(lines);
+        terminal
+    }
+
+    /// Reads from the first line up to the next command.
+    fn next_exchange(&mut self, lines: &[Line]) -> Exchange {
+        let command = self.command(lines);
+        self.follows_prompt = command.as_ref().is_some_and(|command| command.has_prompt);
+
+        let command_length = command.as_ref().map_or(0, |command| command.line_count);
+        let below = &lines[command_length..];
+        let output_length = below
+            .iter()
+            .take_while(|line| !self.starts_command(line))
+            .count();
+
+        Exchange {
+            command,
+            shown: subjects_shown(&below[..output_length]),
+            line_count: command_length + output_length,
+        }
+    }
+
     /// Finds the prompts before any command is read, because a kill may precede the first Kafka command.
     fn find_own_prompts(&self, mut lines: &[Line]) -> OwnPrompts {
         let mut prompts = OwnPrompts::default();
