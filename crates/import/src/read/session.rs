@@ -67,6 +67,15 @@ struct Terminal {
     has_angle_prompt: bool,
 }
 
+/// How a line continues the command above it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Continuation {
+    /// The line break stands for a space.
+    NextWord,
+    /// The terminal wrapped the command in the middle of a word.
+    SameWord,
+}
+
 /// A command and the output below it.
 struct Exchange {
     /// `None` for the text above the first command.
@@ -263,12 +272,13 @@ impl Terminal {
         let prompt = first.text.strip_suffix(&text).unwrap_or_default().trim();
         let mut line_count = 1;
         while let [previous, next, ..] = &lines[line_count - 1..]
-            && let Some(gap) = self.gap_before(next, previous, after_prompt.is_some())
+            && let Some(continuation) = self.continuation(previous, next, after_prompt.is_some())
         {
-            if !gap.is_empty() {
+            if continuation == Continuation::NextWord {
                 text.truncate(text.trim_end().trim_end_matches(['\\', '`', '^']).len());
+                text.push(' ');
             }
-            text.extend([gap, next.text]);
+            text.push_str(next.text);
             line_count += 1;
         }
         text = shell::with_double_dashes(&text);
@@ -285,35 +295,58 @@ impl Terminal {
         })
     }
 
-    /// The text that separates `next` from `previous`, if it continues a command in a Unix shell, PowerShell or `cmd`.
-    fn gap_before(&self, next: &Line, previous: &Line, has_prompt: bool) -> Option<&'static str> {
-        let (before, after) = (previous.text.trim_end(), next.text.trim());
-        let is_open = ["\\", "|", "&&", " `", " ^", "--bootstrap-server"]
-            .iter()
-            .any(|end| before.ends_with(end));
-        let has_arguments = after.contains(" --") || after.contains(" | ");
-        let is_output = subject_shown(next).is_some() && !is_open && !after.contains("grep ");
-        // A shell also prints `>` before the rest of an open command.
-        let is_new = self.strip_prompt(next).is_some() && !(next.is_quoted && is_open);
-        let has_new_prompt = !is_open
-            && !prompt::marked_starts(after).is_empty()
-            && (self.is_kafka_command(after, next.indent()) || is_query(after));
-        let is_argument =
-            after.starts_with("--") || (after == "describe" && !before.ends_with('-'));
-        if after.is_empty() || is_output || is_new || has_new_prompt {
-            None
-        } else if is_open || is_argument || after.starts_with('|') {
-            Some(" ")
-        } else if previous.text.len() == self.width {
-            Some(if shell::breaks_between_words(before, after) {
-                " "
-            } else {
-                ""
-            })
-        } else {
-            (has_prompt && has_arguments).then_some(" ")
+    /// How `next` continues the command on `previous`, if it does. `has_prompt` is whether that command has one.
+    fn continuation(&self, previous: &Line, next: &Line, has_prompt: bool) -> Option<Continuation> {
+        let before = previous.text.trim_end();
+        let after = next.text.trim();
+        if after.is_empty() {
+            return None;
         }
+
+        if is_unfinished(before) {
+            // A shell also prints `>` before the rest of an unfinished command.
+            let is_new_command = self.strip_prompt(next).is_some() && !next.is_quoted;
+            return (!is_new_command).then_some(Continuation::NextWord);
+        }
+        if self.is_output_or_new_command(next) {
+            return None;
+        }
+
+        // After a dash, `describe` is the rest of a wrapped `--describe`.
+        let is_subcommand = after == "describe" && !before.ends_with('-');
+        if is_subcommand || after.starts_with("--") || after.starts_with('|') {
+            return Some(Continuation::NextWord);
+        }
+
+        let is_wrapped = previous.text.len() == self.width;
+        if is_wrapped && !shell::breaks_between_words(before, after) {
+            return Some(Continuation::SameWord);
+        }
+
+        let has_arguments = after.contains(" --") || after.contains(" | ");
+        (is_wrapped || (has_prompt && has_arguments)).then_some(Continuation::NextWord)
     }
+
+    fn is_output_or_new_command(&self, line: &Line) -> bool {
+        let text = line.text.trim();
+
+        // A filter such as `grep Isr:` only quotes the output.
+        let is_output = subject_shown(line).is_some() && !text.contains("grep ");
+        if is_output || self.strip_prompt(line).is_some() {
+            return true;
+        }
+
+        // The line may have a prompt that is not known yet.
+        !prompt::marked_starts(text).is_empty()
+            && (self.is_kafka_command(text, line.indent()) || is_query(text))
+    }
+}
+
+/// Whether a command must go on after this line, in a Unix shell, PowerShell or `cmd`.
+fn is_unfinished(line: &str) -> bool {
+    ["\\", "|", "&&", " `", " ^", "--bootstrap-server"]
+        .iter()
+        .any(|end| line.ends_with(end))
 }
 
 /// Records what a command hides or changes. Returns whether it was typed and only asks for the cluster's state.
