@@ -132,45 +132,103 @@ pub fn starts_with_script(line: &str) -> bool {
 /// The command after a common prompt such as `$`, `[ops@host ~]#` or `PS C:\>`. A bare `#` does not count, as it may start a comment.
 pub fn strip_common(line: &str) -> Option<&str> {
     let line = line.trim_start();
-    // Oh My Zsh prints the directory and its Git status after the arrow.
     if let Some(rest) = line.strip_prefix("➜  ") {
-        let (_, command) = rest.split_once(' ').unwrap_or_default();
-        let status = command
-            .strip_prefix("git:(")
-            .and_then(|it| it.split_once(')'));
-        return Some(status.map_or(command, |(_, it)| it.trim_start_matches([' ', '✗'])));
+        return Some(strip_oh_my_zsh_status(rest));
     }
+    // `set -x` prints `+` before each command.
     if let Some(command) = line.strip_prefix("+ ").or(line.strip_prefix('➜')) {
         return Some(command);
     }
-    let mut start = line.char_indices().take(MAX_PROMPT_CHARACTERS);
-    let (end, mark) = start.find(|(_, c)| PROMPT_MARKS.contains(c) || *c == '\t')?;
-    let (prompt, command) = (&line[..end], &line[end + mark.len_utf8()..]);
-    let is_separate = command.is_empty() || command.starts_with(' ');
-    let (user, _) = prompt.split_once('@').unwrap_or_default();
-    let is_name = |text: &str| {
-        text.starts_with(|c: char| c.is_ascii_lowercase() || c == '[') && !text.contains(' ')
+
+    let marked = MarkedLine::split(line)?;
+    marked.starts_with_prompt().then_some(marked.after)
+}
+
+/// Removes the directory and any Git status, such as `kafka git:(main) ✗`, which Oh My Zsh prints after its arrow.
+fn strip_oh_my_zsh_status(text: &str) -> &str {
+    let (_directory, rest) = text.split_once(' ').unwrap_or_default();
+    match rest
+        .strip_prefix("git:(")
+        .and_then(|status| status.split_once(')'))
+    {
+        Some((_branch, command)) => command.trim_start_matches([' ', '✗']),
+        None => rest,
+    }
+}
+
+/// A line that is split at the first of the [`PROMPT_MARKS`].
+struct MarkedLine<'a> {
+    before: &'a str,
+    mark: char,
+    after: &'a str,
+}
+
+impl<'a> MarkedLine<'a> {
+    fn split(line: &'a str) -> Option<Self> {
+        let (index, mark) = line
+            .char_indices()
+            .take(MAX_PROMPT_CHARACTERS)
+            .find(|(_, c)| PROMPT_MARKS.contains(c))?;
+        Some(MarkedLine {
+            before: &line[..index],
+            mark,
+            after: &line[index + mark.len_utf8()..],
+        })
+    }
+
+    /// Whether the mark ends a prompt, as opposed to being part of output or of a config file.
+    fn starts_with_prompt(&self) -> bool {
+        let MarkedLine {
+            before,
+            mark,
+            after,
+        } = *self;
+        let ends_word = after.is_empty() || after.starts_with(' ');
+        let names_user = before
+            .split_once('@')
+            .is_some_and(|(user, _)| is_name(user));
+
+        // The line is a table's row, or a setting such as `acks=$ACKS`.
+        if before.contains(['\t', '=']) {
+            return false;
+        }
+        // Quotes are common, so only the form `ops@host ~ » ` counts.
+        if mark == '"' {
+            return names_user && before.ends_with(' ') && ends_word;
+        }
+        // A user and a host suffice, as in `[ops@host ~]$ls` or `ops@host: ~$`.
+        if names_user {
+            return true;
+        }
+        // The line is YAML or a log message, such as `usage: 90% of the disk`.
+        if before.contains(": ") {
+            return false;
+        }
+
+        match mark {
+            // `C:\kafka>` or `PS /opt>`
+            '>' => before.contains(":\\") || before.starts_with("PS "),
+            // `/opt #` or `bash-5.2#`, but not `text # comment`
+            '#' => ends_word && (is_directory(before) || before.ends_with(|c| c != ' ')),
+            // `%`, `(venv) ops@host %` or `host%`, but not `90%`
+            '%' => ends_word && (before.is_empty() || before.contains('@') || is_name(before)),
+            _ => ends_word,
+        }
+    }
+}
+
+/// Whether `text` can be the user or host at the start of a prompt, such as `ops` or `[root`.
+fn is_name(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_lowercase() || c == '[') && !text.contains(' ')
+}
+
+/// Whether `text` starts with a directory, which may follow a host as in SUSE's `host:~`. A URL does not count.
+fn is_directory(text: &str) -> bool {
+    let path = match text.split_once(':') {
+        Some((host, path)) if is_name(host) && !path.starts_with("//") => path,
+        _ => text,
     };
-    // SUSE's root prompt is `host:~ #`.
-    let is_directory = |text: &str| {
-        let after_host = text
-            .split_once(':')
-            .filter(|(host, rest)| is_name(host) && !rest.starts_with("//"));
-        after_host
-            .map_or(text, |(_, rest)| rest)
-            .starts_with(['/', '~'])
-    };
-    let is_prompt = match mark {
-        _ if mark == '\t' || prompt.contains('=') => false,
-        '"' => is_separate && is_name(user) && prompt.ends_with(' '),
-        _ if is_name(user) => true,
-        _ if prompt.contains(": ") => false,
-        '>' => prompt.contains(":\\") || prompt.starts_with("PS "),
-        '#' => is_separate && (is_directory(prompt) || prompt.ends_with(|c| c != ' ')),
-        '%' => is_separate && (prompt.is_empty() || prompt.contains('@') || is_name(prompt)),
-        _ => is_separate,
-    };
-    is_prompt.then_some(command)
+    path.starts_with(['/', '~'])
 }
 
 /// The command on a line without a known prompt, if its program is one that no tool prints at the start of a line.
