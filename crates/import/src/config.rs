@@ -199,9 +199,10 @@ impl Config {
         {
             self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
-        // ELR is on by default only in new clusters, so it is unknown if the release is a guess or the cluster is running
-        // and may have been upgraded.
-        if defaults.value(ELR) == "on" && (is_guessed || !reading.partitions.is_empty()) {
+        // ELR is on by default only in new clusters, so it is unknown if the release is a guess or the cluster may have
+        // been upgraded without it.
+        let may_be_upgraded = !reading.partitions.is_empty() || reading.upgrade_leaves_elr_off;
+        if defaults.value(ELR) == "on" && (is_guessed || may_be_upgraded) {
             self.set_if_absent(ELR, "off", Origin::Unknown);
         }
         for name in DURABILITY_SETTINGS {

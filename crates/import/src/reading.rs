@@ -191,6 +191,8 @@ pub struct Reading {
     pub has_file_settings: bool,
     /// The lowest `inter.broker.protocol.version` or finalized `metadata.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
+    /// Whether the cluster's operator raises only `metadata.version` in an upgrade, as Strimzi does.
+    pub upgrade_leaves_elr_off: bool,
     pub racks: NodeValues,
     /// The first `broker.rack` that may have no effect, because the import cannot tell whether it reaches the broker.
     pub unverified_rack: Option<Location>,

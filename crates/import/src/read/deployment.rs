@@ -144,7 +144,9 @@ impl Deployment<'_> {
                 self.add_default(node, Scope::ServiceDefault, name, value);
             }
         }
-        self.read_kafka_version(node.get("spec/kafka/version"));
+        if let Some(kafka) = node.get("spec/kafka") {
+            self.read_strimzi_versions(kafka);
+        }
         let zookeeper = node
             .get("spec/zookeeper")
             .or(node.get("spec/dependencies/zookeeper"));
@@ -169,6 +171,18 @@ impl Deployment<'_> {
                 BROKER_ONLY_ROLES,
             );
             self.warn_if_ephemeral_storage(node.get("spec/kafka/storage"));
+        }
+    }
+
+    fn read_strimzi_versions(&mut self, kafka: &Node) {
+        self.read_kafka_version(kafka.get("version"));
+        self.reading.upgrade_leaves_elr_off = true;
+
+        if let Some(node) = kafka.get("metadataVersion")
+            && let Some(version) = node.scalar()
+        {
+            let at = (self.locate)(node);
+            release::read_finalized_metadata_version(leading_version(version), at, self.reading);
         }
     }
 

@@ -74,6 +74,11 @@ fn read_metadata_version(supported: &str, finalized: &str, at: Location, reading
     if supported.contains('.') {
         reading.add_implied_setting(at, Scope::Static, VERSION, supported);
     }
+    read_finalized_metadata_version(finalized, at, reading);
+}
+
+/// Records the metadata version in force, such as `3.9`. ELR needs at least 4.0, whatever the brokers' release.
+pub fn read_finalized_metadata_version(finalized: &str, at: Location, reading: &mut Reading) {
     if let Some(level) = Version::of_release(finalized).filter(|_| finalized.contains('.')) {
         reading.protocol_version = reading.protocol_version.into_iter().chain([level]).min();
         if level < Version::V4_0 {

@@ -221,3 +221,22 @@ fn a_counted_quorum_is_not_called_unchecked() {
     let quorum = text::describe_quorum(&Text::english(), &report, &report.assessment);
     assert_eq!(quorum, "");
 }
+
+#[test]
+fn strimzi_has_no_elr_below_metadata_4_and_may_lack_it_later() {
+    let resource = include_str!("../cases/strimzi-upgrade.yaml");
+    for (line, elr) in [
+        ("metadataVersion: 3.9-IV0", Some("off")),
+        ("metadataVersion: '3.8'", Some("off")),
+        ("metadataVersion: 4.0-IV3", None),
+        ("metadataVersion: 4.1-IV1", None),
+        ("", None),
+    ] {
+        let report = import(&resource.replace("metadataVersion: 3.9-IV0", line));
+        let row = report
+            .settings
+            .iter()
+            .find(|row| row.name == "eligible.leader.replicas");
+        assert_eq!(row.expect("a row").known_value(), elr, "{line}");
+    }
+}
