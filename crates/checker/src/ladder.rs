@@ -6,6 +6,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Script;
 use highwater_summary::prevention::against_any_loss;
+use highwater_summary::setting_names::ELR;
 use highwater_summary::trial::SettingsChange;
 use serde::{Deserialize, Serialize};
 
@@ -32,6 +33,8 @@ pub struct LadderReport {
     pub fix: Option<Query>,
     /// Whether a candidate fix was left unproved because its search hit the state limit. A fix may exist even if `fix` is `None`.
     pub fix_unfinished: bool,
+    /// The failures that were proved safe, as they are or after `fix`, only with ELR. See [`LadderReport::check_assumed_elr`].
+    pub needs_assumed_elr: Vec<Failure>,
     /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of an acknowledged one.
     pub unacknowledged: bool,
     /// Whether the search used the KRaft controller in place of ZooKeeper, which it does not model.
@@ -50,6 +53,46 @@ impl LadderReport {
         Failure::ALL
             .into_iter()
             .find(|failure| self.search_report(*failure).is_violated())
+    }
+
+    /// Repeats each proof without ELR, for a `cluster` that is only assumed to have it, and fills in `needs_assumed_elr`.
+    pub fn check_assumed_elr(
+        &mut self,
+        cluster: &Script,
+        max_states: u64,
+        shared: &SharedSearches,
+    ) {
+        for failure in Failure::ALL {
+            let Some(mut change) = self.change_proved_safe(failure) else {
+                continue;
+            };
+            change.set(ELR, "off");
+
+            let is_safe_without = settings_with_change(cluster, &change).is_some_and(|settings| {
+                let slot = shared.slot(failure.budget(), None, &settings);
+                let result = slot.get_or_init(|| {
+                    search_for_loss(failure, settings.clone(), max_states)
+                        .without_script()
+                        .last()
+                        .unwrap_or_default()
+                });
+                result.outcome == Some(Outcome::Safe)
+            });
+            if !is_safe_without {
+                self.needs_assumed_elr.push(failure);
+            }
+        }
+    }
+
+    /// The change with which `failure` was proved safe. It is empty if the failure is safe already.
+    fn change_proved_safe(&self, failure: Failure) -> Option<SettingsChange> {
+        if self.search_report(failure).outcome == Some(Outcome::Safe) {
+            Some(SettingsChange::default())
+        } else if self.first_loss() == Some(failure) {
+            self.fix.as_ref().map(Query::settings_change)
+        } else {
+            None
+        }
     }
 }
 

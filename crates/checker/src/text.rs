@@ -33,6 +33,16 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     }
 }
 
+/// The [`outcome`] of one failure in `report`, with the assumption that a "safe" rests on.
+pub fn outcome_of(text: &Text, report: &LadderReport, failure: Failure) -> String {
+    match report.search_report(failure).outcome.as_ref() {
+        Some(Outcome::Safe) if report.needs_assumed_elr.contains(&failure) => {
+            say!(text, RungSafeWithElr)
+        }
+        other => outcome(text, other),
+    }
+}
+
 /// Describes how the followers fell behind in the loss found for `failure`, such as "if both followers have already left
 /// the ISR". `None` if no loss was found, or if the loss has no [`LossCondition`].
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
@@ -86,17 +96,23 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
 /// Describes the change of settings that prevents the first loss, or states that no change does. `None` if there is no loss,
 /// or if the search for a fix is still running or was inconclusive.
 pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
-    let rung = failure(text, report.first_loss().filter(|_| report.done)?);
-    Some(match &report.fix {
-        Some(change) => {
-            let settings = kafka_names::settings(text, change.pairs());
-            let fix = say!(text, LadderFix, failure = rung, change = settings);
-            let guidance = Guidance::for_upgrade(text, change).sentences(text);
-            text.sentences([fix].into_iter().chain(guidance))
-        }
-        None if report.fix_unfinished => return None,
-        None => say!(text, LadderNoFix, failure = rung),
-    })
+    if !report.done {
+        return None;
+    }
+    let loss = report.first_loss()?;
+    let rung = failure(text, loss);
+    let Some(change) = &report.fix else {
+        return (!report.fix_unfinished).then(|| say!(text, LadderNoFix, failure = rung));
+    };
+
+    let settings = kafka_names::settings(text, change.pairs());
+    let mut sentences = vec![say!(text, LadderFix, failure = rung, change = settings)];
+    if report.needs_assumed_elr.contains(&loss) {
+        sentences.push(say!(text, LadderAssumesElr));
+    }
+    sentences.extend(Guidance::for_upgrade(text, change).sentences(text));
+
+    Some(text.sentences(sentences))
 }
 
 /// The caveats to show with the results, such as the search bounds or that ZooKeeper was modelled as KRaft.

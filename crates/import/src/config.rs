@@ -228,6 +228,11 @@ impl Config {
             .is_some_and(|row| row.origin == Origin::Unknown)
     }
 
+    pub fn assumes_elr(&self) -> bool {
+        self.row(ELR)
+            .is_some_and(|row| row.origin == Origin::Default && row.value == "on")
+    }
+
     fn is_unread(&self, name: &str) -> bool {
         self.unread.iter().any(|other| other == name)
     }

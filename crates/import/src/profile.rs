@@ -22,6 +22,8 @@ pub struct Profile {
     pub lowest_min_isr: u32,
     /// Each unknown setting with its plausible values. `query` has the first of them.
     pub unknown: Vec<(String, Vec<String>)>,
+    /// Whether ELR is on only because a new cluster of this release has it.
+    pub assumes_elr: bool,
     /// The topics, sorted.
     pub topics: Vec<String>,
 }
@@ -75,6 +77,7 @@ impl Profile {
             min_isr,
             lowest_min_isr: topic.lowest_min_isr.unwrap_or(min_isr),
             unknown,
+            assumes_elr: config.assumes_elr(),
             topics: Vec::new(),
         }
     }

@@ -93,5 +93,8 @@ fn TopicSettingsLink(profile: Profile) -> impl IntoView {
             .sentences([format!("{settings}."), words::no_ladder(text, &profile)])
             .into_any(),
     };
-    view! { <li><strong>{topics}</strong>" "{link}</li> }
+    let assumption = profile
+        .assumes_elr
+        .then(|| view! { <div class="quiet">{say!(text, LadderAssumesElr)}</div> });
+    view! { <li><strong>{topics}</strong>" "{link}{assumption}</li> }
 }

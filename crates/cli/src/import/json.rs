@@ -68,7 +68,8 @@ fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
                 Some(Outcome::NothingAcknowledged) => ("rejects_writes", None),
                 _ => ("unknown", None),
             };
-        json!({"failure": failure, "verdict": verdict, "scenario": script})
+        let assumes_elr = ladder.is_some_and(|ladder| ladder.needs_assumed_elr.contains(&failure));
+        json!({"failure": failure, "verdict": verdict, "scenario": script, "assumes_elr": assumes_elr})
     });
     let settings = profile.ladder().map(|(weakest, _)| weakest);
     json!({

@@ -36,14 +36,8 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
                 jobs.len()
             ));
         }
-        if let Some((weakest, changes)) = profile.ladder()
-            && let Ok(cluster) = weakest.cluster()
-        {
-            report.get_or_init(|| {
-                Ladder::new(cluster, MAX_STATES)
-                    .with_most_durable_changes(changes)
-                    .finish(&shared)
-            });
+        if let Some(checked) = check(profile, &shared) {
+            report.get_or_init(|| checked);
         }
     };
     thread::scope(|scope| {
@@ -54,6 +48,19 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
         work();
     });
     reports.into_iter().map(OnceLock::into_inner).collect()
+}
+
+fn check(profile: &Profile, shared: &SharedSearches) -> Option<LadderReport> {
+    let (weakest, changes) = profile.ladder()?;
+    let cluster = weakest.cluster().ok()?;
+
+    let mut report = Ladder::new(cluster.clone(), MAX_STATES)
+        .with_most_durable_changes(changes)
+        .finish(shared);
+    if profile.assumes_elr {
+        report.check_assumed_elr(&cluster, MAX_STATES, shared);
+    }
+    Some(report)
 }
 
 fn thread_count() -> usize {

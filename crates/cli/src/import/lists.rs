@@ -102,7 +102,7 @@ impl ReportWriter<'_> {
         for failure in Failure::ALL {
             let outcome = ladder.search_report(failure).outcome.as_ref();
             let name = ladder_words::failure(text, failure);
-            let result = ladder_words::outcome(text, outcome);
+            let result = ladder_words::outcome_of(text, ladder, failure);
             self.print_line(2, format!("{name:<28}{result}"));
             if let Some(Outcome::Violated { script, .. }) = outcome {
                 self.print_link(|| script.clone());

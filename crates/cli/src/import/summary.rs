@@ -243,12 +243,14 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let milder = Failure::ALL.into_iter().take_while(|it| *it != failure);
     let undecided = milder.filter_map(|milder| {
         let outcome = ladder.search_report(milder).outcome.as_ref();
-        let (name, result) = (
-            ladder_words::failure(text, milder),
-            ladder_words::outcome(text, outcome),
-        );
         let is_decided = matches!(outcome, Some(Outcome::Safe | Outcome::NothingAcknowledged));
-        (!is_decided).then(|| format!("{name}: {result}"))
+        if is_decided && !ladder.needs_assumed_elr.contains(&milder) {
+            return None;
+        }
+
+        let name = ladder_words::failure(text, milder);
+        let result = ladder_words::outcome_of(text, ladder, milder);
+        Some(format!("{name}: {result}"))
     });
     writer.print_line(0, text.sentences(sentences.into_iter().flatten()));
     writer.print_line(1, Vec::from_iter(undecided).join("; "));

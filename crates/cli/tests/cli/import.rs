@@ -300,3 +300,29 @@ fn the_loss_is_that_of_the_worst_topic() {
     );
     assert!(!printed.contains("both followers"), "{printed}");
 }
+
+#[test]
+fn a_result_that_rests_on_assumed_elr_says_so() {
+    let input =
+        "Kafka version: 4.1.0\nnode.id=1\ndefault.replication.factor=2\nmin.insync.replicas=2\n";
+    let qualified_lines = |arguments: &[&str]| -> Vec<String> {
+        success(highwater("import", arguments, input))
+            .lines()
+            .filter(|line| line.contains("if ELR is on"))
+            .map(str::to_owned)
+            .collect()
+    };
+
+    for arguments in [&["-"][..], &["-", "--all"]] {
+        let lines = qualified_lines(arguments).concat();
+        assert!(lines.contains("Power loss on one broker"), "{lines}");
+        assert!(!lines.contains("One crash"), "{lines}");
+    }
+    assert!(qualified_lines(&["-", "--all", "--assume", "elr=on"]).is_empty());
+
+    let one_replica = success(highwater("import", &["-"], &input.replace("=2", "=1")));
+    assert!(
+        one_replica.contains("This assumes that ELR is on"),
+        "{one_replica}"
+    );
+}

@@ -40,12 +40,25 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
 
 /// The assumptions behind the headline "No risk found in these files." `None` if the report has another headline.
 pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
-    let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
-    let parts = [
+    if !report.assessment.reasons.is_empty() || report.has_partitions() {
+        return None;
+    }
+
+    let mut parts = vec![
         describe_assumed_settings(text, report),
         say!(text, ImportFilesAssumed),
     ];
-    applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))
+    parts.retain(|part| !part.is_empty());
+
+    // ELR matters for one crash only where it takes the place of an unclean election.
+    let rests_on_elr = report
+        .profiles
+        .iter()
+        .any(|profile| profile.assumes_elr && profile.query.value(UNCLEAN) == "true");
+    if rests_on_elr {
+        parts.push(say!(text, LadderAssumesElr));
+    }
+    Some(text.sentences(parts))
 }
 
 pub(super) fn describe_unknown_setting(text: &Text, name: &str) -> String {

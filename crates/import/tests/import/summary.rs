@@ -240,3 +240,16 @@ fn strimzi_has_no_elr_below_metadata_4_and_may_lack_it_later() {
         assert_eq!(row.expect("a row").known_value(), elr, "{line}");
     }
 }
+
+#[test]
+fn files_that_pass_only_with_elr_say_that_it_is_assumed() {
+    for is_unclean in [false, true] {
+        let report = import(&format!(
+            "Kafka version: 4.1.0\nnode.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n\
+             unclean.leader.election.enable={is_unclean}\n"
+        ));
+        let assumptions =
+            text::config_only_assumptions(&Text::english(), &report).expect("no risk");
+        assert_eq!(assumptions.contains("ELR is on"), is_unclean);
+    }
+}
