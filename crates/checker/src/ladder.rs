@@ -6,7 +6,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Script;
 use highwater_summary::prevention::against_any_loss;
-use highwater_summary::setting_names::ELR;
+use highwater_summary::setting_names::{ACKS, ELR};
 use highwater_summary::trial::SettingsChange;
 use serde::{Deserialize, Serialize};
 
@@ -159,7 +159,7 @@ impl Ladder {
                     && settings.rules.controller == ControllerKind::ZooKeeper,
                 ..LadderReport::default()
             },
-            candidates: against_any_loss(&cluster).into_iter(),
+            candidates: candidate_fixes(&cluster).into_iter(),
             most_durable_changes: Query::default(),
             unconfirmed: None,
             current: None,
@@ -278,6 +278,19 @@ impl Ladder {
             search.without_script().with_max_events(task.max_events())
         }
     }
+}
+
+/// The changes to try against a loss, smallest first.
+fn candidate_fixes(cluster: &Script) -> Vec<SettingsChange> {
+    // The model gives the producer a new release's default `acks`, but upgrading real brokers changes no client.
+    let keeps_acks = |change: &SettingsChange| {
+        settings_with_change(cluster, change)
+            .is_some_and(|changed| changed.acks == cluster.settings().acks)
+    };
+
+    let mut candidates = against_any_loss(cluster);
+    candidates.retain(|change| change.get(ACKS).is_some() || keeps_acks(change));
+    candidates
 }
 
 /// Prepares the search of one rung. `max_states` applies only with four or more replicas.

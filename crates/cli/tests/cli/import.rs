@@ -326,3 +326,15 @@ fn a_result_that_rests_on_assumed_elr_says_so() {
         "{one_replica}"
     );
 }
+
+#[test]
+fn the_smallest_change_names_all_that_an_old_single_broker_needs() {
+    let file = "crates/import/tests/cases/old-compose.yml";
+    let output = success(highwater("import", &[file, "--all"], ""));
+    let fix = output
+        .lines()
+        .find(|line| line.contains("The smallest change"))
+        .expect("a fix");
+
+    assert!(fix.contains("acks=all"), "{fix}");
+}
