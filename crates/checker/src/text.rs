@@ -1,6 +1,7 @@
 //! The ladder's results in words, for the page and the command line.
 
 use highwater_i18n::{Text, kafka_names, say};
+use highwater_summary::setting_names::REPLICATION_FACTOR;
 
 use crate::failure::Failure;
 use crate::guidance::Guidance;
@@ -94,8 +95,8 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
 }
 
 /// Describes the change of settings that prevents the first loss, or states that no change does. `None` if there is no loss,
-/// or if the search for a fix is still running or was inconclusive.
-pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
+/// or if the search for a fix is still running or was inconclusive. The cluster is known to have `known_brokers` brokers.
+pub fn advice(text: &Text, report: &LadderReport, known_brokers: usize) -> Option<String> {
     if !report.done {
         return None;
     }
@@ -107,12 +108,22 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
 
     let settings = kafka_names::settings(text, change.pairs());
     let mut sentences = vec![say!(text, LadderFix, failure = rung, change = settings)];
+    if let Some(factor) = change.settings_change().get(REPLICATION_FACTOR)
+        && let Ok(factor) = factor.parse()
+    {
+        sentences.extend(brokers_needed(text, factor, known_brokers));
+    }
     if report.needs_assumed_elr.contains(&loss) {
         sentences.push(say!(text, LadderAssumesElr));
     }
     sentences.extend(Guidance::for_upgrade(text, change).sentences(text));
 
     Some(text.sentences(sentences))
+}
+
+/// Says how many brokers an advised replication factor needs, unless the cluster is known to have them.
+pub fn brokers_needed(text: &Text, factor: usize, known_brokers: usize) -> Option<String> {
+    (known_brokers < factor).then(|| say!(text, LadderNeedsBrokers, n = factor))
 }
 
 /// The caveats to show with the results, such as the search bounds or that ZooKeeper was modelled as KRaft.

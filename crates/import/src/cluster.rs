@@ -21,6 +21,8 @@ use crate::setting::Origin;
 pub struct Cluster {
     /// Every node id that the input mentions, ascending.
     pub nodes: Vec<u32>,
+    /// How many brokers hold a replica or are declared in a deployment. The cluster may have more.
+    pub known_brokers: usize,
     pub quorum: Quorum,
     /// The rack of each node whose rack is known.
     pub racks: BTreeMap<u32, String>,
@@ -58,6 +60,7 @@ impl Cluster {
         });
         let largest =
             factors.max_by_key(|(factor, topic)| (*factor, keys::internal_topic(topic).is_none()));
+        let declared_brokers = reading.min_declared_brokers().unwrap_or(0);
         for (id, pools) in std::mem::take(&mut reading.deployments) {
             check_deployment(&id, &Vec::from_iter(pools.into_values()), largest, reading);
         }
@@ -112,6 +115,7 @@ impl Cluster {
             without_rack: without_rack.into_iter().collect(),
             unverified_rack: reading.unverified_rack,
             nodes: reading.brokers.iter().copied().collect(),
+            known_brokers: hosts.len().max(declared_brokers),
             has_suspect_host: quorum.suspects.iter().any(|id| hosts.contains(id)),
             quorum,
             stops_abruptly: disabled.is_some(),

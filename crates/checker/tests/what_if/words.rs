@@ -210,7 +210,7 @@ fn the_zone_that_stops_writes_is_named() {
 fn my_clusters_upgrade_warns_about_min_isr() {
     let cluster = query("version=3.1 rf=2").cluster().expect("valid settings");
     let report = Ladder::new(cluster, 1).last().expect("a report");
-    let words = highwater_checker::text::advice(&Text::english(), &report).expect("advice");
+    let words = highwater_checker::text::advice(&Text::english(), &report, 2).expect("advice");
     assert!(
         words.contains("before ELR is enabled or an upgrade is finalized"),
         "{words}"

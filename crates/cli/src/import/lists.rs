@@ -108,7 +108,8 @@ impl ReportWriter<'_> {
                 self.print_link(|| script.clone());
             }
         }
-        self.print_line(2, ladder_words::advice(text, ladder).unwrap_or_default());
+        let advice = ladder_words::advice(text, ladder, self.report.cluster.known_brokers);
+        self.print_line(2, advice.unwrap_or_default());
         self.print_line(2, ladder_words::caveats(text, ladder));
     }
 

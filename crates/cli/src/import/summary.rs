@@ -237,7 +237,8 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
         Some(record_loss_question(text, results)),
         Some(ladder_words::headline(text, ladder)),
         topics,
-        ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
+        ladder_words::advice(text, ladder, results.report.cluster.known_brokers)
+            .filter(|_| ladder.fix.is_some()),
     ];
     // Without these, the headline would suggest that every milder failure is harmless.
     let milder = Failure::ALL.into_iter().take_while(|it| *it != failure);

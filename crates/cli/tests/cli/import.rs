@@ -337,4 +337,5 @@ fn the_smallest_change_names_all_that_an_old_single_broker_needs() {
         .expect("a fix");
 
     assert!(fix.contains("acks=all"), "{fix}");
+    assert!(fix.contains("at least 3 brokers"), "{fix}");
 }

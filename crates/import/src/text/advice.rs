@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use highwater_checker::text::brokers_needed;
 use highwater_i18n::{Text, say};
 
 use super::answer::how_to_find;
@@ -85,7 +86,9 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         }
         Reason::Hazard(Problem::SingleReplica(topic)) => {
             let change = format!("{topic}.{}=3", keys::REPLICATION_FACTOR);
-            say!(text, ImportNextSet, names = change)
+            let mut sentences = vec![say!(text, ImportNextSet, names = change)];
+            sentences.extend(brokers_needed(text, 3, report.cluster.known_brokers));
+            text.sentences(sentences)
         }
         Reason::Hazard(Problem::NoQuorumLeader) => say!(text, ImportNextMajority),
         Reason::Hazard(_) => say!(text, ImportNextVoters),
@@ -146,7 +149,10 @@ fn replication_advice<'a>(
     findings: impl Iterator<Item = &'a PartitionHealth>,
 ) -> Option<String> {
     let mut changes = BTreeSet::new();
-    let (mut needs_replicas, mut lowers_min_isr) = (false, false);
+    let mut adds_replicas = false;
+    let mut needs_reassignment = false;
+    let mut lowers_min_isr = false;
+
     for finding in findings {
         let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
         // Advise a broker setting only for a topic that may not exist yet, because an existing topic needs a reassignment.
@@ -159,20 +165,33 @@ fn replication_advice<'a>(
                 let own = rows.find(|row| row.name == keys::REPLICATION_FACTOR);
                 changes.insert((own.map_or(DEFAULT_REPLICATION_FACTOR, |row| &row.name), 3));
             }
-            None => needs_replicas = true,
+            None => needs_reassignment = true,
         }
+        adds_replicas |= profile.replicas < 3;
+
         let has_spare = (profile.min_isr as usize) < profile.replicas.max(3);
         if (!has_spare || profile.lowest_min_isr < 2) && !profile.is_unknown(MIN_ISR) {
             changes.insert((internal.map_or(MIN_ISR, |internal| internal.min_isr), 2));
             lowers_min_isr |= profile.min_isr > 2;
         }
     }
-    let changes = changes.iter().map(|(name, n)| format!("{name}={n}"));
-    let changes = Vec::from_iter(changes).join(", ");
-    let steps = [
-        needs_replicas.then(|| say!(text, ImportNextReplicas)),
-        (!changes.is_empty()).then(|| say!(text, ImportNextSet, names = changes)),
-        lowers_min_isr.then(|| say!(text, ImportNextFewerCopies)),
-    ];
-    Some(text.sentences(steps.into_iter().flatten())).filter(|step| !step.is_empty())
+
+    let mut sentences = Vec::new();
+    if needs_reassignment {
+        sentences.push(say!(text, ImportNextReplicas));
+    }
+    if !changes.is_empty() {
+        let settings: Vec<_> = changes
+            .iter()
+            .map(|(name, n)| format!("{name}={n}"))
+            .collect();
+        sentences.push(say!(text, ImportNextSet, names = settings.join(", ")));
+    }
+    if adds_replicas {
+        sentences.extend(brokers_needed(text, 3, report.cluster.known_brokers));
+    }
+    if lowers_min_isr {
+        sentences.push(say!(text, ImportNextFewerCopies));
+    }
+    (!sentences.is_empty()).then(|| text.sentences(sentences))
 }

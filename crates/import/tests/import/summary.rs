@@ -151,7 +151,7 @@ fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
         ),
         (
             "node.id=1\nmin.insync.replicas=2",
-            "Set default.replication.factor=3.",
+            "Set default.replication.factor=3. That needs at least 3 brokers.",
         ),
         (
             "kafka-topics.sh --create --topic t --replication-factor 3 --config min.insync.replicas=3",
@@ -159,7 +159,7 @@ fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
         ),
         (
             "kafka-topics.sh --create --topic t --replication-factor 2 --config min.insync.replicas=2",
-            "Use replication factor 3. An existing topic gets more replicas by a reassignment.",
+            "Use replication factor 3. An existing topic gets more replicas by a reassignment. That needs at least 3 brokers.",
         ),
     ] {
         assert_eq!(steps(&import(input)), step, "{input}");
