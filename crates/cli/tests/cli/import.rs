@@ -339,3 +339,14 @@ fn the_smallest_change_names_all_that_an_old_single_broker_needs() {
     assert!(fix.contains("acks=all"), "{fix}");
     assert!(fix.contains("at least 3 brokers"), "{fix}");
 }
+
+#[test]
+fn helm_values_without_a_kafka_key_ask_for_the_rendered_chart() {
+    let values = "kafka:\n  replicaCount: 3\n  persistence:\n    size: 20Gi\n";
+    let alone = rejection(highwater("import", &["-"], values));
+    assert!(alone.contains("helm template"), "{alone}");
+
+    let other = "crates/import/tests/cases/healthy-describe.txt";
+    let together = success(highwater("import", &["-", other, "--no-ladders"], values));
+    assert!(together.contains("helm template"), "{together}");
+}

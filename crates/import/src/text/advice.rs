@@ -124,7 +124,7 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         Reason::Changed(_, CommandKind::Crash) => say!(text, ImportNextAfterKill),
         Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
         Reason::UnnamedLag => say!(text, ImportNextReplication),
-        Reason::Damaged if has_only_empty_sources(report) => say!(text, ImportNextLeaveOut),
+        Reason::Damaged if has_only_empty_sources(report) => advice_for_empty_sources(text, report),
         Reason::Damaged => say!(text, ImportNextWarnings),
         Reason::Filtered(_) | Reason::OnlyLogs => say!(text, ImportNextDescribe),
         Reason::NoPartitions => say!(text, ImportNextRealAnswer),
@@ -135,6 +135,18 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
 fn has_only_empty_sources(report: &ImportReport) -> bool {
     let mut problems = report.problems.iter().map(|(_, problem)| problem);
     problems.all(|problem| *problem == Problem::NothingRead || !problem.is_incomplete_input())
+}
+
+fn advice_for_empty_sources(text: &Text, report: &ImportReport) -> String {
+    let may_be_helm_values = report.problems.iter().any(|(at, problem)| {
+        *problem == Problem::NothingRead && report.chart_sources.contains(&at.source)
+    });
+
+    let mut sentences = vec![say!(text, ImportNextLeaveOut)];
+    if may_be_helm_values {
+        sentences.push(say!(text, ImportRenderValues));
+    }
+    text.sentences(sentences)
 }
 
 fn advice_to_disable_unclean_election(text: &Text) -> String {

@@ -14,9 +14,11 @@ pub fn error(text: &Text, error: &ImportError) -> String {
     match error {
         ImportError::TooLarge => say!(text, ImportTooLarge, max = MAX_BYTES / 1_000_000),
         ImportError::Exceeds(exceeded) => describe_limit(text, *exceeded),
-        ImportError::Unrecognized => {
-            text.sentences([say!(text, ImportUnrecognized), say!(text, ImportFormats)])
-        }
+        ImportError::Unrecognized => text.sentences([
+            say!(text, ImportUnrecognized),
+            say!(text, ImportRenderValues),
+            say!(text, ImportFormats),
+        ]),
         ImportError::Invalid(source, at, invalid) => format!(
             "{}: {}",
             line(text, source, at.line),
