@@ -130,3 +130,10 @@ fn set_applies_before_zones_are_expanded() {
     assert!(stop("- --set voters=1,2,3").is_u64());
     assert!(stop("- --set voters=1,2,3 --set broker.rack=1:a,2:a,3:b").is_null());
 }
+
+#[test]
+fn idempotence_for_sarama_comes_with_its_in_flight_limit() {
+    let output = success(highwater("what-if", &["--set", "client=sarama"], ""));
+    assert!(output.contains("enable.idempotence=true"), "{output}");
+    assert!(output.contains("Net.MaxOpenRequests=1"), "{output}");
+}

@@ -148,10 +148,22 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
             states.push(say!(text, WhatIfStateTopic, setting = setting(name)));
         }
     }
+    states.extend(describe_producer_states(text, change, after));
+    states
+}
+
+fn describe_producer_states(text: &Text, change: &Query, after: &Script) -> Vec<String> {
+    let library = other_library(after);
+    // Sarama's `Config.Validate` rejects idempotence with more than one request in flight, and its default is 5.
+    let needs_sarama_limit = library == Some(Client::Sarama) && change.has(IDEMPOTENCE);
+
+    let mut states = Vec::new();
     for name in PRODUCER_SETTINGS {
-        if change.has(name) {
-            let setting = setting(name);
-            states.push(match other_library(after) {
+        if name == MAX_IN_FLIGHT && needs_sarama_limit {
+            states.push(say!(text, WhatIfStateSaramaInFlight));
+        } else if change.has(name) {
+            let setting = format_setting(text, name, &after.get(name).unwrap_or_default());
+            states.push(match library {
                 Some(client) => say!(
                     text,
                     WhatIfStateOtherProducer,
