@@ -88,6 +88,28 @@ pub enum Direction {
     Response,
 }
 
+impl Quantity {
+    /// Whether the value depends on the text after `of`.
+    fn takes_argument(&self) -> bool {
+        match self {
+            Quantity::Cluster(_) | Quantity::Records(_) => false,
+            Quantity::Replica(..)
+            | Quantity::Count(_)
+            | Quantity::FetchField(..)
+            | Quantity::Outcome(_)
+            | Quantity::Metric(..) => true,
+            Quantity::Run(value) => matches!(
+                value,
+                RunValue::Time(_)
+                    | RunValue::Reply(_)
+                    | RunValue::Offset(_)
+                    | RunValue::Describe(_)
+                    | RunValue::Logged(..)
+            ),
+        }
+    }
+}
+
 impl Query {
     pub fn text(&self) -> &str {
         &self.text
@@ -123,6 +145,13 @@ impl FromStr for Query {
             ("count" | "size", set) => Quantity::Count(Box::new(set.parse()?)),
             (name, of) => quantity(name, of).ok_or_else(|| invalid(text))?,
         };
+        if !of.trim().is_empty() && !quantity.takes_argument() {
+            return Err(Mismatch::new(
+                text,
+                format!("`{}` without `of`", name.trim()),
+            ));
+        }
+
         let text = text.to_owned();
         Ok(Query { text, quantity })
     }
@@ -148,7 +177,7 @@ fn quantity(name: &str, of: &str) -> Option<Quantity> {
     let broker_or =
         |word: &str, node: Node| broker.map(Node::Broker).or((of == word).then_some(node));
     let replica = |value| Some(Quantity::Replica(value, broker?));
-    let cluster = |value| of.is_empty().then_some(Quantity::Cluster(value));
+    let cluster = |value| Some(Quantity::Cluster(value));
     let run = |value| Some(Quantity::Run(value));
     let field = |direction, field: &str| {
         let node = broker_or("consumer", Node::Consumer)?;
@@ -199,5 +228,28 @@ fn quantity(name: &str, of: &str) -> Option<Quantity> {
                 facts.collect::<Option<_>>().map(Quantity::Records)
             }
         },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Query;
+
+    #[test]
+    fn an_argument_that_would_be_ignored_is_rejected() {
+        for name in [
+            "isr",
+            "truncated",
+            "downtime",
+            "lost",
+            "count of lost",
+            "setting acks",
+            "time from start to end",
+        ] {
+            assert!(name.parse::<Query>().is_ok(), "{name}");
+
+            let error = format!("{name} of 2").parse::<Query>().expect_err(name);
+            assert!(error.expected.ends_with("without `of`"), "{error}");
+        }
     }
 }
