@@ -11,7 +11,7 @@ use highwater_core::scenario::{Script, time};
 use highwater_core::sim::{self, json as run_json, replay};
 use highwater_i18n::answer;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
-use highwater_i18n::warnings::{WarningSeverity, script_warnings, warnings};
+use highwater_i18n::warnings::{WarningSeverity, script_warnings, traffic_pause, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
 use highwater_summary::Analysis;
 use highwater_summary::prevention::{Prevention, PreventionJson};
@@ -66,6 +66,14 @@ impl Args {
 
     fn run_script(&self, script: &Script) -> String {
         let run = sim::run(script.scenario());
+
+        // These outputs have no place for the warning.
+        if (self.operator || self.json)
+            && let Some(pause) = traffic_pause(&Text::english(), script, &run)
+        {
+            terminal::warn(&format!("warning: {pause}"));
+        }
+
         if self.operator {
             return self.operator_view(&run);
         }

@@ -1,5 +1,7 @@
 //! Warnings and notes about a run, such as skipped steps or settings that Kafka would reject.
 
+mod traffic_pause;
+
 use highwater_core::clients::Client;
 use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::release::{Feature, Version};
@@ -13,6 +15,7 @@ use crate::arg::list;
 use crate::headline::cut_off;
 use crate::in_force::not_in_force;
 use crate::{Text, kafka_names, other_clients, say};
+pub use traffic_pause::traffic_pause;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WarningSeverity {
@@ -105,10 +108,11 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
         .collect()
 }
 
-/// Returns the [`warnings`] of a run, plus those about its script's client library and controller quorum (`voters`).
+/// Returns the [`warnings`] of a run, plus those about its script's timing, client library and controller quorum (`voters`).
 pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> {
     let with = |severity| move |text| Warning { severity, text };
     let mut all = warnings_for_client(text, run, script.client().unwrap_or(Client::Java));
+    all.extend(traffic_pause(text, script, run).map(with(WarningSeverity::Warning)));
     if let Some(client) = script.client() {
         let differences = other_clients::describe_differences(text, client, run);
         all.extend(differences.into_iter().map(with(WarningSeverity::Warning)));

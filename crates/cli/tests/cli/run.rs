@@ -384,3 +384,14 @@ fn a_setting_that_is_not_in_force_is_said_under_the_verdict() {
     let last = out.lines().last().unwrap_or_default();
     assert!(last.contains("enable.idempotence is not in force"), "{out}");
 }
+
+#[test]
+fn a_script_that_pauses_its_traffic_gets_a_warning() {
+    let script = "repeat 3 after 100ms produce\nafter 50ms stop 1\nrepeat 3 after 100ms produce";
+    let warning = "Line 2 (stop 1) delays the following sends";
+
+    assert!(success(highwater("run", &["-"], script)).contains(warning));
+
+    let json = highwater("run", &["-", "--json"], script);
+    assert!(String::from_utf8_lossy(&json.stderr).contains(warning));
+}
