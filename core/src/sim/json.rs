@@ -97,15 +97,29 @@ pub fn to_json(run: &Run) -> String {
 
 /// Like [`to_json`], for a run of `script`. The `script` in the output keeps the settings that it names.
 pub fn script_run_to_json(script: &Script, run: &Run) -> String {
-    text(&RunJson {
+    text(&script_run_document(script, run))
+}
+
+/// The object that [`script_run_to_json`] serializes. Writing it to a stream avoids holding a long run's text in memory.
+pub fn script_run_document(script: &Script, run: &Run) -> impl Serialize {
+    RunJson {
         script: script.print_expanded(),
         ..document(run)
-    })
+    }
 }
 
 /// Serializes the replay of a real cluster's recording, with the differences between that cluster and the model.
 pub fn recording_to_json(run: &Run, trace: &Trace, comparisons: &[StepComparison]) -> String {
-    text(&RunJson {
+    text(&recording_document(run, trace, comparisons))
+}
+
+/// The object that [`recording_to_json`] serializes.
+pub fn recording_document<'a>(
+    run: &'a Run,
+    trace: &'a Trace,
+    comparisons: &'a [StepComparison],
+) -> impl Serialize {
+    RunJson {
         recording: Some(RecordingJson {
             id: &trace.id,
             kafka: &trace.kafka,
@@ -113,10 +127,10 @@ pub fn recording_to_json(run: &Run, trace: &Trace, comparisons: &[StepComparison
             steps: comparisons,
         }),
         ..document(run)
-    })
+    }
 }
 
-fn text(document: &RunJson<'_>) -> String {
+fn text(document: &impl Serialize) -> String {
     // Cannot fail: every map key is a string, and every flattened value is an object.
     serde_json::to_string(document).unwrap_or_default()
 }

@@ -16,6 +16,7 @@ use highwater_i18n::{Locale, Text, other_clients, prevention, say};
 use highwater_summary::Analysis;
 use highwater_summary::prevention::{Prevention, PreventionJson};
 use highwater_summary::trial::AnalyzedRun;
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};
@@ -54,17 +55,16 @@ impl Args {
         let bytes = self.file.read(file::MAX_BYTES)?;
         let (parsed, mut script) = (self.file.parse(&bytes)?, self.file.parse_script(&bytes)?);
         self.overrides.apply_to_script(&mut script, &self.file)?;
-        let output = match parsed {
+        match parsed {
             File::Scenario(_) => self.run_script(&script),
             File::Trace(mut trace) => {
                 self.overrides.apply(&mut trace.settings)?;
                 self.run_recording(&trace)
             }
-        };
-        terminal::print(&output)
+        }
     }
 
-    fn run_script(&self, script: &Script) -> String {
+    fn run_script(&self, script: &Script) -> Result {
         let run = sim::run(script.scenario());
 
         // These outputs have no place for the warning.
@@ -75,7 +75,7 @@ impl Args {
         }
 
         if self.operator {
-            return self.operator_view(&run);
+            return terminal::print(&self.operator_view(&run));
         }
         if self.json {
             if let Some(client) = script.client() {
@@ -85,29 +85,30 @@ impl Args {
                     terminal::warn(&format!("note: {note}"));
                 }
             }
-            return add_answer_to_json(run_json::script_run_to_json(script, &run), script, &run);
+            return print_json(run_json::script_run_document(script, &run), script, &run);
         }
-        self.format_run(script, &run)
+        terminal::print(&self.format_run(script, &run))
     }
 
-    fn run_recording(&self, trace: &Trace) -> String {
+    fn run_recording(&self, trace: &Trace) -> Result {
         let report = replay::report(trace);
         let mut scenario = trace.scenario();
         scenario.settings.isr_tick_phase = report.isr_tick_phase;
         let run = sim::run(&scenario);
         let script = &Script::from(scenario);
         if self.operator {
-            return self.operator_view(&run);
+            return terminal::print(&self.operator_view(&run));
         }
         if self.json {
-            let json = run_json::recording_to_json(&run, trace, &report.comparisons());
-            return add_answer_to_json(json, script, &run);
+            let comparisons = report.comparisons();
+            let document = run_json::recording_document(&run, trace, &comparisons);
+            return print_json(document, script, &run);
         }
-        format!(
+        terminal::print(&format!(
             "{}\n{}",
             self.format_run(script, &run),
             comparison::text(trace, &report)
-        )
+        ))
     }
 
     /// Formats the plain-text report of a run, with or without `--story`.
@@ -191,17 +192,24 @@ impl Args {
     }
 }
 
-/// Adds the key `answer`: the run's effect on data, writes and reads, and what would have prevented the harm.
-/// `object` is a serialized JSON object whose last character must be `}`.
-fn add_answer_to_json(mut object: String, script: &Script, run: &sim::Run) -> String {
-    object.pop();
+#[derive(Serialize)]
+struct AnsweredRun<D> {
+    #[serde(flatten)]
+    document: D,
+    /// The run's effect on data, writes and reads, and what would have prevented the harm.
+    answer: Value,
+}
+
+/// Streams a run's JSON `document`, with the key `answer` added.
+fn print_json(document: impl Serialize, script: &Script, run: &sim::Run) -> Result {
     let analysis = Analysis::of(run);
     let prevention = Prevention::of(AnalyzedRun::new(script, &analysis));
     let answer = json!(PreventionJson::new(
         &analysis.summary.answer,
         prevention.as_ref()
     ));
-    format!("{object},\"answer\":{answer}}}\n")
+
+    terminal::print_json_line(&AnsweredRun { document, answer })
 }
 
 fn parse_language(tag: &str) -> Result<Locale> {

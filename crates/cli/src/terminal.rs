@@ -26,8 +26,19 @@ fn ignore_broken_pipe(written: io::Result<()>) -> Result {
 
 /// Writes a value to standard output as indented JSON.
 pub fn print_json(value: &impl serde::Serialize) -> Result {
+    stream_json(|out| serde_json::to_writer_pretty(out, value))
+}
+
+/// Writes a value to standard output as one line of JSON.
+pub fn print_json_line(value: &impl serde::Serialize) -> Result {
+    stream_json(|out| serde_json::to_writer(out, value))
+}
+
+fn stream_json(
+    write: impl FnOnce(&mut BufWriter<EscapedStdout>) -> serde_json::Result<()>,
+) -> Result {
     let mut out = BufWriter::new(EscapedStdout);
-    let written = serde_json::to_writer_pretty(&mut out, value).map_err(io::Error::from);
+    let written = write(&mut out).map_err(io::Error::from);
     ignore_broken_pipe(
         written
             .and_then(|()| writeln!(out))
