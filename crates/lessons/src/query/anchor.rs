@@ -1,7 +1,7 @@
 //! Names for the instants and events of a run: `m3.acknowledged`, `step 4`, `leader 2`, `530ms`.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset, SendId};
 use highwater_core::scenario::time;
 use highwater_core::sim::{Instant, RecordVerdict};
 use highwater_lab::session::RunResult;
@@ -11,7 +11,8 @@ use super::mismatch::Mismatch;
 const FORMS: &str = "a time such as `530ms`, `start`, `end`, `step N`, `mN.sent`, `mN.appended`, `mN.appended@BROKER`, \
      `mN.noted@BROKER`, `mN.known@BROKER`, `mN.read`, `mN.answered`, `mN.acknowledged`, `mN.committed`, `mN.visible`, `mN.lost`, `leader BROKER`, \
      `isr BROKERS`, `elr BROKERS`, `stopped BROKER`, `started BROKER`, `fenced BROKER`, `unfenced BROKER`, \
-     `truncated BROKER`, `held BROKER`, `refused mN`, `reply N`, each with `#2` for the second one, or `+ 5ms`";
+     `truncated BROKER`, `diverged BROKER`, `following BROKER`, `registered BROKER`, `held BROKER`, `hw BROKER`, `lso BROKER`, \
+     `proposed BROKERS`, `refused mN`, `waiting mN`, `completed mN`, `sequence mN`, `reply N`, each with `#2` for the second one, or `+ 5ms`";
 
 /// The instant that an expression names.
 pub fn instant(result: &RunResult, text: &str) -> Result<Instant, Mismatch> {
@@ -199,19 +200,47 @@ fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
                     if before.elr != after.elr && after.elr == wanted)
             })
         }
-        "refused" => {
-            let number = record_number(of)?;
-            let record = result.verdict.records.iter().find(|r| r.record == number)?;
-            let wanted = record.send;
+        "proposed" => {
+            let wanted = set?;
             Box::new(
-                move |e| matches!(&e.kind, EventKind::AppendRefused { send, .. } if *send == wanted),
+                move |e| matches!(&e.kind, EventKind::IsrProposed { isr, .. } if *isr == wanted),
             )
+        }
+        _ if let Some(send_of) = of_send(word) => {
+            let wanted = record(result, of).ok()?.send;
+            Box::new(move |e| send_of(&e.kind) == Some(wanted))
         }
         _ => {
             let wanted = broker?;
             let is = of_broker(word)?;
             Box::new(move |e| is(&e.kind) == Some(wanted))
         }
+    })
+}
+
+type SendOf = fn(&EventKind) -> Option<SendId>;
+
+/// Maps a word such as `refused` to a function that returns the produce call of such an event.
+fn of_send(word: &str) -> Option<SendOf> {
+    Some(match word {
+        "refused" => |kind| match kind {
+            EventKind::AppendRefused { send, .. } => Some(*send),
+            _ => None,
+        },
+        "waiting" => |kind| match kind {
+            EventKind::ProduceParked { send, .. } => Some(*send),
+            _ => None,
+        },
+        "completed" => |kind| match kind {
+            EventKind::ProduceCompleted { send, .. } => Some(*send),
+            _ => None,
+        },
+        "sequence" => |kind| match kind {
+            EventKind::Appended { send, .. } => *send,
+            EventKind::DuplicateRecognised { send, .. } => Some(*send),
+            _ => None,
+        },
+        _ => return None,
     })
 }
 
@@ -242,6 +271,26 @@ fn of_broker(word: &str) -> Option<BrokerOf> {
         },
         "diverged" => |kind| match kind {
             EventKind::Diverged { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "following" => |kind| match kind {
+            EventKind::BecameFollower { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "registered" => |kind| match kind {
+            EventKind::BrokerRegistered { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "hw" => |kind| match kind {
+            EventKind::HwChanged { broker, .. } | EventKind::HwHeld { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "lso" => |kind| match kind {
+            EventKind::HwChanged {
+                broker,
+                leads: true,
+                ..
+            } => Some(*broker),
             _ => None,
         },
         "held" => |kind| match kind {
