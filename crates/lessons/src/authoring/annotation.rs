@@ -7,6 +7,8 @@ use crate::query::Mismatch;
 
 /// The name under which `@label` words a step's main button.
 pub const BUTTON: &str = "button";
+/// The name under which `@label` words the control of a step's setting.
+pub const SETTING: &str = "setting";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnnotationKind {
@@ -14,7 +16,7 @@ pub enum AnnotationKind {
     Choice,
     /// The label of a choice, a run, a button or a challenge's setting.
     Label,
-    /// The line under one run of a comparison.
+    /// The line under one run of a comparison or of a setting.
     Result,
 }
 

@@ -15,9 +15,9 @@ use super::comparison::{self, Titles};
 use super::diagnostic::{Diagnostic, Diagnostics, Source};
 use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose, Section};
-use super::results;
 use super::spec::{self, Expression};
 use super::step::Step;
+use super::{results, setting};
 use crate::lanes::RUN_LETTERS;
 use crate::query::Mismatch;
 
@@ -50,6 +50,7 @@ impl Lesson {
             allowed: Allowed::new(&spec.names, &runs),
         };
         comparison::check(&spec, &runs, &facts.allowed, source);
+        setting::check_position(&spec, source);
         let steps: Vec<Step> = (spec.steps.iter())
             .filter_map(|written| Step::resolve(written, &spec, &runs, source))
             .collect();
@@ -65,9 +66,13 @@ impl Lesson {
         let prose = prose::load(context, slug, &facts, source, |sections, source| {
             check_sections(&spec, sections, source);
             if are_steps_valid && sections.len() == steps.len() {
-                for (Section { annotations, .. }, step) in sections.iter().zip(&steps) {
+                for (section, step) in sections.iter().zip(&steps) {
+                    let annotations = &section.annotations;
                     annotations.check_names(|kind| annotated_names(step, kind), source);
-                    results::check(annotations, source);
+                    match &step.setting {
+                        Some(setting) => setting.check_results(section, source),
+                        None => results::check(annotations, source),
+                    }
                 }
             }
         });
@@ -123,6 +128,18 @@ impl Lesson {
 
 /// The names that an annotation of `kind` may have in a step's prose.
 fn annotated_names(step: &Step, kind: AnnotationKind) -> Vec<String> {
+    if let Some(setting) = &step.setting {
+        let runs = setting
+            .values
+            .iter()
+            .map(|value| value.run_name().to_owned());
+        return match kind {
+            AnnotationKind::Choice => Vec::new(),
+            AnnotationKind::Label => runs.chain([annotation::SETTING.to_owned()]).collect(),
+            AnnotationKind::Result => runs.collect(),
+        };
+    }
+
     let choices = step.question.iter().flat_map(|key| {
         let choices = key.choices.iter();
         choices.filter(move |choice| kind == AnnotationKind::Label || key.can_be_wrong(choice))

@@ -6,20 +6,23 @@ use highwater_i18n::{Text, say};
 use highwater_lab::link::{self, Content};
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
+use highwater_lab::toggle::{Toggle, value_label};
 
-use super::annotation::{self, AnnotationKind};
+use super::annotation::{self, AnnotationKind, Annotations};
 use super::challenge::Challenge;
 use super::course::Course;
 use super::lesson::Lesson;
 use super::outline::OutlineRow;
 use super::prose::Section;
 use super::question::{AnswerKey, ChoiceValue, QuestionKind};
+use super::setting::Setting;
 use super::step::Step;
 use super::{comparison, narration, recap, results};
 use crate::clip::LessonClip;
 use crate::content::{
     self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
 };
+use crate::decision::Decisions;
 use crate::lanes::RUN_LETTERS;
 use crate::query::{Quantity, ReplicaValue};
 
@@ -249,6 +252,9 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         .press
         .as_ref()
         .filter(|_| plays || prediction.is_some());
+
+    let setting = step.setting.as_ref();
+    let opening = setting.map_or(step, |setting| &setting.values[setting.initial].step);
     content::Step {
         heading: section.heading.clone(),
         body_html: body.to_owned(),
@@ -258,17 +264,51 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
             .get(AnnotationKind::Label, annotation::BUTTON)
             .or_else(|| press.map(|press| press.label(text)))
             .or_else(|| plays.then(|| say!(text, LessonWatch))),
-        clip: LessonClip {
-            scripts: lesson.titled_scripts(step, text.locale()),
-            ..step.clip.clone()
-        },
+        clip: localized_clip(lesson, opening, text),
         settings: settings_caption(result, text)
-            .filter(|_| step.clip.narrate && comparison.is_none()),
+            .filter(|_| step.clip.narrate && comparison.is_none() && setting.is_none()),
         comparison,
         results: runs.and_then(|runs| results::lines(written, runs, &step.clip, text)),
         trace,
         prediction,
-        setting: None,
+        setting: setting.map(|setting| setting_content(lesson, setting, written, text)),
+    }
+}
+
+fn localized_clip(lesson: &Lesson, step: &Step, text: &Text) -> LessonClip {
+    let lines = step.decisions.iter().filter_map(|decision| {
+        let result = &lesson.runs[&step.show[decision.place.side]];
+        decision.line(&result.run, text)
+    });
+
+    LessonClip {
+        scripts: lesson.titled_scripts(step, text.locale()),
+        decisions: Decisions(lines.collect()),
+        ..step.clip.clone()
+    }
+}
+
+fn setting_content(
+    lesson: &Lesson,
+    setting: &Setting,
+    written: &Annotations,
+    text: &Text,
+) -> content::Setting {
+    let label = |name: &str| Some(written.get(AnnotationKind::Label, name)?.replace('`', ""));
+    let values = setting.values.iter().map(|value| content::SettingValue {
+        label: label(value.run_name()).unwrap_or_else(|| value_label(text, &value.value)),
+        result: written
+            .get(AnnotationKind::Result, value.run_name())
+            .unwrap_or_default(),
+        clip: localized_clip(lesson, &value.step, text),
+    });
+
+    content::Setting {
+        label: label(annotation::SETTING)
+            .or_else(|| Toggle::from_name(&setting.name).map(|toggle| toggle.label(text)))
+            .unwrap_or_else(|| setting.name.clone()),
+        values: values.collect(),
+        initial: setting.initial,
     }
 }
 

@@ -50,7 +50,7 @@ pub struct Lesson {
     pub steps: Vec<Step>,
 }
 
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Step {
     pub show: Option<Expression>,
@@ -70,7 +70,9 @@ pub struct Step {
     pub narrate: Option<bool>,
     pub because: Vec<Expression>,
     pub walkthrough: Vec<Spanned<Sentence>>,
+    pub decision: Option<Spanned<EventNames>>,
     pub ask: Option<Spanned<Ask>>,
+    pub setting: Option<Setting>,
 }
 
 impl Step {
@@ -88,16 +90,52 @@ impl Step {
 }
 
 /// The moment and the subject of a sentence: `at` with `subject`, or one message.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Sentence {
     pub at: Option<Expression>,
     pub subject: Option<Expression>,
     pub request: Option<RequestName>,
     pub response: Option<RequestName>,
+    pub decision: Option<Spanned<EventNames>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
+#[serde(
+    untagged,
+    expecting = "expected an event, or a list with one for each run"
+)]
+pub enum EventNames {
+    One(String),
+    PerRun(Vec<String>),
+}
+
+impl EventNames {
+    pub fn as_slice(&self) -> &[String] {
+        match self {
+            EventNames::One(name) => std::slice::from_ref(name),
+            EventNames::PerRun(names) => names,
+        }
+    }
+}
+
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Setting {
+    pub name: Expression,
+    pub values: Vec<SettingValue>,
+}
+
+/// A value of a setting. Its `until` and `decision` replace those of the step.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SettingValue {
+    pub run: Expression,
+    pub until: Option<Expression>,
+    pub decision: Option<Spanned<EventNames>>,
+}
+
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RequestName {
     pub api: Expression,
@@ -105,7 +143,7 @@ pub struct RequestName {
     pub at: Option<Expression>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lanes {
     pub show: Expression,
@@ -114,7 +152,7 @@ pub struct Lanes {
     pub faults: Option<Expression>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Request {
     pub api: Expression,
@@ -125,7 +163,7 @@ pub struct Request {
 }
 
 /// A question. It has exactly one of the fields from `offset` to `value`.
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Ask {
     pub offset: Option<Expression>,
@@ -143,6 +181,7 @@ pub struct Ask {
     pub reveal: Option<Expression>,
     pub hide: Option<Expression>,
     pub optional: bool,
+    pub decision: Option<Spanned<EventNames>>,
     pub walkthrough: Vec<Spanned<Sentence>>,
     pub because: Vec<Expression>,
 }

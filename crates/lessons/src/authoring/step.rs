@@ -5,9 +5,11 @@ use highwater_core::sim::Instant;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
+use super::decision::placement::{self, PlacedDecision};
 use super::diagnostic::Source;
 use super::press::ActionButton;
 use super::question::{self, AnswerKey};
+use super::setting::Setting;
 use super::spec::{self, Expression};
 use super::walkthrough::{self, StepRuns};
 use super::{lanes, marks, masks};
@@ -26,6 +28,9 @@ pub struct Step {
     /// Whether the question is left out of the score.
     pub optional: bool,
     pub press: Option<ActionButton>,
+    /// They become the lines of the clip once the language is known.
+    pub decisions: Vec<PlacedDecision>,
+    pub setting: Option<Setting>,
 }
 
 impl Step {
@@ -163,14 +168,20 @@ impl Step {
             decisions: Decisions::default(),
         };
         walkthrough::check_subjects(spec, &clip, &shown, source);
-        Some(Step {
+        let decisions = placement::resolve(spec, &clip, &step_runs, source);
+
+        let mut step = Step {
             show,
             clip,
             because,
             question,
             optional: ask.is_some_and(|ask| ask.optional),
             press,
-        })
+            decisions,
+            setting: None,
+        };
+        step.setting = Setting::resolve(spec, &step, lesson, runs, source);
+        Some(step)
     }
 
     /// Whether the reader can play this step past the instant at which the step `later` takes the same run up again.

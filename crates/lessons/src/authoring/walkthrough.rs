@@ -135,6 +135,7 @@ impl StepRuns<'_> {
             subject,
             request,
             response,
+            ..
         } = sentence.get_ref();
         match (at, subject, request, response) {
             (Some(at), Some(subject), None, None) => {
@@ -193,17 +194,21 @@ impl StepRuns<'_> {
         })
     }
 
+    /// Splits `B: truncated 2` into the index of the run, if one is named, and the rest.
+    pub fn split_run<'t>(&self, text: &'t str) -> Result<(Option<usize>, &'t str), Mismatch> {
+        let Some((run, rest)) = text.split_once(':') else {
+            return Ok((None, text));
+        };
+
+        let expected = format!("a run of this step: {}", self.names.join(", "));
+        let side = self.names.iter().position(|shown| shown == run.trim());
+        Ok((Some(side.ok_or(Mismatch::new(run, expected))?), rest.trim()))
+    }
+
     /// Reads `truncated 2` or `B: truncated 2`. Returns the index of the run if it is named.
     fn instant(&self, expression: &Expression) -> Result<(Option<usize>, Instant), Mismatch> {
         let text = expression.get_ref().as_str();
-        let (side, name) = match text.split_once(':') {
-            Some((run, name)) => {
-                let expected = format!("a run of this step: {}", self.names.join(", "));
-                let side = self.names.iter().position(|shown| shown == run.trim());
-                (Some(side.ok_or(Mismatch::new(run, expected))?), name)
-            }
-            None => (None, text),
-        };
+        let (side, name) = self.split_run(text)?;
         let instant = anchor::instant(self.results[side.unwrap_or(0)], name)?;
         let ends = self.results.iter().map(|result| result.run.end);
         let end = ends.max().unwrap_or_default();
