@@ -158,7 +158,7 @@ test("on a phone the pager leads to a question or to text below the screen", asy
   await expect(page.locator(".question button.main")).toBeInViewport({ ratio: 1 });
   await expect(button(page, "Answer the question")).toBeHidden();
 
-  await page.getByRole("link", { name: /^Step 7 / }).click();
+  await open(page, "lessons/en/min-isr-is-a-threshold/?step=4");
   await expect(next(page)).toBeHidden();
   await button(page, "Read on").press("Enter");
   await expect(page.locator(".lesson-text .lesson-prose > *").last()).toBeInViewport({ ratio: 1 });

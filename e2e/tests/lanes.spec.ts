@@ -10,6 +10,12 @@ const lanes = (scope: Page | FrameLocator) => scope.getByRole("slider", { name: 
 const stillLanes = (page: Page) => page.getByRole("img", { name: /^Charts/ });
 const producer = (scope: Page | FrameLocator) => scope.getByRole("group", { name: "Producer", exact: true });
 
+async function openPlayedComparison(page: Page): Promise<void> {
+  await open(page, `${FIRST}?step=7`);
+  await page.getByRole("button", { name: "Send m2" }).click();
+  await page.getByRole("button", { name: "Skip" }).click();
+}
+
 test("the lanes keep a duration secret, grow as the step plays, and then give it", async ({ page }) => {
   await page.clock.install();
   await open(page, "lessons/en/dead-machine/?step=3");
@@ -60,7 +66,7 @@ test("dragging and the arrow keys move the cluster, and the bars stay", async ({
 
 test("the handle has the time since the lanes' start, and a fast drag past the edge reaches the end", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await open(page, `${FIRST}?step=7`);
+  await openPlayedComparison(page);
   const [plot, handle] = [lanes(page).first(), lanes(page).first().locator(".tl-handle")];
   await plot.press("Home");
   await expect(handle).toHaveText(/^0\sms$/);
@@ -74,7 +80,7 @@ test("the handle has the time since the lanes' start, and a fast drag past the e
 
 test("a comparison has A's lanes beside B's on one scale", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  await open(page, `${FIRST}?step=7`);
+  await openPlayedComparison(page);
   const [a, b] = [lanes(page).first(), lanes(page).last()];
   await expect(a).toHaveAccessibleName(/^Charts A.*m2: 13\ss/);
   await expect(b).toHaveAccessibleName(/^Charts B.*m2: 8\sms/);
