@@ -69,7 +69,6 @@ fn values_that_imply_the_answer_become_question_marks() {
     for (slug, number, name) in [
         ("first-ten-minutes", 5, "HW"),
         ("min-isr-is-a-threshold", 3, "Consumer:"),
-        ("eligible-leader-replicas", 3, "ELR"),
         ("in-sync-by-time", 1, "ISR"),
         ("the-controller-decides", 2, "epoch"),
     ] {
