@@ -120,6 +120,41 @@ pub fn repository(name: &str) -> PathBuf {
     target
 }
 
+/// A repository whose lesson sends two records, with the same prose in every language.
+pub fn repository_with_lesson(name: &str, spec: &str, prose: &str) -> PathBuf {
+    let repository = repository(name);
+    fs::write(repository.join("lessons/beliefs.toml"), "belief = []").unwrap();
+
+    let folder = repository.join("lessons").join(LESSON);
+    let script = "set link.latency=4ms\nat 0ms produce\nat 600ms produce\nat 5s check";
+    let files = [("scenario.hw", script), ("lesson.toml", spec)];
+    for (file, text) in files
+        .into_iter()
+        .chain(["en.md", "ko.md", "zh.md"].map(|file| (file, prose)))
+    {
+        fs::write(folder.join(file), text).unwrap();
+    }
+    repository
+}
+
+/// `mistakes` has one per line: file, original text, replacement, and a part of the expected error.
+pub fn assert_mistakes_are_reported(repository: &Path, mistakes: &str) {
+    let folder = repository.join("lessons").join(LESSON);
+    Course::load(repository, Some(LESSON)).unwrap();
+
+    for case in mistakes.trim().lines() {
+        let [file, from, to, expected] = case.split(" | ").collect::<Vec<_>>()[..] else {
+            panic!("{case}")
+        };
+        let path = folder.join(file);
+        let original = fs::read_to_string(&path).unwrap();
+        fs::write(&path, original.replacen(from, &to.replace("\\n", "\n"), 1)).unwrap();
+        let errors = Course::load(repository, Some(LESSON)).err().expect(case);
+        assert!(errors.to_string().contains(expected), "{case}\n{errors}");
+        fs::write(path, original).unwrap();
+    }
+}
+
 #[test]
 fn each_mistake_is_reported_once_with_its_position() {
     let repository = repository("broken");

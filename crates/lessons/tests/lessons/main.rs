@@ -6,6 +6,7 @@ mod broken;
 mod challenges;
 mod comparisons;
 mod compatibility;
+mod decisions;
 mod ending;
 mod lanes;
 mod marks;
@@ -14,7 +15,7 @@ mod questions;
 mod search;
 mod walkthroughs;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::LazyLock;
 
 use highwater_core::clients::Client;
@@ -27,8 +28,9 @@ static COURSE: LazyLock<Course> =
     LazyLock::new(|| Course::load(&root(), None).unwrap_or_else(|errors| panic!("\n{errors}")));
 static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| COURSE.pages(&Text::english()));
 
+/// Cargo runs a test in its package's folder.
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+    PathBuf::from("../..")
 }
 
 fn lessons(pages: &[Page]) -> impl Iterator<Item = &Lesson> {

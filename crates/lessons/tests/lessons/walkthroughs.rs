@@ -1,18 +1,15 @@
 //! Every walkthrough of the course, taken as a reader takes it, and the mistakes that an author can make in one.
 
-use std::fs;
-
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::labels;
 use highwater_diagram::part::Mask;
 use highwater_i18n::Text;
 use highwater_lab::session::{Command, Session};
-use highwater_lessons::authoring::Course;
 use highwater_lessons::content::Step;
 use highwater_lessons::walkthrough::{Cursor, SubjectMessage, Walkthrough};
 
-use super::broken::{LESSON, repository};
+use super::broken::{assert_mistakes_are_reported, repository_with_lesson};
 use super::{PAGES, lesson, lessons};
 
 fn walkthroughs() -> impl Iterator<Item = (&'static Step, &'static Walkthrough)> {
@@ -184,27 +181,6 @@ en.md | Five. | At offset 7. | en.md:10: the number `7` is unchecked
 
 #[test]
 fn each_mistake_in_a_walkthrough_is_reported_with_its_file_and_line() {
-    let repository = repository("walkthroughs");
-    fs::write(repository.join("lessons/beliefs.toml"), "belief = []").unwrap();
-    let folder = repository.join("lessons").join(LESSON);
-    let script = "set link.latency=4ms\nat 0ms produce\nat 600ms produce\nat 5s check";
-    let files = [("scenario.hw", script), ("lesson.toml", SPEC)];
-    for (file, text) in files
-        .into_iter()
-        .chain(["en.md", "ko.md", "zh.md"].map(|file| (file, PROSE)))
-    {
-        fs::write(folder.join(file), text).unwrap();
-    }
-    Course::load(&repository, Some(LESSON)).unwrap();
-    for case in MISTAKES.trim().lines() {
-        let [file, from, to, expected] = case.split(" | ").collect::<Vec<_>>()[..] else {
-            panic!("{case}")
-        };
-        let path = folder.join(file);
-        let original = fs::read_to_string(&path).unwrap();
-        fs::write(&path, original.replacen(from, &to.replace("\\n", "\n"), 1)).unwrap();
-        let errors = Course::load(&repository, Some(LESSON)).err().expect(case);
-        assert!(errors.to_string().contains(expected), "{case}\n{errors}");
-        fs::write(path, original).unwrap();
-    }
+    let repository = repository_with_lesson("walkthroughs", SPEC, PROSE);
+    assert_mistakes_are_reported(&repository, MISTAKES);
 }
