@@ -4,7 +4,6 @@
 use highwater_core::check::random;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
-use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::parse;
 use highwater_core::sim::impact::Blocker;
@@ -363,27 +362,6 @@ fn is_inside(outage: Option<Period>, at: Millis) -> bool {
     outage.is_some_and(|outage| outage.start < at && outage.end.is_none_or(|end| at < end))
 }
 
-/// Counts the logs that hold each acknowledged record, in the state just after the leader sent its response.
-fn fewest_copies(run: &Run) -> Option<usize> {
-    let verdict = sim::verdict(run);
-    let counts = verdict.records.iter().filter_map(|record| {
-        let ack = record.acknowledged?;
-        let response = run.messages.iter().find(|response| {
-            response.message.to == Node::Producer
-                && matches!(response.message.body, Body::ProduceResponse(_))
-                && response.end_event == run.events[ack.event.0 as usize].cause.trigger
-        });
-        let state = run.at(run.after(response.unwrap().sent_event));
-        let brokers = state.cluster().brokers.iter();
-        Some(
-            brokers
-                .filter(|b| b.log.contains_record(record.record).is_some())
-                .count(),
-        )
-    });
-    counts.min()
-}
-
 #[test]
 fn random_answers_agree_with_their_runs() {
     let (languages, mut outages, mut acks) = (every_language(), 0, 0);
@@ -405,11 +383,6 @@ fn random_answers_agree_with_their_runs() {
                 "seed {seed}"
             );
         }
-        assert_eq!(
-            answer.copies.map(|c| c.fewest),
-            fewest_copies(&run),
-            "seed {seed}"
-        );
         for text in &languages {
             assert!(
                 !format_lines(text, &answer).concat().contains(['{', '}']),

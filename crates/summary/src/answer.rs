@@ -1,5 +1,6 @@
 //! Computes a run's [`Answer`]: whether data was lost, how many copies it had, how long writes and reads stopped, and why.
 
+mod ack;
 mod copies;
 mod data;
 mod details;

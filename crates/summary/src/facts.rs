@@ -3,7 +3,7 @@
 use highwater_core::kafka::call::Call;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{Millis, SendId};
+use highwater_core::kafka::ids::{EventId, Millis, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::rules::ControllerKind;
@@ -53,6 +53,10 @@ impl<'a> Facts<'a> {
     /// The application's sends, indexed by their ids.
     pub fn calls(self) -> &'a [Call] {
         &self.final_cluster().producer.calls
+    }
+
+    pub fn event(self, id: EventId) -> &'a Event {
+        &self.run.events[id.0 as usize]
     }
 
     /// The state after all events of a millisecond.

@@ -1,18 +1,19 @@
-//! Counts the replicas that held each record when the leader sent its ack.
+//! Counts the replicas that held each batch when the leader sent its ack.
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
+use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::{RecordVerdict, Run};
 
+use super::ack::Ack;
 use crate::facts::Facts;
 
 /// How well the run's least replicated record was replicated when the leader acknowledged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copies {
-    /// The number of brokers, running or stopped, whose log had the record when the leader sent the ack.
+    /// The number of brokers, running or stopped, whose log had the acknowledged batch when the leader sent the ack.
+    /// Another append of the same records, at another offset or in another epoch, is no copy.
     pub fewest: usize,
     /// The partition's replication factor when the ack was sent, raised to `fewest` if more brokers than that had the record.
     pub replicas: usize,
@@ -37,105 +38,88 @@ pub(super) struct WeakestAck {
 
 impl WeakestAck {
     pub fn of(facts: Facts<'_>) -> Option<WeakestAck> {
-        let (fewest, record, sent) = find_ack_with_fewest_copies(facts)?;
-        let at = facts.run.events.get(sent.0 as usize)?.at;
-        let replicas = facts.partition_at(at).replicas.len().max(fewest);
-        let copies = Copies { fewest, replicas };
-        let verdict = facts.verdict.records.iter().find(|r| r.record == record)?;
-        let acks = facts.acks(verdict)?;
+        let (fewest, ack) = find_ack_with_fewest_copies(facts)?;
+        let replicas = facts.partition_at(ack.sent.at).replicas.len().max(fewest);
         Some(WeakestAck {
-            record,
-            acks,
-            at,
-            copies,
+            record: ack.first_record,
+            acks: ack.acks,
+            at: ack.sent.at,
+            copies: Copies { fewest, replicas },
         })
     }
 }
 
-/// Finds the [`WeakestAck`]. Returns the number of copies, the record's number, and the event that sent the ack.
-fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
-    let run = facts.run;
-    let records = facts.verdict.records.iter();
-    let mut acks: Vec<(EventId, u64)> = records
-        .filter_map(|record| Some((ack_sent_event(run, record)?, record.record)))
+fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, Ack)> {
+    let events = &facts.run.events;
+    let acks_by_sending: Map<_, _> = events
+        .iter()
+        .filter_map(|event| Ack::received_in(facts, event))
+        .map(|ack| (ack.sent.event, ack))
         .collect();
-    acks.sort();
-    let mut logs: Map<BrokerId, ReplayedLog> = Map::new();
-    let mut events = run.events.iter().peekable();
-    let counts = acks.into_iter().map(|(sent, record)| {
+
+    let mut logs = ReplayedLogs::default();
+    let mut events = events.iter().peekable();
+    let counts = acks_by_sending.into_iter().map(|(sent, ack)| {
         while let Some(event) = events.next_if(|event| event.id <= sent) {
-            match event.kind {
-                EventKind::Appended { broker, batch, .. } => {
-                    logs.entry(broker).or_default().append(batch)
-                }
-                EventKind::Truncated {
-                    broker, from, to, ..
-                } => {
-                    // A truncation to a higher offset means that the follower emptied its log and restarted it at `to`.
-                    let end = if to > from { Offset(0) } else { to };
-                    logs.entry(broker).or_default().truncate(end)
-                }
-                EventKind::BrokerStopped { broker, leo, .. }
-                | EventKind::BrokerStarted { broker, leo, .. } => {
-                    logs.entry(broker).or_default().truncate(leo)
-                }
-                _ => {}
-            }
+            logs.apply(&event.kind);
         }
-        let holders = logs.iter().filter(|(_, log)| log.holds(record));
-        (holders.count(), record, sent)
+        (logs.count_copies(ack), ack)
     });
-    counts.min_by_key(|(copies, ..)| *copies)
+    counts.min_by_key(|(copies, _)| *copies)
 }
 
-/// The event in which the leader sent a record's ack. Falls back to the event in which the producer received the ack.
-fn ack_sent_event(run: &Run, record: &RecordVerdict) -> Option<EventId> {
-    let received = record.acknowledged?.event;
-    let response = || {
-        let trigger = run.events.get(received.0 as usize)?.cause.trigger?;
-        match run.events.get(trigger.0 as usize)?.kind {
-            EventKind::MessageArrived { message } => run.messages.get(message.0 as usize),
-            _ => None,
-        }
-    };
-    Some(response().map_or(received, |response| response.sent_event))
-}
-
-/// One broker's log, rebuilt from the run's events.
+/// The batches that each broker has appended during the run and still has.
 #[derive(Default)]
-struct ReplayedLog {
-    batches: Vec<Batch>,
-    /// The number of times that each record occurs in the log, indexed by record number.
-    occurrences: Vec<u32>,
-}
+struct ReplayedLogs(Map<BrokerId, Vec<Batch>>);
 
-impl ReplayedLog {
-    fn holds(&self, record: u64) -> bool {
-        self.occurrences
-            .get(record as usize)
-            .is_some_and(|n| *n > 0)
-    }
-
-    fn append(&mut self, batch: Batch) {
-        self.occurrences_mut(batch).iter_mut().for_each(|n| *n += 1);
-        self.batches.push(batch);
-    }
-
-    fn truncate(&mut self, end: Offset) {
-        while let Some(batch) = self.batches.pop_if(|batch| batch.end() > end) {
-            self.occurrences_mut(batch).iter_mut().for_each(|n| *n -= 1);
-            if let Some(kept) = batch.up_to(end) {
-                self.append(kept);
+impl ReplayedLogs {
+    fn apply(&mut self, kind: &EventKind) {
+        match *kind {
+            EventKind::Appended { broker, batch, .. } => {
+                self.0.entry(broker).or_default().push(batch)
             }
+            // A truncation to a higher offset means that the follower emptied its log and restarted it at `to`.
+            EventKind::Truncated {
+                broker, from, to, ..
+            } if to > from => self.truncate(broker, Offset(0)),
+            EventKind::Truncated {
+                broker, to: leo, ..
+            }
+            | EventKind::BrokerStopped { broker, leo, .. }
+            | EventKind::BrokerStarted { broker, leo, .. } => self.truncate(broker, leo),
+            _ => {}
         }
     }
 
-    fn occurrences_mut(&mut self, batch: Batch) -> &mut [u32] {
-        let Payload::Records { first } = batch.payload else {
-            return &mut [];
+    fn truncate(&mut self, broker: BrokerId, end: Offset) {
+        let log = self.0.entry(broker).or_default();
+        while let Some(batch) = log.pop_if(|batch| batch.end() > end) {
+            log.extend(batch.up_to(end));
+        }
+    }
+
+    fn count_copies(&self, ack: Ack) -> usize {
+        // A leader that mistakes new records for a retry acknowledges them without having them.
+        let Some(epoch) = self.epoch_of_copy(ack.broker, ack) else {
+            return 0;
         };
-        let (first, end) = (first as usize, (first + batch.count) as usize);
-        self.occurrences.resize(self.occurrences.len().max(end), 0);
-        &mut self.occurrences[first..end]
+        self.0
+            .keys()
+            .filter(|broker| self.epoch_of_copy(**broker, ack) == Some(epoch))
+            .count()
+    }
+
+    /// The epoch of the last acknowledged record in a broker's log, if it is at the acknowledged offset.
+    fn epoch_of_copy(&self, broker: BrokerId, ack: Ack) -> Option<LeaderEpoch> {
+        let last = ack.count.saturating_sub(1);
+        let offset = ack.base.plus(last);
+        let record = Payload::Records {
+            first: ack.first_record + last,
+        };
+
+        let log = self.0.get(&broker)?;
+        let batch = log.get(log.partition_point(|batch| batch.end() <= offset))?;
+        let rest = batch.starting_at(offset)?;
+        (rest.base == offset && rest.payload == record).then_some(rest.epoch)
     }
 }

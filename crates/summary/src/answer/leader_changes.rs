@@ -6,6 +6,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Outage};
 
+use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
@@ -85,7 +86,7 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     Some(findings)
 }
 
-/// Reports the `wanted` records that each fenced or replaced leader appended and acknowledged. The moment that any leader
+/// Reports the `wanted` records that each fenced or replaced leader acknowledged. The moment that any leader
 /// needs to learn of its successor does not count.
 pub fn kept_acknowledging_findings(
     facts: Facts<'_>,
@@ -94,13 +95,12 @@ pub fn kept_acknowledging_findings(
     let finding = |broker| {
         let is_deposed = |status: &ClusterStatus| status.role_of(broker) == ReplicaRole::Deposed;
         let records = facts.records(&|record| {
-            let Some(append) = record.acknowledged.and(record.appended.last()) else {
+            let Some(ack) = Ack::of(facts, record) else {
                 return false;
             };
-            let (at, event) = (append.since.at, append.since.event);
-            let around = [at.since(NOTICEABLE), at.plus(NOTICEABLE)];
-            append.broker == broker
-                && is_deposed(facts.index.status_after_events(event.0))
+            let around = [ack.sent.at.since(NOTICEABLE), ack.sent.at.plus(NOTICEABLE)];
+            ack.broker == broker
+                && is_deposed(facts.index.status_after_events(ack.sent.event.0))
                 && around.iter().any(|at| is_deposed(facts.index.at(*at)))
                 && wanted(record)
         })?;

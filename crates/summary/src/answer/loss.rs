@@ -3,17 +3,18 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::Blocker;
 
+use super::ack::Ack;
 use super::leader_changes::kept_acknowledging_findings;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
 /// Explains the run's losses. `vanished` is the sorted list of `acks=0` records that went missing before becoming readable.
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
-    let mut causes = Vec::from_iter(explain_uncommitted_loss(facts));
+    let mut causes = explain_uncommitted_losses(facts);
     causes.extend(explain_committed_loss(facts).into_iter().flatten());
     let is_named = |record: &RecordVerdict| {
         causes.iter().any(|cause| {
@@ -37,51 +38,61 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
 }
 
 /// Explains the loss of `acks=1` records that were acknowledged but never committed.
-fn explain_uncommitted_loss(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
-    let premature = |r: &RecordVerdict| {
-        r.lost.is_some()
-            && r.acknowledged.is_some()
-            && r.committed.is_none()
-            && facts.acks(r) == Some(Acks::Leader)
-    };
-    let deposed_leader = |record: &RecordVerdict| {
-        let holds = &facts.impact.record(record.record)?.ack.as_ref()?.holds;
-        let append = record.appended.last()?;
-        let hold = holds.iter().rfind(|hold| hold.start <= append.since.at)?;
-        (premature(record) && hold.by == Blocker::WrongLeader(append.broker))
-            .then_some(append.broker)
-    };
-    let deposed = facts
-        .verdict
-        .records
+fn explain_uncommitted_losses(facts: Facts<'_>) -> Vec<Finding> {
+    let crashes: Vec<(BrokerId, EventId)> = facts
+        .run
+        .events
         .iter()
-        .find_map(deposed_leader)
-        .and_then(|broker| {
-            let records = facts.records(&|r| deposed_leader(r) == Some(broker))?;
-            Some(Finding::DeposedLeaderAck { broker, records })
+        .filter_map(|event| match event.kind {
+            EventKind::BrokerStopped { broker, how, .. } if how != Stop::Clean => {
+                Some((broker, event.id))
+            }
+            _ => None,
+        })
+        .collect();
+
+    let mut early = Records::new();
+    let mut crashed = true;
+    let mut by_replaced_leader: Map<BrokerId, Records> = Map::new();
+    for record in facts.verdict.lost() {
+        let (Some(ack), Some(lost)) = (Ack::of(facts, record), record.lost) else {
+            continue;
+        };
+        if ack.acks != Acks::Leader || record.committed.is_some() {
+            continue;
+        }
+
+        if was_replaced(facts, ack.broker, ack.sent.event) {
+            by_replaced_leader
+                .entry(ack.broker)
+                .or_default()
+                .push(record.record);
+        } else {
+            early.push(record.record);
+            let until_loss = ack.sent.event..=lost.event;
+            crashed &= crashes
+                .iter()
+                .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
+        }
+    }
+
+    let mut causes = Vec::new();
+    if !early.is_empty() {
+        causes.push(Finding::EarlyAck {
+            records: early,
+            crashed,
         });
-    let early = facts.records(&|r| premature(r) && deposed_leader(r).is_none());
-    let first = facts
-        .verdict
-        .records
-        .iter()
-        .find(|r| premature(r) && deposed_leader(r).is_none());
-    let crashed = first.is_some_and(|record| leader_crashed_before_loss(facts, record));
-    early
-        .map(move |records| Finding::EarlyAck { records, crashed })
-        .into_iter()
-        .chain(deposed)
+    }
+    for (broker, records) in by_replaced_leader {
+        causes.push(Finding::DeposedLeaderAck { broker, records });
+    }
+    causes
 }
 
-/// Whether the broker that last appended a record stopped uncleanly between that append and the record's loss.
-fn leader_crashed_before_loss(facts: Facts<'_>, record: &RecordVerdict) -> bool {
-    let (Some(append), Some(lost)) = (record.appended.last(), record.lost) else {
-        return false;
-    };
-    facts.run.events.iter().any(|event| {
-        matches!(event.kind, EventKind::BrokerStopped { broker, how, .. } if broker == append.broker && how != Stop::Clean)
-            && (append.since.event..=lost.event).contains(&event.id)
-    })
+/// Whether the controller's leader was another broker than `broker` when `event` happened.
+fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
+    let leader = facts.index.status_after_events(event.0).partition.leader;
+    leader.is_some_and(|leader| leader != broker)
 }
 
 /// Explains the first lost committed record. Records that the producer sent take priority over those that the log started with.

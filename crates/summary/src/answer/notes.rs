@@ -91,7 +91,7 @@ pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
         .verdict
         .records
         .iter()
-        .filter(|r| facts.acks(r) == Some(Acks::All));
+        .filter(|r| r.acknowledged.is_some() && facts.acks(r) == Some(Acks::All));
     let commits = writes.filter_map(|record| {
         let event = facts.run.events.get(record.committed?.event.0 as usize)?;
         let EventKind::HwChanged { broker, .. } = event.kind else {
