@@ -272,7 +272,7 @@ fn the_cause_names_what_did_the_harm() {
         ),
         (
             "set client=java min.insync.replicas=3 / at 2.8s kill 1 / at 12.2s produce / at 13.6s start 1",
-            "stopped for 11.9 s … For 8.5 s … For 2.9 s … Other waits took about 500 ms",
+            "stopped for 11.9 s … For 8.5 s … For 2.9 s",
         ),
     ] {
         assert_answer(script, "", phrases);
@@ -423,7 +423,7 @@ fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected
         highwater_i18n::headline::headline(&Text::english(), &both)
     );
     assert!(
-        full.contains("m1 failed with") && full.contains("m2 was rejected with"),
+        full.contains("m1 failed with") && full.contains("m2 was rejected: 1 replica in sync"),
         "{full}"
     );
 }
@@ -461,9 +461,12 @@ fn a_failed_send_names_the_limit_that_ran_out() {
         assert_answer(script, settings, phrases);
     }
     let loss = Answer::of(&run("four-toggles", ""));
-    assert!(!words("four-toggles", "").contains("retries"));
+    assert!(!words("four-toggles", "").contains("m3"));
     let full = headline(&Text::english(), &loss).details.join(" ");
-    assert!(full.contains("m3 (retries=0)"), "{full}");
+    assert!(
+        full.contains("m3 was rejected: 1 replica in sync") && !full.contains("retries"),
+        "{full}"
+    );
     // No setting would have made the producer retry these.
     for script in [
         &format!("set producer.metadata=fresh / {SMALL_ISR}"),

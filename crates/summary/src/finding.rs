@@ -32,6 +32,19 @@ pub enum Severity {
     Loss,
 }
 
+/// The values that a leader compared when it rejected sends with NOT_ENOUGH_REPLICAS.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct IsrShortfall {
+    /// The size of the smallest ISR at any of the rejections.
+    pub fewest: u64,
+    /// The size of the largest one.
+    pub most: u64,
+    /// The effective `min.insync.replicas`.
+    pub min: u64,
+    /// The configured `min.insync.replicas`, if the number of replicas capped it.
+    pub capped_from: Option<u64>,
+}
+
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
@@ -121,6 +134,8 @@ pub enum Finding {
     Unbatched,
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
+    /// Why records are still hidden from the consumer when the run ends.
+    HiddenRecordsCause(WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
     /// An outage that outlasts the run ends when the controller's periodic check elects the preferred leader.
@@ -159,6 +174,11 @@ pub enum Finding {
         outcome: Outcome,
         /// Whether brokers rejected every attempt, so that none appended the records.
         is_rejected: bool,
+    },
+    /// No broker appended these records, and the last one to respond rejected them because its ISR was too small.
+    RejectedBelowMinIsr {
+        records: Records,
+        shortfall: IsrShortfall,
     },
     /// The producer failed these records without sending them, because their transaction was unusable.
     Discarded(Records),
@@ -209,7 +229,9 @@ pub enum Finding {
 impl Finding {
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
-            Finding::Because(cause) | Finding::OngoingOutageCause(_, cause) => Some(cause),
+            Finding::Because(cause)
+            | Finding::HiddenRecordsCause(cause)
+            | Finding::OngoingOutageCause(_, cause) => Some(cause),
             _ => None,
         }
     }

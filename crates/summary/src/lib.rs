@@ -29,7 +29,7 @@ pub use cause::{FollowerFault, WaitCause, WaitReason};
 pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
-pub use finding::{Finding, Records, Severity};
+pub use finding::{Finding, IsrShortfall, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 pub use limit::Limit;
 use losses::UnnamedLoss;

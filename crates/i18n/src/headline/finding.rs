@@ -4,7 +4,7 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
-use highwater_summary::{Finding, HypotheticalSend, Part};
+use highwater_summary::{Finding, HypotheticalSend, IsrShortfall, Part};
 
 use super::cause::{self, cause_clause};
 use crate::answer::describe_hypothetical_send;
@@ -163,6 +163,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 None => say!(text, CauseWhole, cause),
             }
         }
+        Finding::HiddenRecordsCause(found) => {
+            say!(text, CauseOfHidden, cause = cause_clause(text, found))
+        }
         Finding::OngoingOutageCause(Part::Writes, found) => {
             say!(text, CauseOfWrites, cause = cause_clause(text, found))
         }
@@ -208,6 +211,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             outcome,
             is_rejected,
         } => failure(text, names(records), *outcome, *is_rejected),
+        Finding::RejectedBelowMinIsr { records, shortfall } => {
+            min_isr_rejection(text, names(records), *shortfall)
+        }
         Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
         Finding::TimedOut {
             records,
@@ -324,6 +330,25 @@ fn failure(text: &Text, records: Arg<'_>, outcome: Outcome, is_rejected: bool) -
         Outcome::NoLeader | Outcome::LeaderDown => say!(text, SendNoLeader, records),
         _ => say!(text, SendDisconnected, records),
     }
+}
+
+fn min_isr_rejection(text: &Text, records: Arg<'_>, shortfall: IsrShortfall) -> String {
+    let IsrShortfall {
+        fewest,
+        most,
+        min,
+        capped_from,
+    } = shortfall;
+    let size = if fewest == most {
+        most.to_string()
+    } else {
+        format!("{fewest}–{most}")
+    };
+    let min = match capped_from {
+        Some(value) => say!(text, MinIsrCappedAt, value, min),
+        None => min.to_string(),
+    };
+    say!(text, SendBelowMinIsr, records, size, n = most, min)
 }
 
 /// Describes a run that the simulator stopped early because it reached a simulation limit.

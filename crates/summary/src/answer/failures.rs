@@ -1,14 +1,17 @@
 //! Findings about sends that were not acknowledged, in terms of the error that the application receives.
 
-use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::ids::{Millis, SendId};
+use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::{Blocker, Delivery, Hold, Write};
+use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use crate::cause::explain;
-use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::{Finding, Records};
+use crate::facts::{Facts, NOTICEABLE, recorded_count};
+use crate::finding::{Finding, IsrShortfall, Records};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
 
@@ -23,102 +26,214 @@ struct FailureGroup<'a> {
     first: &'a RecordVerdict,
     write: &'a Write,
     is_rejected: bool,
+    /// Set if min ISR kept the records out of the log.
+    shortfall: Option<IsrShortfall>,
     records: Records,
+}
+
+impl FailureGroup<'_> {
+    fn failed_like(&self, other: &FailureGroup<'_>) -> bool {
+        let minimum = |shortfall: IsrShortfall| (shortfall.min, shortfall.capped_from);
+        self.write.delivery == other.write.delivery
+            && self.is_rejected == other.is_rejected
+            && self.shortfall.map(minimum) == other.shortfall.map(minimum)
+    }
+
+    fn absorb(&mut self, later: FailureGroup<'_>) {
+        self.records.extend(later.records);
+        if let (Some(own), Some(other)) = (&mut self.shortfall, later.shortfall) {
+            own.fewest = own.fewest.min(other.fewest);
+            own.most = own.most.max(other.most);
+        }
+    }
 }
 
 /// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
 /// `outages` are those of writes.
 pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Vec<Finding>> {
-    let mut groups: Vec<FailureGroup<'_>> = Vec::new();
-    for record in &facts.verdict.records {
-        if record.acknowledged.is_none()
-            && let Some(write) = facts.impact.record(record.record)
-        {
-            let is_rejected = facts.failures.get(&write.send) == Some(&SendFailure::Rejected);
-            match groups.iter_mut().find(|group| {
-                group.write.delivery == write.delivery && group.is_rejected == is_rejected
-            }) {
-                Some(group) => group.records.push(record.record),
-                None => groups.push(FailureGroup {
-                    first: record,
-                    write,
-                    is_rejected,
-                    records: vec![record.record],
-                }),
-            }
-        }
-    }
-    groups
-        .into_iter()
-        .filter_map(|group| explain_failure(facts, outages, group))
+    let explain_group = |group: &FailureGroup<'_>| {
+        let mut findings = describe_failure(facts, group)?;
+        findings.extend(explain_wait(facts, outages, group.write));
+        Some(findings)
+    };
+    group_failures(facts)
+        .iter()
+        .filter_map(explain_group)
         .collect()
 }
 
-fn explain_failure(
-    facts: Facts<'_>,
-    outages: &[ServiceOutage],
-    FailureGroup {
-        first,
-        write,
-        is_rejected,
-        records,
-    }: FailureGroup<'_>,
-) -> Option<Vec<Finding>> {
-    let (settings, wait) = (facts.settings(), write.ack.as_ref()?);
+fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
+    let mut groups: Vec<FailureGroup<'_>> = Vec::new();
+    if facts.failures.is_empty() {
+        return groups;
+    }
+
+    let shortfalls = last_shortfalls(facts);
+    for record in &facts.verdict.records {
+        let (None, Some(write)) = (record.acknowledged, facts.impact.record(record.record)) else {
+            continue;
+        };
+        let is_kept_out = record.appended.is_empty()
+            && matches!(record.refused, Some((KafkaError::NotEnoughReplicas, _)));
+        let failure = FailureGroup {
+            first: record,
+            write,
+            is_rejected: facts.failures.get(&write.send) == Some(&SendFailure::Rejected),
+            shortfall: if is_kept_out {
+                shortfalls.get(&write.send).copied()
+            } else {
+                None
+            },
+            records: vec![record.record],
+        };
+
+        match groups.iter_mut().find(|group| group.failed_like(&failure)) {
+            Some(group) => group.absorb(failure),
+            None => groups.push(failure),
+        }
+    }
+    groups
+}
+
+/// The last rejection by min ISR of each send that had one.
+fn last_shortfalls(facts: Facts<'_>) -> Map<SendId, IsrShortfall> {
+    let mut configured = u64::from(facts.settings().min_insync_replicas);
+    let mut shortfalls = Map::new();
+    for event in &facts.run.events {
+        match event.kind {
+            EventKind::ConfigSet {
+                name: "min.insync.replicas",
+                value: Value::Count(value),
+                result: Ok(()),
+            } => configured = value,
+            EventKind::AppendRefused { send, .. } if event.cause.rule == Rule::MinIsrGate => {
+                if let Some(shortfall) = read_shortfall(facts, event, configured) {
+                    shortfalls.insert(send, shortfall);
+                }
+            }
+            _ => {}
+        }
+    }
+    shortfalls
+}
+
+fn read_shortfall(facts: Facts<'_>, rejection: &Event, configured: u64) -> Option<IsrShortfall> {
+    let in_sync = recorded_count(rejection, Quantity::IsrSize)?;
+    let min = recorded_count(rejection, Quantity::MinIsr)?;
+
+    // A leader that has not learned of a new value also uses a lower one, so a difference alone shows no cap.
+    let replicas = facts.partition_at(rejection.at).replicas.len() as u64;
+    let is_capped =
+        facts.settings().rules.min_isr_capped_at_rf && min == replicas && min < configured;
+    Some(IsrShortfall {
+        fewest: in_sync,
+        most: in_sync,
+        min,
+        capped_from: is_capped.then_some(configured),
+    })
+}
+
+/// Says what made the sends fail, then which limit ran out. Returns `None` if they have not failed.
+fn describe_failure(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<Vec<Finding>> {
+    let records = group.records.clone();
     let mut findings = Vec::new();
-    match write.delivery {
-        Delivery::Failed(Outcome::Refused(_)) if write.attempts == 0 => {
+    if let Some(shortfall) = group.shortfall {
+        findings.push(Finding::RejectedBelowMinIsr {
+            records: records.clone(),
+            shortfall,
+        });
+    }
+
+    match group.write.delivery {
+        Delivery::Failed(Outcome::Refused(_)) if group.write.attempts == 0 => {
             findings.push(Finding::Discarded(records))
         }
         Delivery::Failed(outcome) => {
-            findings.push(Finding::Failed {
-                records: records.clone(),
-                outcome,
-                is_rejected,
-            });
-            // The raw producer has no cached metadata, and ignores `retries`.
-            if settings.producer_metadata != ProducerMetadata::Fresh {
-                let call = facts.calls().get(write.send.0 as usize)?;
-                if was_misdirected(first) && call.to.is_none() {
-                    findings.push(Finding::StaleMetadata);
-                }
-                let is_fatal = matches!(outcome, Outcome::Refused(error) if !error.retriable());
-                if call.retries_left == 0 && !is_fatal {
-                    let retries = settings.retries;
-                    findings.push(Finding::NoRetriesLeft { records, retries });
-                }
+            let is_stated = group.shortfall.is_some()
+                && outcome == Outcome::Refused(KafkaError::NotEnoughReplicas);
+            if !is_stated {
+                findings.push(Finding::Failed {
+                    records,
+                    outcome,
+                    is_rejected: group.is_rejected,
+                });
             }
+            findings.extend(explain_last_attempt(facts, group, outcome));
         }
         Delivery::TimedOut => {
-            let setting = if settings.rules.delivery_timeout {
+            let setting = if facts.settings().rules.delivery_timeout {
                 "delivery.timeout.ms"
             } else {
                 "request.timeout.ms"
             };
+            let after = group.write.ack.as_ref()?.length();
             findings.push(Finding::TimedOut {
                 records,
-                after: wait.length(),
+                after,
                 setting,
             });
-            findings.extend(first.refused.map(|(error, _)| Finding::OnlyRetried(error)));
+            findings.extend(
+                group
+                    .first
+                    .refused
+                    .map(|(error, _)| Finding::OnlyRetried(error)),
+            );
         }
         _ => return None,
     }
-    // Add the cause of the send's wait. Skip it for a broken connection, which the wait does not explain, and during an outage
-    // of writes, whose causes are reported separately. Those do not say that a transaction held the send back.
-    let is_connection_broken = matches!(
+    Some(findings)
+}
+
+/// Says why the last attempt went to the wrong broker, if it did, and why no other followed.
+fn explain_last_attempt(
+    facts: Facts<'_>,
+    group: &FailureGroup<'_>,
+    outcome: Outcome,
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    // The raw producer has no cached metadata, and ignores `retries`.
+    if facts.settings().producer_metadata == ProducerMetadata::Fresh {
+        return findings;
+    }
+
+    let call = &facts.calls()[group.write.send.0 as usize];
+    if was_misdirected(group.first) && call.to.is_none() {
+        findings.push(Finding::StaleMetadata);
+    }
+
+    let retries = facts.settings().retries;
+    let is_fatal = matches!(outcome, Outcome::Refused(error) if !error.retriable());
+    // A reader would take `retries=0` for the reason of a rejection.
+    let is_single_rejection = group.is_rejected && retries == 0;
+    if call.retries_left == 0 && !is_fatal && !is_single_rejection {
+        findings.push(Finding::NoRetriesLeft {
+            records: group.records.clone(),
+            retries,
+        });
+    }
+    findings
+}
+
+/// The cause of a failed send's wait, unless an outage of writes reports it.
+fn explain_wait(facts: Facts<'_>, outages: &[ServiceOutage], write: &Write) -> Option<Finding> {
+    // The wait does not explain a broken connection.
+    if matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
-    );
-    let mut outages = outages.iter();
-    let overlaps_outage = outages.any(|outage| outage.period.overlap(wait.into()) > Millis(0));
-    let hold = wait.main_hold().filter(|hold| {
-        hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. })
-    });
-    let is_new =
-        |hold: &&Hold| !overlaps_outage || matches!(hold.by, Blocker::PreviousTransaction(_));
-    if let Some(hold) = hold.filter(|hold| !is_connection_broken && is_new(hold)) {
-        findings.extend(explain(facts, &hold.into()).map(Finding::Because));
+    ) {
+        return None;
     }
-    Some(findings)
+
+    let wait = write.ack.as_ref()?;
+    let hold = wait.main_hold()?;
+    let is_brief = hold.length() < NOTICEABLE && !matches!(hold.by, Blocker::BelowMinIsr { .. });
+    // An outage's causes do not say that a transaction held the send back.
+    let is_reported = !matches!(hold.by, Blocker::PreviousTransaction(_))
+        && outages
+            .iter()
+            .any(|outage| outage.period.overlap(wait.into()) > Millis(0));
+    if is_brief || is_reported {
+        return None;
+    }
+    explain(facts, &hold.into()).map(Finding::Because)
 }

@@ -2,10 +2,10 @@
 
 use std::mem::discriminant;
 
+use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 
-use super::Data;
 use super::copies::WeakestAck;
 use super::failures::failed_send_findings;
 use super::leader_changes::{handover_finding, kept_acknowledging_findings};
@@ -13,6 +13,7 @@ use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, ServiceDelays};
+use super::{Data, Part};
 use crate::cause::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::Finding;
@@ -22,40 +23,88 @@ use crate::limit::Limit;
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Explains the most serious thing in the run and the limits that made sends fail, then what is unfinished at its end and what
-/// will happen afterwards.
+/// Explains the most serious thing in the run and why sends failed, then what is unfinished at its end and what will happen
+/// afterwards.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     services: &[ServiceDelays<'_>; 2],
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
-    let failures = failed_send_findings(facts, services[0].outages).concat();
-    let mut reasons = explain_worst(facts, problem, services);
-    if reasons.is_empty() {
-        reasons.extend(failures.first().cloned());
-    }
+    let lasting: Vec<Finding> = services.iter().filter_map(explain_lasting_delay).collect();
+    let mut reasons = match problem {
+        Some(problem) if !problem.causes.is_empty() => {
+            problem.causes.iter().take(MAX_CAUSES).cloned().collect()
+        }
+        _ => {
+            // An ELR or unclean election that lost nothing still shortened the outage.
+            let mut reasons: Vec<Finding> = lossless_election_finding(facts).into_iter().collect();
+            if lasting.is_empty() {
+                reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len()));
+            }
+            reasons
+        }
+    };
+
+    // After a loss, the short answer omits failed sends, because a reader would take them for part of its cause.
     let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
     if !has_loss {
+        let is_explained = !reasons.is_empty() || !lasting.is_empty();
         reasons.extend(kept_acknowledging_findings(facts, &|_| true));
+        reasons.extend(explain_failed_sends(facts, services, is_explained));
+    }
+
+    let is_new = |found: &Finding| {
+        reasons
+            .iter()
+            .all(|reason| reason.wait_cause() != found.wait_cause())
+    };
+    match lasting.into_iter().find(is_new) {
+        // With nothing else to say, there is room for the other client's delay, and no need to name the outage.
+        Some(Finding::OngoingOutageCause(..)) if reasons.is_empty() => {
+            reasons = explain_delay(facts, services, MAX_CAUSES)
+        }
+        other => reasons.extend(other),
     }
     if reasons.is_empty() {
         reasons.extend(fallback_reason(facts, weakest));
     }
-    // After a loss, the short answer omits failed sends, because a reader would take them for part of its cause.
-    for failure in failures.into_iter().filter(|_| !has_loss) {
-        let is_limit = matches!(
-            failure,
-            Finding::NoRetriesLeft { .. } | Finding::TimedOut { .. }
-        );
-        let is_named = |reason| discriminant(reason) == discriminant(&failure);
-        if is_limit && !reasons.iter().any(is_named) {
-            reasons.push(failure);
-        }
-    }
-    let unwritten = (facts.run.rejected_markers()).find(|marker| marker.is_pending);
+
+    let unwritten = facts
+        .run
+        .rejected_markers()
+        .find(|marker| marker.is_pending);
     reasons.extend(unwritten.map(Finding::MarkerRejected));
     reasons.extend(outlook_finding(facts, services));
+    reasons
+}
+
+/// Names a broker's reason for refusing sends, and the limit that ran out, each kind once. Other failures, such as a closed
+/// connection, follow from the run's main problem, and are left out if that `is_explained`.
+fn explain_failed_sends(
+    facts: Facts<'_>,
+    [writes, _]: &[ServiceDelays<'_>; 2],
+    is_explained: bool,
+) -> Vec<Finding> {
+    let mut reasons = Vec::new();
+    for finding in failed_send_findings(facts, writes.outages).concat() {
+        let is_wanted = match finding {
+            Finding::RejectedBelowMinIsr { .. }
+            | Finding::Failed {
+                outcome: Outcome::Refused(_),
+                ..
+            }
+            | Finding::NoRetriesLeft { .. }
+            | Finding::TimedOut { .. } => true,
+            _ => !is_explained && reasons.is_empty(),
+        };
+        let is_named = reasons
+            .iter()
+            .any(|reason| discriminant(reason) == discriminant(&finding));
+        if is_wanted && !is_named {
+            reasons.push(finding);
+        }
+    }
     reasons
 }
 
@@ -80,40 +129,18 @@ pub(super) fn outlook_finding(
     })
 }
 
-/// Explains `problem` (the worst loss, duplication etc.), or else the worst delay. An outage that outlasts the run can add its
-/// own cause.
-fn explain_worst(
-    facts: Facts<'_>,
-    problem: Option<&RecordProblem>,
-    services: &[ServiceDelays<'_>; 2],
-) -> Vec<Finding> {
-    let of_problem = problem.iter().flat_map(|problem| &problem.causes);
-    let mut reasons: Vec<Finding> = of_problem.take(MAX_CAUSES).cloned().collect();
-    if !reasons.is_empty() {
-        let is_new =
-            |found: &Finding| !reasons.iter().any(|r| r.wait_cause() == found.wait_cause());
-        let lasting = services
-            .iter()
-            .filter_map(explain_ongoing_outage)
-            .find(is_new);
-        reasons.extend(lasting);
-        return reasons;
+/// Explains an outage that outlasts the run, or else records that are still hidden at its end.
+fn explain_lasting_delay(service: &ServiceDelays<'_>) -> Option<Finding> {
+    if service.availability.has_ongoing_outage() {
+        let cause = service.longest_outage()?.causes.first()?;
+        return Some(Finding::OngoingOutageCause(service.part, cause.clone()));
     }
-    // Mention an ELR or unclean election even though it lost nothing, because it shortened the outage.
-    reasons.extend(lossless_election_finding(facts));
-    match services.iter().find_map(explain_ongoing_outage) {
-        Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
-        _ => reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len())),
-    }
-    reasons
-}
 
-fn explain_ongoing_outage(service: &ServiceDelays<'_>) -> Option<Finding> {
-    let outage = service
-        .longest_outage()
-        .filter(|outage| outage.period.end.is_none())?;
-    let cause = outage.causes.first()?.clone();
-    Some(Finding::OngoingOutageCause(service.part, cause))
+    let (period, causes) = service.worst.as_ref()?;
+    if service.part != Part::Reads || period.end.is_some() {
+        return None;
+    }
+    causes.first().cloned().map(Finding::HiddenRecordsCause)
 }
 
 /// Explains the worst delay (`ServiceDelays::worst`) of either writes or reads, with at most `max_causes` causes.
