@@ -3,35 +3,26 @@
 mod clients;
 mod followers;
 mod leader;
+mod ranking;
 mod transaction;
-
-use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
 pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
+pub(crate) use ranking::{causes_of, insert_by_share, is_major_share};
 pub(crate) use transaction::HangingTransaction;
 
-use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
-use crate::interval::{Interval, Period};
+use crate::facts::Facts;
+use crate::interval::Interval;
 use crate::limit::Limit;
-
-/// A wait's only cause counts as the cause of the whole wait if it took at least this many twentieths of it.
-const WHOLE_WAIT_TWENTIETHS: u64 = 19;
-
-/// A client's timeout explains a wait alone if the two differ by at most the wait divided by this.
-const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
-
-/// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
-const MAJOR_SHARE_DIVISOR: u64 = 4;
 
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WaitReason {
-    /// The leader was down (if `dead`) or unresponsive until its session expired.
+    /// The leader was down (if `dead`) or unresponsive until its session expired. Several `brokers` led one after another.
     LeaderSession {
-        broker: BrokerId,
+        brokers: BrokerSet,
         dead: bool,
     },
     /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session timeout.
@@ -39,6 +30,8 @@ pub enum WaitReason {
         broker: BrokerId,
         dead: bool,
     },
+    /// The links of both clients to this leader were cut or held. That gives the controller no reason to replace it.
+    ClientsCutOff(BrokerId),
     /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
     NoController {
         quorum: bool,
@@ -60,7 +53,7 @@ pub enum WaitReason {
     UncleanTimer,
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
-    /// The ISR was below the minimum, because these replicas had left it.
+    /// The ISR was below the minimum, because these replicas had left it. `missing` is empty if they changed meanwhile.
     SmallIsr {
         missing: BrokerSet,
         min: u32,
@@ -140,6 +133,8 @@ pub enum WaitReason {
     },
     /// The record was readable, but the broker held the consumer's fetch for all of `fetch.max.wait.ms`.
     ConsumerFetchWait,
+    /// The request lay unread at this broker, which was working through earlier requests of the same connection.
+    ConnectionQueue(BrokerId),
     Network,
     /// The batch was queued in the producer, for example behind earlier batches. A retry back-off is `RetryBackoff`.
     ProducerQueue,
@@ -167,6 +162,19 @@ pub struct WaitCause {
 }
 
 impl WaitReason {
+    /// Whether this condition keeps appended records from becoming readable, by holding the leader's HW or LSO back.
+    pub(crate) fn hides_records(&self) -> bool {
+        matches!(
+            self,
+            WaitReason::HwFrozen { .. }
+                | WaitReason::Followers { .. }
+                | WaitReason::TooFarBehind(_)
+                | WaitReason::JoiningFollowers(_)
+                | WaitReason::RemovalNeededController(_)
+                | WaitReason::Transaction { .. }
+        )
+    }
+
     pub(crate) fn limited_by(self, limit: impl Into<Option<Limit>>) -> WaitCause {
         WaitCause {
             cause: self,
@@ -177,6 +185,15 @@ impl WaitReason {
 }
 
 impl WaitCause {
+    /// Whether a setting decided this wait: a timeout, or `min.insync.replicas`.
+    pub(crate) fn names_setting(&self) -> bool {
+        self.limit.is_some()
+            || matches!(
+                self.cause,
+                WaitReason::SmallIsr { .. } | WaitReason::HwFrozen { .. }
+            )
+    }
+
     /// How long the client waits before giving up on a former leader or an unresponsive broker. `None` for any other cause.
     pub(crate) fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
@@ -251,118 +268,4 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
         Blocker::ProducerQueue => clients::explain_producer_queue(facts, interval),
         _ => return None,
     })
-}
-
-/// Returns the causes of a wait that are worth reporting (see [`is_major_share`]), the most important first. A client timeout
-/// that ranks first and roughly equals the wait is the only cause. A wait that outlasts the run gets only its last cause.
-pub(crate) fn causes_of(
-    facts: Facts<'_>,
-    intervals: &[Interval],
-    wait: Period,
-    explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
-) -> Vec<WaitCause> {
-    let Some(total) = wait.duration() else {
-        return Vec::from_iter(intervals.last().and_then(|last| explain(facts, last)));
-    };
-    let below_min_isr =
-        (intervals.iter()).filter(|part| matches!(part.by, Blocker::BelowMinIsr { .. }));
-    let leads_below_min_isr = |span: &Interval| {
-        let soon = span.end_or_forever()..span.end_or_forever().plus(NOTICEABLE);
-        below_min_isr.clone().any(|next| soon.contains(&next.start))
-    };
-    let mut intervals = attribute_to_deciding_blockers(facts, intervals);
-    let mut causes: Vec<WaitCause> = Vec::new();
-    while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
-        let (by, mut time) = (span.by.clone(), Millis(0));
-        for part in intervals.extract_if(.., |part| part.by == by) {
-            time = time.plus(part.length());
-            // Retries split one wait into many intervals. Merge those that follow `span` with gaps under 1 s, because the event
-            // that explains the wait is at the end of the last interval.
-            if (span.end_or_forever()..span.end_or_forever().plus(LONG_WAIT)).contains(&part.start)
-            {
-                span.end = part.end;
-            }
-        }
-        if (causes.is_empty() || is_major_share(time, total))
-            && let Some(mut found) = explain(facts, &span)
-        {
-            // The timeout that removed a follower decided nothing if the wait then went on, for lack of that replica.
-            if matches!(found.cause, WaitReason::Followers { .. }) && leads_below_min_isr(&span) {
-                found.limit = None;
-            }
-            found.share = Some(time);
-            causes.push(found);
-        }
-    }
-    // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum of both durations.
-    let share = |found: &WaitCause| found.share.unwrap_or(total);
-    let elections = causes
-        .iter()
-        .filter(|found| matches!(found.cause, WaitReason::LeaderSession { .. }));
-    let election = elections.map(share).max().unwrap_or_default();
-    causes.sort_by_key(|found| match found.client_timeout() {
-        Some(_) => Reverse(share(found).plus(election)),
-        None => Reverse(share(found)),
-    });
-    if let [only] = &mut causes[..] {
-        only.share
-            .take_if(|share| share.0 >= total.0 / 20 * WHOLE_WAIT_TWENTIETHS);
-    }
-    if let Some(first) = causes.first_mut()
-        && first
-            .client_timeout()
-            .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR)
-    {
-        first.share = None;
-        causes.truncate(1);
-    }
-    causes
-}
-
-/// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of the `total` wait.
-pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
-    time >= LONG_WAIT.min(Millis(total.0 / MAJOR_SHARE_DIVISOR))
-}
-
-/// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
-///
-/// The wait for a dead leader's session to expire counts as `NoEligibleLeader` if no replica could then replace the leader,
-/// because a shorter session timeout would not have helped. In a wait for a follower's session to expire, the time before a
-/// controller election counts as `ControllerDown`, because the new controller restarts the session. A follower that
-/// caught up while others still held the HW back is left out.
-fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
-    let mut deciding: Vec<Interval> = Vec::new();
-    for interval in intervals {
-        if let Blocker::Followers(_) = interval.by
-            && let Some(elected) = leader::controller_election_time(facts, interval)
-            && leader::waited_for_session(facts, interval)
-        {
-            let election = interval.clipped(interval.start, elected);
-            deciding.extend(election.map(|part| Interval {
-                by: Blocker::ControllerDown,
-                ..part
-            }));
-            deciding.extend(interval.clipped(elected, interval.end_or_forever()));
-            continue;
-        }
-        let irreplaceable = deciding.pop_if(|previous| {
-            matches!(
-                (&previous.by, &interval.by),
-                (Blocker::LeaderDown(_), Blocker::NoEligibleLeader(_))
-            ) && interval.length() >= NOTICEABLE
-                && !leader::was_refused_registration(facts, previous)
-                && matches!(
-                    explain(facts, interval).map(|found| found.cause),
-                    Some(WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp)
-                )
-        });
-        let absorbed = irreplaceable.or_else(|| {
-            deciding.pop_if(|previous| followers::have_some_caught_up(facts, previous, interval))
-        });
-        deciding.push(Interval {
-            start: absorbed.map_or(interval.start, |previous| previous.start),
-            ..interval.clone()
-        });
-    }
-    deciding
 }

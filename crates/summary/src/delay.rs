@@ -1,14 +1,16 @@
 //! Finds the records that waited longest, for their ack and for the consumer.
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
 use crate::cause::{
-    WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, is_major_share,
+    WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, insert_by_share,
+    is_major_share,
 };
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::interval::{Interval, Period, merge_preferring_first};
+use crate::interval::{Interval, Period, merge_preferring_first, subtract_intervals};
 use crate::outages::ServiceOutage;
 use crate::trial::RelativeOutcome;
 
@@ -95,7 +97,60 @@ impl RecordWait<'_> {
         for lower in [self.replication_waits(facts), queued] {
             intervals = merge_preferring_first(intervals, &lower);
         }
-        causes_of(facts, &intervals, self.period, explain)
+
+        let Some((broker, unread)) = self.connection_queue_waits(facts) else {
+            return causes_of(facts, &intervals, self.period, explain);
+        };
+        let rest = subtract_intervals(&intervals, &unread);
+        let mut causes = causes_of(facts, &rest, self.period, explain);
+        let queue = WaitReason::ConnectionQueue(broker).into();
+        insert_by_share(
+            &mut causes,
+            queue,
+            total_length(&unread),
+            self.period.length(),
+        );
+        causes
+    }
+
+    /// The times in which the request lay unread while a broker completed earlier ones, if they are a major part of this wait.
+    /// An earlier request that took a major part by itself is left out, because whatever held it up is the better explanation.
+    fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<(BrokerId, Vec<Interval>)> {
+        let total = self.period.duration()?;
+        let own = facts.impact.record(self.record)?.send;
+        let interval = |start, end| Interval {
+            start,
+            end,
+            by: Blocker::Network,
+        };
+        let mut events = facts
+            .events_during(&interval(self.period.start, self.period.end))
+            .iter();
+        let (leader, mut since) = events.find_map(|event| match event.kind {
+            EventKind::ProduceQueued { broker, send } if send == own => Some((broker, event.at)),
+            _ => None,
+        })?;
+
+        let mut unread = Vec::new();
+        for event in events {
+            match event.kind {
+                EventKind::ProduceParked { send, .. }
+                | EventKind::ProduceCompleted { send, .. }
+                | EventKind::ProduceAnswered { send, .. }
+                    if send == own =>
+                {
+                    break;
+                }
+                EventKind::ProduceCompleted { broker, .. } if broker == leader => {
+                    if !is_major_share(event.at.since(since), total) {
+                        unread.push(interval(since, Some(event.at)));
+                    }
+                    since = event.at;
+                }
+                _ => {}
+            }
+        }
+        is_major_share(total_length(&unread), total).then_some((leader, unread))
     }
 
     /// Whether this wait for an ack would be shorter if the model batched sends. A real producer merges what it has queued, so
@@ -124,7 +179,7 @@ impl RecordWait<'_> {
     pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
         let mut causes = causes_of(
             facts,
-            &self.intervals(),
+            &self.hidden_intervals(facts),
             self.period,
             explain_unreadable_record,
         );
@@ -145,21 +200,36 @@ impl RecordWait<'_> {
         if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
             && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {
-            let share = |cause: &WaitCause| cause.share.unwrap_or(total);
-            causes.retain(|cause| is_major_share(share(cause), total));
-            let share_of_delivery = (!causes.is_empty()).then(|| delivery.length());
-            let place = causes.partition_point(|cause| share(cause) >= delivery.length());
-            let cause = WaitCause {
-                share: share_of_delivery,
-                ..cause
-            };
-            causes.insert(place, cause);
+            insert_by_share(&mut causes, cause, delivery.length(), total);
         }
         causes
     }
 
     fn intervals(&self) -> Vec<Interval> {
         self.wait.holds.iter().map(Interval::from).collect()
+    }
+
+    /// The parts of a wait for the consumer. A record that the leader lacks waits for whatever delays the producer's retry.
+    fn hidden_intervals(&self, facts: Facts<'_>) -> Vec<Interval> {
+        let all = self.intervals();
+        let ack = facts
+            .impact
+            .record(self.record)
+            .and_then(|write| write.ack.as_ref());
+        let (Some(ack), Some(readable)) = (ack, self.wait.end) else {
+            return all;
+        };
+
+        let in_log = all
+            .into_iter()
+            .filter(|part| part.by != Blocker::NotInLog)
+            .collect();
+        let sending: Vec<Interval> = ack
+            .holds
+            .iter()
+            .filter_map(|hold| Interval::from(hold).clipped(self.wait.start, readable))
+            .collect();
+        merge_preferring_first(in_log, &sending)
     }
 
     /// The parts of this wait in which the record of an `acks=all` send was appended and waited for followers.
@@ -177,6 +247,13 @@ impl RecordWait<'_> {
             })
             .collect()
     }
+}
+
+fn total_length(intervals: &[Interval]) -> Millis {
+    intervals
+        .iter()
+        .map(Interval::length)
+        .fold(Millis(0), Millis::plus)
 }
 
 /// Explains the time between a record becoming readable and the consumer receiving it.

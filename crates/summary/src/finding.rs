@@ -134,6 +134,8 @@ pub enum Finding {
     Unbatched,
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
+    /// Why the consumer had to wait for a record that was already appended.
+    ReadDelayCause(WaitCause),
     /// Why records are still hidden from the consumer when the run ends.
     HiddenRecordsCause(WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
@@ -227,9 +229,19 @@ pub enum Finding {
 }
 
 impl Finding {
+    /// States a cause of a delay of writes or reads. A held HW can delay either client, so the finding says if it was the consumer.
+    pub(crate) fn of_delay(part: Part, cause: WaitCause) -> Finding {
+        if part == Part::Reads && cause.cause.hides_records() {
+            Finding::ReadDelayCause(cause)
+        } else {
+            Finding::Because(cause)
+        }
+    }
+
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
             Finding::Because(cause)
+            | Finding::ReadDelayCause(cause)
             | Finding::HiddenRecordsCause(cause)
             | Finding::OngoingOutageCause(_, cause) => Some(cause),
             _ => None,

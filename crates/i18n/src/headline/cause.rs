@@ -8,8 +8,28 @@ use crate::{Text, kafka_names, say};
 
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
-    let cause = describe_cause_without_limit(text, &found.cause);
-    match &found.limit {
+    with_limit(
+        text,
+        describe_cause_without_limit(text, &found.cause),
+        found.limit,
+    )
+}
+
+/// Like [`cause_clause`], for a record that the consumer waits for. The leader may have acknowledged it without waiting.
+pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
+    let cause = match &found.cause {
+        WaitReason::Followers {
+            brokers,
+            fault: FollowerFault::Slow,
+            removed: false,
+        } => say!(text, CauseSlowHw, brokers = broker_list(brokers)),
+        other => describe_cause_without_limit(text, other),
+    };
+    with_limit(text, cause, found.limit)
+}
+
+fn with_limit(text: &Text, cause: String, limit: Option<Limit>) -> String {
+    match &limit {
         Some(found) => say!(
             text,
             CauseWithLimit,
@@ -42,8 +62,14 @@ pub fn describe_limit(text: &Text, limit: &Limit) -> String {
 
 fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
     match cause {
-        &WaitReason::LeaderSession { broker, dead: true } => say!(text, CauseDeadLeader, broker),
-        &WaitReason::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),
+        WaitReason::LeaderSession {
+            brokers,
+            dead: true,
+        } => say!(text, CauseDeadLeader, brokers = broker_list(brokers)),
+        WaitReason::LeaderSession { brokers, .. } => {
+            say!(text, CauseSilentLeader, brokers = broker_list(brokers))
+        }
+        WaitReason::ClientsCutOff(broker) => say!(text, CauseClientsCutOff, broker),
         &WaitReason::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
         &WaitReason::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker),
         WaitReason::NoController { quorum: true } => say!(text, CauseNoQuorum),
@@ -73,6 +99,9 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         WaitReason::NewDisk(broker) => say!(text, CauseNewDisk, broker),
         WaitReason::UncleanTimer => say!(text, CauseUncleanTimer),
         WaitReason::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
+        WaitReason::SmallIsr { missing, min } if missing.is_empty() => {
+            say!(text, CauseBelowMinIsr, min)
+        }
         WaitReason::SmallIsr { missing, min } => {
             say!(text, CauseSmallIsr, brokers = broker_list(missing), min)
         }
@@ -156,6 +185,7 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         WaitReason::ConsumerEpochAhead => say!(text, CauseConsumerEpochAhead),
         WaitReason::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
         WaitReason::RetryBackoff => say!(text, CauseRetryBackoff),
+        WaitReason::ConnectionQueue(broker) => say!(text, CauseConnectionQueue, broker),
         WaitReason::Network => say!(text, CauseNetwork),
         WaitReason::ProducerQueue => say!(text, CauseProducerQueue),
     }

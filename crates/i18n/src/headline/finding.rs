@@ -6,7 +6,7 @@ use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{Finding, HypotheticalSend, IsrShortfall, Part};
 
-use super::cause::{self, cause_clause};
+use super::cause::{self, cause_clause, read_delay_clause};
 use crate::answer::describe_hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::{blocker, duration};
@@ -163,8 +163,15 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 None => say!(text, CauseWhole, cause),
             }
         }
+        Finding::ReadDelayCause(found) => {
+            let cause = read_delay_clause(text, found);
+            match found.share {
+                Some(share) => say!(text, CauseOfReadDelayPart, time = duration(share), cause),
+                None => say!(text, CauseOfReadDelay, cause),
+            }
+        }
         Finding::HiddenRecordsCause(found) => {
-            say!(text, CauseOfHidden, cause = cause_clause(text, found))
+            say!(text, CauseOfHidden, cause = read_delay_clause(text, found))
         }
         Finding::OngoingOutageCause(Part::Writes, found) => {
             say!(text, CauseOfWrites, cause = cause_clause(text, found))

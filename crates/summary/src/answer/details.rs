@@ -1,17 +1,19 @@
 //! Builds the [`Details`], which lists each problem of a run with its causes, the most serious first.
 
+use highwater_core::kafka::ids::Millis;
+
 use super::failures::failed_send_findings;
 use super::leader_changes::{
     is_handover, kept_acknowledging_findings, leader_lost_contact_findings,
 };
 use super::loss::lossless_election_finding;
-use super::reason::{cause_findings, outlook_finding};
+use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
 use super::service::ServiceDelays;
-use super::{Data, Part, notes};
-use crate::cause::WaitReason;
+use super::{Data, Part, Period, notes};
+use crate::cause::{WaitCause, WaitReason};
 use crate::delay::longest_wait_outside_outages;
-use crate::facts::{Facts, LONG_WAIT};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::Finding;
 use crate::outages::ServiceOutage;
 
@@ -125,7 +127,7 @@ fn service_outage_findings(
             };
             [
                 vec![statement],
-                cause_findings(&outage.causes, outage.period),
+                cause_findings(service.part, &outage.causes, outage.period),
             ]
             .concat()
         })
@@ -161,10 +163,27 @@ fn wait_findings(
             wait.is_due_to_no_batching(facts)
                 .then_some(Finding::Unbatched),
         );
-        findings.extend(cause_findings(&causes, wait.period));
+        findings.extend(cause_findings(part, &causes, wait.period));
         findings
     });
     findings.collect()
+}
+
+/// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a [`NOTICEABLE`] part of `period` over.
+fn cause_findings(part: Part, causes: &[WaitCause], period: Period) -> Vec<Finding> {
+    // Round to 0.1 s as the UI does, so that the displayed parts add up to the displayed total.
+    let rounded = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
+    let mut rest = rounded(period.length());
+    let mut findings = Vec::new();
+    for cause in causes {
+        rest = rest.since(rounded(cause.share.unwrap_or(period.length())));
+        findings.push(Finding::of_delay(part, cause.clone()));
+    }
+
+    if !causes.is_empty() && rest >= NOTICEABLE {
+        findings.push(Finding::OtherWaits(rest));
+    }
+    findings
 }
 
 /// Reports a controller that is down at the end of the run, unless that is already a cause of the last outage of writes.

@@ -15,9 +15,8 @@ use super::record_problem::RecordProblem;
 use super::service::{Availability, ServiceDelays};
 use super::{Data, Part};
 use crate::cause::{WaitCause, WaitReason};
-use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
-use crate::interval::Period;
 use crate::limit::Limit;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
@@ -149,66 +148,71 @@ fn explain_delay(
     [writes, reads]: &[ServiceDelays<'_>; 2],
     max_causes: usize,
 ) -> Vec<Finding> {
-    let (write_time, read_time) = (writes.availability.delay(), reads.availability.delay());
     // One outage usually delays both clients, so explain writes unless reads waited at least 1 s longer or twice as long.
-    let is_reads_first = read_time.since(write_time) >= LONG_WAIT.min(write_time)
-        && (reads.worst.iter()).any(|(_, causes)| !causes.is_empty());
-    let (first, second) = match is_reads_first {
-        true => (reads, writes),
-        false => (writes, reads),
+    let write_time = writes.availability.delay();
+    let is_reads_first = reads.availability.delay().since(write_time) >= LONG_WAIT.min(write_time)
+        && reads.worst.iter().any(|(_, causes)| !causes.is_empty());
+    let (first, second) = if is_reads_first {
+        (reads, writes)
+    } else {
+        (writes, reads)
     };
     let Some((period, causes)) = &first.worst else {
         return Vec::new();
     };
-    let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    // For brevity, report a cause that took 75 % of the delay alone, unless the second cause is a significant timeout.
-    let is_significant_timeout = |cause: &WaitCause| {
-        cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
-    };
-    if !causes.get(1).is_some_and(is_significant_timeout)
-        && let Some(main) = causes.first_mut()
-        && main
-            .share
-            .is_none_or(|share| share.0 >= period.length().0 / 4 * 3)
-    {
-        main.share = None;
-        causes.truncate(1);
-    }
-    let mut reasons = cause_findings(&causes, *period);
+
+    let causes = main_causes(causes, period.length(), max_causes);
+    let mut reasons: Vec<Finding> = causes
+        .iter()
+        .map(|cause| Finding::of_delay(first.part, cause.clone()))
+        .collect();
     if let [only] = &causes[..]
         && max_causes > 1
     {
-        // There is room for a second reason. Prefer a different timeout that caused a long delay for the other client. Failing
-        // that, contrast a failover with the run's planned leader changes.
-        let other = (second.worst.iter()).filter(|(period, _)| period.length() >= LONG_WAIT);
-        let other = other.filter_map(|(_, causes)| causes.first());
-        let mut own_limit =
-            other.filter(|other| other.limit.is_some() && other.limit != only.limit);
-        let is_failover = matches!(only.cause, WaitReason::LeaderSession { .. });
-        reasons.extend(match own_limit.next() {
-            Some(other) => Some(Finding::Because(WaitCause {
-                share: None,
-                ..other.clone()
-            })),
-            None => handover_finding(facts).filter(|_| is_failover),
-        });
+        reasons.extend(second_reason(facts, only, second));
     }
     reasons
 }
 
-/// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a [`NOTICEABLE`] part of `period` over.
-pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Finding> {
-    // Round to 0.1 s as the UI does, so that the displayed parts add up to the displayed total.
-    let rounded = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
-    let shares = causes
-        .iter()
-        .map(|cause| rounded(cause.share.unwrap_or(period.length())));
-    let rest = (shares.reduce(Millis::plus)).map(|sum| rounded(period.length()).since(sum));
-    let rest = rest
-        .filter(|rest| *rest >= NOTICEABLE)
-        .map(Finding::OtherWaits);
-    let causes = causes.iter().cloned().map(Finding::Because);
-    causes.chain(rest).collect()
+/// Keeps at most `max_causes` causes. One that took 75 % of the `total` wait is reported alone, unless a setting decided a
+/// significant part of the rest.
+fn main_causes(causes: &[WaitCause], total: Millis, max_causes: usize) -> Vec<WaitCause> {
+    let mut causes = causes[..causes.len().min(max_causes)].to_vec();
+    let significant = LONG_WAIT.max(Millis(total.0 / 10));
+    let needs_second = causes
+        .get(1)
+        .is_some_and(|cause| cause.names_setting() && cause.share >= Some(significant));
+
+    if !needs_second
+        && let Some(main) = causes.first_mut()
+        && main.share.is_none_or(|share| share.0 >= total.0 / 4 * 3)
+    {
+        main.share = None;
+        causes.truncate(1);
+    }
+    causes
+}
+
+/// Adds to a delay's `only` cause a different timeout that delayed the `other` client for long. Failing that, contrasts a
+/// failover with the run's planned leader changes.
+fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) -> Option<Finding> {
+    if let Some((period, causes)) = &other.worst
+        && let Some(main) = causes.first()
+        && period.length() >= LONG_WAIT
+        && main.limit.is_some()
+        && main.limit != only.limit
+    {
+        let cause = WaitCause {
+            share: None,
+            ..main.clone()
+        };
+        return Some(Finding::of_delay(other.part, cause));
+    }
+
+    match only.cause {
+        WaitReason::LeaderSession { .. } => handover_finding(facts),
+        _ => None,
+    }
 }
 
 /// Chooses the most informative finding when no loss, outage, delay or failed send has supplied a reason.

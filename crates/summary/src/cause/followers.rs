@@ -22,7 +22,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     }
     if let Some(broker) = leader_with_expired_session(facts, interval) {
         let cause = WaitReason::LeaderSession {
-            broker,
+            brokers: BrokerSet::from_iter([broker]),
             dead: false,
         };
         return cause.limited_by(session_limit(facts, interval));

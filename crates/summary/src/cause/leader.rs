@@ -3,6 +3,7 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::message::Node;
 
 use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
@@ -16,12 +17,19 @@ pub fn explain_unavailable_leader(
     broker: BrokerId,
     dead: bool,
 ) -> WaitCause {
-    match waited_for_session(facts, interval) {
-        true => {
-            WaitReason::LeaderSession { broker, dead }.limited_by(session_limit(facts, interval))
-        }
-        false => WaitReason::LeaderAway { broker, dead }.into(),
+    if waited_for_session(facts, interval) {
+        let brokers = BrokerSet::from_iter([broker]);
+        return WaitReason::LeaderSession { brokers, dead }
+            .limited_by(session_limit(facts, interval));
     }
+
+    let status = facts.index.at(interval.middle());
+    let are_links_blocked = status.is_link_blocked(Node::Producer, broker)
+        && status.is_link_blocked(Node::Consumer, broker);
+    if are_links_blocked && !dead && !status.is_unresponsive(broker) {
+        return WaitReason::ClientsCutOff(broker).into();
+    }
+    WaitReason::LeaderAway { broker, dead }.into()
 }
 
 /// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft controller started

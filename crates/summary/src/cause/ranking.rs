@@ -1,0 +1,229 @@
+//! Divides a wait among its causes, and ranks them.
+
+use std::cmp::Reverse;
+
+use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::sim::impact::Blocker;
+
+use super::{WaitCause, WaitReason, explain, followers, leader};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::interval::{Interval, Period};
+
+/// A wait's only cause counts as the cause of the whole wait if it took at least this many twentieths of it.
+const WHOLE_WAIT_TWENTIETHS: u64 = 19;
+
+/// A client's timeout explains a wait alone if the two differ by at most the wait divided by this.
+const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
+
+/// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
+const MAJOR_SHARE_DIVISOR: u64 = 4;
+
+/// Returns the causes of a wait that are worth reporting (see [`is_major_share`]), the most important first. A client timeout
+/// that ranks first and roughly equals the wait is the only cause. A wait that outlasts the run gets only its last cause.
+pub fn causes_of(
+    facts: Facts<'_>,
+    intervals: &[Interval],
+    wait: Period,
+    explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
+) -> Vec<WaitCause> {
+    let Some(total) = wait.duration() else {
+        let last = intervals.last().and_then(|last| explain(facts, last));
+        return last.into_iter().collect();
+    };
+
+    let mut causes: Vec<WaitCause> = Vec::new();
+    for (span, time) in sum_by_blocker(attribute_to_deciding_blockers(facts, intervals)) {
+        let Some(mut found) = explain(facts, &span) else {
+            continue;
+        };
+        // The timeout that removed a follower decided nothing if the wait then went on, for lack of that replica.
+        if matches!(found.cause, WaitReason::Followers { .. })
+            && ends_below_min_isr(&span, intervals)
+        {
+            found.limit = None;
+        }
+        found.share = Some(time);
+        add_or_merge(&mut causes, found);
+    }
+    rank(causes, total)
+}
+
+/// Returns each blocker's longest stretch, with the total time for which it blocked the client.
+fn sum_by_blocker(mut intervals: Vec<Interval>) -> Vec<(Interval, Millis)> {
+    let mut sums = Vec::new();
+    while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
+        let by = span.by.clone();
+        let mut time = Millis(0);
+        for part in intervals.extract_if(.., |part| part.by == by) {
+            time = time.plus(part.length());
+            // Retries split one wait into many intervals, and the event that explains it is at the end of the last one.
+            if follows_within(LONG_WAIT, &span, &part) {
+                span.end = part.end;
+            }
+        }
+        sums.push((span, time));
+    }
+    sums
+}
+
+fn ends_below_min_isr(span: &Interval, intervals: &[Interval]) -> bool {
+    intervals.iter().any(|next| {
+        matches!(next.by, Blocker::BelowMinIsr { .. }) && follows_within(NOTICEABLE, span, next)
+    })
+}
+
+fn follows_within(gap: Millis, first: &Interval, second: &Interval) -> bool {
+    let end = first.end_or_forever();
+    (end..end.plus(gap)).contains(&second.start)
+}
+
+/// Adds the share of `found` to a cause of the same kind, if there is one.
+fn add_or_merge(causes: &mut Vec<WaitCause>, found: WaitCause) {
+    let time = found.share.unwrap_or_default();
+    // A moment's wait is no reason to blame another broker.
+    if time >= NOTICEABLE {
+        for known in causes.iter_mut() {
+            if known.limit == found.limit && merge_brokers(&mut known.cause, &found.cause) {
+                known.share = known.share.map(|share| share.plus(time));
+                return;
+            }
+        }
+    }
+    causes.push(found);
+}
+
+/// Widens `known` to cover `other`, if they differ only in their brokers. Returns whether it now covers `other`.
+fn merge_brokers(known: &mut WaitReason, other: &WaitReason) -> bool {
+    use WaitReason::{
+        Followers, JoiningFollowers, LeaderSession, RemovalNeededController, SmallIsr, TooFarBehind,
+    };
+
+    if known == other {
+        return true;
+    }
+    let (brokers, more) = match (known, other) {
+        (SmallIsr { missing, min }, SmallIsr { min: other_min, .. }) if min == other_min => {
+            // A list of them all would say that they were missing together.
+            *missing = BrokerSet::new();
+            return true;
+        }
+        (
+            LeaderSession { brokers, dead },
+            LeaderSession {
+                brokers: more,
+                dead: other_dead,
+            },
+        ) if dead == other_dead => (brokers, more),
+        (
+            Followers {
+                brokers,
+                fault,
+                removed,
+            },
+            Followers {
+                brokers: more,
+                fault: other_fault,
+                removed: other_removed,
+            },
+        ) if fault == other_fault && removed == other_removed => (brokers, more),
+        (TooFarBehind(brokers), TooFarBehind(more))
+        | (JoiningFollowers(brokers), JoiningFollowers(more))
+        | (RemovalNeededController(brokers), RemovalNeededController(more)) => (brokers, more),
+        _ => return false,
+    };
+    *brokers = brokers.union(more);
+    true
+}
+
+/// Keeps the longest cause and the other major ones, the most important first.
+fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
+    let share = |found: &WaitCause| found.share.unwrap_or(total);
+    let longest = causes.iter().map(share).max();
+    causes.retain(|found| found.share == longest || is_major_share(share(found), total));
+
+    // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum of both durations.
+    let elections = causes
+        .iter()
+        .filter(|found| matches!(found.cause, WaitReason::LeaderSession { .. }));
+    let election = elections.map(share).max().unwrap_or_default();
+    causes.sort_by_key(|found| match found.client_timeout() {
+        Some(_) => Reverse(share(found).plus(election)),
+        None => Reverse(share(found)),
+    });
+
+    let is_only = causes.len() == 1;
+    if let Some(first) = causes.first_mut() {
+        let fills_wait = is_only && share(first).0 >= total.0 / 20 * WHOLE_WAIT_TWENTIETHS;
+        let is_deciding_timeout = first
+            .client_timeout()
+            .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR);
+        if fills_wait || is_deciding_timeout {
+            first.share = None;
+            causes.truncate(1);
+        }
+    }
+    causes
+}
+
+/// Adds a cause that took `time` of the `total` wait to the ranked `causes` of the rest.
+pub fn insert_by_share(
+    causes: &mut Vec<WaitCause>,
+    mut cause: WaitCause,
+    time: Millis,
+    total: Millis,
+) {
+    let share = |found: &WaitCause| found.share.unwrap_or(total);
+    causes.retain(|found| is_major_share(share(found), total));
+
+    cause.share = (!causes.is_empty()).then_some(time);
+    let place = causes.partition_point(|found| share(found) >= time);
+    causes.insert(place, cause);
+}
+
+/// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of the `total` wait.
+pub fn is_major_share(time: Millis, total: Millis) -> bool {
+    time >= LONG_WAIT.min(Millis(total.0 / MAJOR_SHARE_DIVISOR))
+}
+
+/// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
+///
+/// The wait for a dead leader's session to expire counts as `NoEligibleLeader` if no replica could then replace the leader,
+/// because a shorter session timeout would not have helped. In a wait for a follower's session to expire, the time before a
+/// controller election counts as `ControllerDown`, because the new controller restarts the session. A follower that
+/// caught up while others still held the HW back is left out.
+fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
+    let mut deciding: Vec<Interval> = Vec::new();
+    for interval in intervals {
+        if let Blocker::Followers(_) = interval.by
+            && let Some(elected) = leader::controller_election_time(facts, interval)
+            && leader::waited_for_session(facts, interval)
+        {
+            let election = interval.clipped(interval.start, elected);
+            deciding.extend(election.map(|part| Interval {
+                by: Blocker::ControllerDown,
+                ..part
+            }));
+            deciding.extend(interval.clipped(elected, interval.end_or_forever()));
+            continue;
+        }
+        let irreplaceable = deciding.pop_if(|previous| {
+            matches!(
+                (&previous.by, &interval.by),
+                (Blocker::LeaderDown(_), Blocker::NoEligibleLeader(_))
+            ) && interval.length() >= NOTICEABLE
+                && !leader::was_refused_registration(facts, previous)
+                && matches!(
+                    explain(facts, interval).map(|found| found.cause),
+                    Some(WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp)
+                )
+        });
+        let absorbed = irreplaceable.or_else(|| {
+            deciding.pop_if(|previous| followers::have_some_caught_up(facts, previous, interval))
+        });
+        deciding.push(Interval {
+            start: absorbed.map_or(interval.start, |previous| previous.start),
+            ..interval.clone()
+        });
+    }
+    deciding
+}
