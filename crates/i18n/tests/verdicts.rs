@@ -306,6 +306,8 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
         }
         let rules = &run.scenario.settings.rules;
         let told = words(&languages[0], &answer) + &transcript(&languages[0], &run, Detail::Plain);
+        // The only thing to say about ELR in an older release is that it has none.
+        let told = told.replace("this release has no ELR", "");
         let starts_with_elr = run
             .scenario
             .start

@@ -1,6 +1,7 @@
 //! The causes of a service outage or of a record's wait, with the timeouts that decided their length.
 
 mod clients;
+mod eligibility;
 mod followers;
 mod leader;
 mod ranking;
@@ -10,6 +11,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
 pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
+pub use eligibility::{Exclusion, ExclusionReason};
 pub(crate) use ranking::{causes_of, insert_by_share, is_major_share};
 pub(crate) use transaction::HangingTransaction;
 
@@ -42,6 +44,8 @@ pub enum WaitReason {
     NoCandidate {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
+        /// The one of `out_of_sync` that was eligible last, if ELR's rules or its absence decided that it no longer was.
+        excluded: Option<Exclusion>,
         /// Whether the controller ignores `unclean.leader.election.enable`, as KRaft does before Kafka 3.9.
         is_unclean_ignored: bool,
     },

@@ -25,7 +25,7 @@ use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
-pub use cause::{FollowerFault, WaitCause, WaitReason};
+pub use cause::{Exclusion, ExclusionReason, FollowerFault, WaitCause, WaitReason};
 pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};

@@ -1,6 +1,7 @@
 //! Describes why the partition was unavailable or why writes or reads were delayed.
 
-use highwater_summary::{FollowerFault, Limit, WaitCause, WaitReason};
+use highwater_core::kafka::ids::BrokerSet;
+use highwater_summary::{Exclusion, ExclusionReason, FollowerFault, Limit, WaitCause, WaitReason};
 
 use crate::arg::broker_list;
 use crate::impact::duration;
@@ -77,19 +78,19 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         WaitReason::NoCandidate {
             awaited,
             out_of_sync,
+            excluded,
             is_unclean_ignored,
         } => {
-            let (brokers, others) = (broker_list(awaited), broker_list(out_of_sync));
-            match (brokers.is_empty(), others.is_empty()) {
-                (true, _) => say!(text, CauseNoCandidate),
-                (_, true) => say!(text, CauseAwaited, brokers),
-                _ if *is_unclean_ignored => say!(text, CauseOutsideIsr, brokers, others),
-                _ => say!(
+            let cause = describe_missing_candidate(text, awaited, out_of_sync, *excluded);
+            if out_of_sync.is_empty() || *is_unclean_ignored {
+                cause
+            } else {
+                say!(
                     text,
                     CauseWithLimit,
-                    cause = say!(text, CauseOutsideIsr, brokers, others),
+                    cause,
                     limit = "unclean.leader.election.enable=false"
-                ),
+                )
             }
         }
         WaitReason::ControllerElection => say!(text, CauseControllerElection),
@@ -188,5 +189,45 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         WaitReason::ConnectionQueue(broker) => say!(text, CauseConnectionQueue, broker),
         WaitReason::Network => say!(text, CauseNetwork),
         WaitReason::ProducerQueue => say!(text, CauseProducerQueue),
+    }
+}
+
+fn describe_missing_candidate(
+    text: &Text,
+    awaited: &BrokerSet,
+    out_of_sync: &BrokerSet,
+    excluded: Option<Exclusion>,
+) -> String {
+    let brokers = broker_list(awaited);
+    if let Some(Exclusion { broker, reason }) = excluded {
+        let why = exclusion_clause(text, reason);
+        if brokers.is_empty() {
+            say!(text, CauseAllExcluded, broker, why)
+        } else {
+            say!(text, CauseExcluded, brokers, broker, why)
+        }
+    } else if brokers.is_empty() {
+        say!(text, CauseNoCandidate)
+    } else if out_of_sync.is_empty() {
+        say!(text, CauseAwaited, brokers)
+    } else {
+        say!(
+            text,
+            CauseOutsideIsr,
+            brokers,
+            others = broker_list(out_of_sync)
+        )
+    }
+}
+
+/// Says why a broker that the sentence has already named could not win a clean election.
+pub fn exclusion_clause(text: &Text, reason: ExclusionReason) -> String {
+    match reason {
+        ExclusionReason::Fenced => say!(text, ExcludedFenced),
+        ExclusionReason::ElrOff => say!(text, ExcludedElrOff),
+        ExclusionReason::ElrUnavailable => say!(text, ExcludedElrUnavailable),
+        ExclusionReason::IsrMetMinimum(min) => say!(text, ExcludedIsrMetMinimum, min),
+        ExclusionReason::UncleanShutdown => say!(text, ExcludedUncleanShutdown),
+        ExclusionReason::ElrCleared => say!(text, ExcludedElrCleared),
     }
 }

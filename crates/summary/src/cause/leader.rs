@@ -5,7 +5,7 @@ use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 
-use super::{WaitCause, WaitReason};
+use super::{Exclusion, WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
 use crate::limit::Limit;
@@ -132,13 +132,22 @@ pub fn explain_no_candidate(
     } else if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
         return WaitReason::NoReplicaUp.into();
     }
+
+    let out_of_sync = if is_unclean {
+        BrokerSet::new()
+    } else {
+        active.minus(awaited)
+    };
+    let events = &facts.run.events;
+    let earlier = &events[..events.partition_point(|event| event.at <= last)];
+    let ineligible = out_of_sync
+        .minus(&controller.partition.isr)
+        .minus(&controller.partition.elr);
     let cause = WaitReason::NoCandidate {
         awaited: awaited.clone(),
+        out_of_sync,
+        excluded: Exclusion::of_last_eligible(facts, earlier, &ineligible),
         is_unclean_ignored: !settings.rules.reads_unclean_config(),
-        out_of_sync: match is_unclean {
-            true => BrokerSet::new(),
-            false => active.minus(awaited),
-        },
     };
     cause.into()
 }

@@ -190,7 +190,7 @@ pub fn is_major_share(time: Millis, total: Millis) -> bool {
 /// The wait for a dead leader's session to expire counts as `NoEligibleLeader` if no replica could then replace the leader,
 /// because a shorter session timeout would not have helped. In a wait for a follower's session to expire, the time before a
 /// controller election counts as `ControllerDown`, because the new controller restarts the session. A follower that
-/// caught up while others still held the HW back is left out.
+/// caught up while others still held the HW back is left out, and so is a candidate that the controller stopped waiting for.
 fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
@@ -218,7 +218,10 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
                 )
         });
         let absorbed = irreplaceable.or_else(|| {
-            deciding.pop_if(|previous| followers::have_some_caught_up(facts, previous, interval))
+            deciding.pop_if(|previous| {
+                followers::have_some_caught_up(facts, previous, interval)
+                    || have_candidates_changed(previous, interval)
+            })
         });
         deciding.push(Interval {
             start: absorbed.map_or(interval.start, |previous| previous.start),
@@ -226,4 +229,12 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
         });
     }
     deciding
+}
+
+fn have_candidates_changed(previous: &Interval, next: &Interval) -> bool {
+    previous.end == Some(next.start)
+        && matches!(
+            (&previous.by, &next.by),
+            (Blocker::NoEligibleLeader(_), Blocker::NoEligibleLeader(_))
+        )
 }

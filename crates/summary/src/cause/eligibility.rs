@@ -1,0 +1,153 @@
+//! Finds why a replica could not win a clean election, from the partition change that took it out of the ISR or the ELR.
+
+use highwater_core::kafka::cause::{Quantity, Value};
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+
+use crate::facts::{Facts, recorded_count};
+
+/// A replica that could not win a clean election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Exclusion {
+    pub broker: BrokerId,
+    pub reason: ExclusionReason,
+}
+
+/// Why a replica could not win a clean election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExclusionReason {
+    /// It was in the ISR or the ELR, but fenced or shutting down.
+    Fenced,
+    /// It would have been in the ELR, but ELR was off.
+    ElrOff,
+    /// It would have been in the ELR, but the release has none.
+    ElrUnavailable,
+    /// The ISR met this effective `min.insync.replicas` without it, so records could be committed that it lacks.
+    IsrMetMinimum(u64),
+    /// It registered after an unclean shutdown, so it may have lost records.
+    UncleanShutdown,
+    /// A change of `min.insync.replicas` cleared the ELR.
+    ElrCleared,
+}
+
+impl Exclusion {
+    /// Of `brokers`, which are in neither the ISR nor the ELR after `events`, explains the one that was eligible last.
+    /// Returns `None` if there is no more to say than that they are not in the ISR.
+    pub(crate) fn of_last_eligible(
+        facts: Facts<'_>,
+        events: &[Event],
+        brokers: &BrokerSet,
+    ) -> Option<Exclusion> {
+        let (broker, exit) = events.iter().rev().find_map(|event| {
+            let EventKind::PartitionChanged { before, .. } = &event.kind else {
+                return None;
+            };
+            let broker = brokers
+                .iter()
+                .find(|id| before.isr.contains(*id) || before.elr.contains(*id))?;
+            Some((broker, event))
+        })?;
+
+        let reason = if facts.settings().elr_enabled() {
+            reason_outside_elr(exit, broker)?
+        } else if events[exit.id.0 as usize..]
+            .iter()
+            .any(|event| would_end_elr_membership(event, broker))
+        {
+            return None;
+        } else if facts.settings().rules.elr_available {
+            ExclusionReason::ElrOff
+        } else {
+            ExclusionReason::ElrUnavailable
+        };
+        Some(Exclusion { broker, reason })
+    }
+
+    /// Explains why none of `brokers` won `election`. An available broker comes first, because a setting could have let it win.
+    pub(crate) fn from_election(
+        facts: Facts<'_>,
+        election: &Event,
+        brokers: &BrokerSet,
+    ) -> Option<Exclusion> {
+        let EventKind::PartitionChanged {
+            before,
+            election: kind,
+            ..
+        } = &election.kind
+        else {
+            return None;
+        };
+        let is_available = |id: BrokerId| {
+            election.cause.value(Quantity::Fenced(id)) == Some(&Value::Flag(false))
+                && election
+                    .cause
+                    .value(Quantity::InControlledShutdown(id))
+                    .is_none()
+        };
+        let eligible = before.isr.union(&before.elr);
+
+        let ineligible = brokers
+            .minus(&eligible)
+            .iter()
+            .filter(|id| is_available(*id))
+            .collect();
+        let earlier = &facts.run.events[..election.id.0 as usize];
+        let exclusion = Exclusion::of_last_eligible(facts, earlier, &ineligible);
+        if exclusion.is_some() || *kind != Election::Unclean {
+            return exclusion;
+        }
+
+        let broker = brokers
+            .iter()
+            .find(|id| eligible.contains(*id) && !is_available(*id))?;
+        Some(Exclusion {
+            broker,
+            reason: ExclusionReason::Fenced,
+        })
+    }
+}
+
+/// Why a partition change leaves `broker`, which is not in its ISR, out of the ELR too.
+fn reason_outside_elr(change: &Event, broker: BrokerId) -> Option<ExclusionReason> {
+    let EventKind::PartitionChanged { after, reason, .. } = &change.kind else {
+        return None;
+    };
+    let min = recorded_count(change, Quantity::MinIsr)?;
+
+    if *reason == ChangeReason::ElrCleared {
+        Some(ExclusionReason::ElrCleared)
+    } else if after.isr.len() as u64 >= min {
+        Some(ExclusionReason::IsrMetMinimum(min))
+    } else if *reason
+        == (ChangeReason::Registered {
+            broker,
+            clean: false,
+        })
+    {
+        Some(ExclusionReason::UncleanShutdown)
+    } else {
+        None
+    }
+}
+
+/// Whether `event` would have kept `broker` out of the ELR, had ELR been on.
+fn would_end_elr_membership(event: &Event, broker: BrokerId) -> bool {
+    match &event.kind {
+        EventKind::PartitionChanged {
+            after, election, ..
+        } => {
+            *election == Election::Unclean
+                || !after.replicas.contains(&broker)
+                || reason_outside_elr(event, broker).is_some()
+        }
+        EventKind::BrokerStarted {
+            broker: started,
+            clean,
+            ..
+        } => *started == broker && !clean,
+        EventKind::ConfigSet { name, result, .. } => {
+            *name == "min.insync.replicas" && result.is_ok()
+        }
+        _ => false,
+    }
+}
