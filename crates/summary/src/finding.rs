@@ -10,7 +10,7 @@ use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::verdict::CutOff;
 
 use crate::answer::{Data, Part};
-use crate::cause::WaitCause;
+use crate::cause::{Exclusion, WaitCause};
 use crate::consumer_reset::ConsumerReset;
 use crate::interval::Period;
 use crate::limit::Limit;
@@ -77,8 +77,16 @@ pub enum Finding {
     KeptAcknowledging { broker: BrokerId, records: Records },
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which were never committed.
     DeposedLeaderAck { broker: BrokerId, records: Records },
-    /// An unclean election chose a broker without the lost records. `records` is empty if they predate the first step.
-    UncleanLoss { broker: BrokerId, records: Records },
+    /// A leader that had already been replaced appended these records, which were lost without an ack.
+    DeposedLeaderAppend { broker: BrokerId, records: Records },
+    /// An unclean election chose a broker without these lost records. The `initial` ones predate the first step.
+    UncleanLoss {
+        broker: BrokerId,
+        records: Records,
+        initial: Option<Range<Offset>>,
+    },
+    /// A broker had this record at the election that lost it, but could not win.
+    PassedOver { record: u64, exclusion: Exclusion },
     /// The loss was caused by this broker's power failure.
     PowerLoss(BrokerId),
     /// The loss was caused by the replacement of this broker's disk.

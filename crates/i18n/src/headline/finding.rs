@@ -62,12 +62,32 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::DeposedLeaderAck { broker, records } => {
             say!(text, LossDeposed, broker, records = names(records))
         }
-        Finding::UncleanLoss { broker, records } if records.is_empty() => {
-            say!(text, EffectUnclean, broker)
+        Finding::DeposedLeaderAppend { broker, records } => {
+            say!(text, LossDeposedAppend, broker, records = names(records))
         }
-        Finding::UncleanLoss { broker, records } => {
-            say!(text, EffectUncleanLoss, broker, records = names(records))
-        }
+        Finding::UncleanLoss {
+            broker,
+            records,
+            initial,
+        } => match (&records[..], initial) {
+            ([], None) => say!(text, EffectUnclean, broker),
+            (_, None) => say!(text, EffectUncleanLoss, broker, records = names(records)),
+            ([], Some(offsets)) => say!(text, LossUncleanInitial, broker, offsets),
+            (_, Some(offsets)) => say!(
+                text,
+                LossUncleanBoth,
+                broker,
+                records = names(records),
+                offsets
+            ),
+        },
+        Finding::PassedOver { record, exclusion } => say!(
+            text,
+            LossPassedOver,
+            broker = exclusion.broker,
+            record = record_range(*record, 1),
+            why = cause::exclusion_clause(text, exclusion.reason)
+        ),
         Finding::PowerLoss(broker) => say!(text, LossPower, broker),
         Finding::DiskWiped(broker) => say!(text, LossDisk, broker),
         Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),

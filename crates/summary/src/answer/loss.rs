@@ -9,13 +9,16 @@ use highwater_core::sim::RecordVerdict;
 
 use super::ack::Ack;
 use super::leader_changes::kept_acknowledging_findings;
+use crate::cause::Exclusion;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
 /// Explains the run's losses. `vanished` is the sorted list of `acks=0` records that went missing before becoming readable.
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
+    let has_vanished = |record: &RecordVerdict| vanished.binary_search(&record.record).is_ok();
     let mut causes = explain_uncommitted_losses(facts);
-    causes.extend(explain_committed_loss(facts).into_iter().flatten());
+    causes.extend(explain_committed_losses(facts));
+
     let is_named = |record: &RecordVerdict| {
         causes.iter().any(|cause| {
             matches!(cause, Finding::DeposedLeaderAck { records, .. } if records.binary_search(&record.record).is_ok())
@@ -25,16 +28,70 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     causes.extend(kept);
     let unstored = facts.records(&|r| r.lost.is_some() && r.appended.is_empty());
     causes.extend(unstored.map(Finding::MistakenForRetry));
-    let has_vanished = |r: &RecordVerdict| vanished.binary_search(&r.record).is_ok();
+
     let never_appended = |r: &RecordVerdict| has_vanished(r) && r.appended.is_empty();
     let first = facts.verdict.records.iter().find(|r| never_appended(r));
     if let Some((records, first)) = facts.records(&never_appended).zip(first) {
         let at = first.sent.at;
         causes.push(Finding::UnconfirmedNotAppended { records, at });
     }
-    let appended = facts.records(&|r| has_vanished(r) && !r.appended.is_empty());
-    causes.extend(appended.map(Finding::UnconfirmedNotReplicated));
+    let last_takeover = facts
+        .run
+        .events
+        .iter()
+        .rfind(is_takeover)
+        .map(|event| event.id);
+    let unreplicated = facts.records(&|r| {
+        let has_next_leader = r
+            .appended
+            .last()
+            .is_some_and(|append| Some(append.since.event) < last_takeover);
+        has_vanished(r) && has_next_leader && replaced_appender(facts, r).is_none()
+    });
+    causes.extend(unreplicated.map(Finding::UnconfirmedNotReplicated));
+    for broker in facts.run.scenario.all_replicas() {
+        let records = facts.records(&|r| {
+            let is_lost_without_ack =
+                has_vanished(r) || (r.lost.is_some() && r.acknowledged.is_none());
+            is_lost_without_ack && replaced_appender(facts, r) == Some(broker)
+        });
+        causes.extend(records.map(|records| Finding::DeposedLeaderAppend { broker, records }));
+    }
+
+    // This comes last, so that the short answer first has a cause for each record.
+    causes.extend(passed_over_finding(facts));
     causes
+}
+
+/// The broker that last appended a record, if it had been replaced as leader by then.
+fn replaced_appender(facts: Facts<'_>, record: &RecordVerdict) -> Option<BrokerId> {
+    let append = record.appended.last()?;
+    was_replaced(facts, append.broker, append.since.event).then_some(append.broker)
+}
+
+/// Says why a broker that had the first lost committed record did not win the election that lost it.
+fn passed_over_finding(facts: Facts<'_>) -> Option<Finding> {
+    let record = facts.verdict.lost().find(|r| r.committed.is_some())?;
+    let loss = facts.event(record.lost?.event);
+    let EventKind::BecameLeader { broker: leader, .. } = loss.kind else {
+        return None;
+    };
+    let (.., election) = elections(&facts.run.events[..loss.id.0 as usize])
+        .rfind(|(winner, ..)| *winner == leader)?;
+
+    let state = facts.run.at(facts.run.after(election));
+    let holders = state
+        .cluster()
+        .brokers
+        .iter()
+        .filter(|broker| broker.id != leader && broker.log.contains_record(record.record).is_some())
+        .map(|broker| broker.id)
+        .collect();
+    let exclusion = Exclusion::from_election(facts, facts.event(election), &holders)?;
+    Some(Finding::PassedOver {
+        record: record.record,
+        exclusion,
+    })
 }
 
 /// Explains the loss of `acks=1` records that were acknowledged but never committed.
@@ -95,76 +152,152 @@ fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
     leader.is_some_and(|leader| leader != broker)
 }
 
-/// Explains the first lost committed record. Records that the producer sent take priority over those that the log started with.
-fn explain_committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
-    let events = &facts.run.events;
-    if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
-        let (append, lost) = (record.appended.last()?, record.lost?.event);
-        let records = facts.records(&|r| r.committed.is_some() && r.lost == record.lost)?;
-        let since_append = events.get(append.since.event.0 as usize..=lost.0 as usize)?;
-        let awaits_election = facts.index.last().partition.leader.is_none()
-            && !matches!(since_append.last()?.kind, EventKind::BecameLeader { .. });
-        return match awaits_election {
-            true => Some(vec![Finding::NoElectableCopy]),
-            false => explain_loss_at_offset(since_append, append.offset, records),
-        };
+/// Explains each event that lost committed records. If the producer sent none of them, explains those that the log started with.
+fn explain_committed_losses(facts: Facts<'_>) -> Vec<Finding> {
+    let lost: Vec<&RecordVerdict> = facts
+        .verdict
+        .lost()
+        .filter(|r| r.committed.is_some())
+        .collect();
+    let mut causes = Vec::new();
+    for lost_together in lost.chunk_by(|a, b| a.lost == b.lost) {
+        for cause in explain_committed_loss(facts, lost_together).unwrap_or_default() {
+            if !causes.contains(&cause) {
+                causes.push(cause);
+            }
+        }
     }
-    let offset = facts.verdict.lost_initial.first()?.start;
-    let lacks_it = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset);
-    let EventId(lost) = events.iter().find(lacks_it).or(events.last())?.id;
-    explain_loss_at_offset(&events[..=lost as usize], offset, Vec::new())
+
+    if causes.is_empty() {
+        return explain_initial_loss(facts).unwrap_or_default();
+    }
+    causes
 }
 
-/// Finds why the record at `offset` was lost, searching backwards from the loss, which is the last of `events`. If the
-/// loss is a leader change, only the new leader's history is considered.
-fn explain_loss_at_offset(
+fn explain_committed_loss(
+    facts: Facts<'_>,
+    lost_together: &[&RecordVerdict],
+) -> Option<Vec<Finding>> {
+    let first = lost_together.first()?;
+    let Some(takeover) = takeover_that_lost(facts, first) else {
+        return explain_loss_without_takeover(facts);
+    };
+
+    let append = first
+        .appended
+        .iter()
+        .rfind(|append| append.since.event <= takeover.id)?;
+    let since_append = &facts.run.events[append.since.event.0 as usize..=takeover.id.0 as usize];
+    let records = lost_together.iter().map(|record| record.record).collect();
+    explain_takeover(facts, since_append, append.offset, records)
+}
+
+/// The `BecameLeader` event that lost a record, or the first one after its last copy was destroyed.
+fn takeover_that_lost<'a>(facts: Facts<'a>, record: &RecordVerdict) -> Option<&'a Event> {
+    let loss = facts.event(record.lost?.event);
+    match loss.kind {
+        EventKind::BecameLeader { .. }
+        | EventKind::Truncated { .. }
+        | EventKind::BrokerStopped { .. } => facts.run.events[loss.id.0 as usize..]
+            .iter()
+            .find(is_takeover),
+        _ => None,
+    }
+}
+
+fn is_takeover(event: &&Event) -> bool {
+    matches!(event.kind, EventKind::BecameLeader { .. })
+}
+
+fn explain_initial_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let events = &facts.run.events;
+    let offset = facts.verdict.lost_initial.first()?.start;
+    let takeover = events.iter().position(|event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset));
+    match takeover {
+        Some(takeover) => explain_takeover(facts, &events[..=takeover], offset, Vec::new()),
+        None => explain_loss_without_takeover(facts),
+    }
+}
+
+fn explain_loss_without_takeover(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let awaits_election = facts.index.last().partition.leader.is_none();
+    awaits_election.then(|| vec![Finding::NoElectableCopy])
+}
+
+/// Finds why the broker that becomes the leader in the last of `events` lacks the record at `offset`.
+fn explain_takeover(
+    facts: Facts<'_>,
     events: &[Event],
     offset: Offset,
     records: Records,
 ) -> Option<Vec<Finding>> {
-    let new_leader = match events.last()?.kind {
-        EventKind::BecameLeader { broker, .. } => Some(broker),
-        _ => None,
+    let EventKind::BecameLeader {
+        broker: leader,
+        epoch_start,
+        ..
+    } = events.last()?.kind
+    else {
+        return None;
     };
-    let is_relevant = |broker: BrokerId| new_leader.is_none_or(|leader| leader == broker);
-    let election = elections(events).rfind(|(broker, ..)| Some(*broker) == new_leader);
-    let damage = events.iter().rev().find_map(|event| match event.kind {
+    let damage = events
+        .iter()
+        .rev()
+        .find_map(|event| damage_finding(event, leader, offset));
+    let election = elections(events).rfind(|(winner, ..)| *winner == leader);
+    if !matches!(election, Some((_, Election::Unclean, _))) {
+        return Some(vec![damage.unwrap_or(Finding::LeaderLacked(leader))]);
+    }
+
+    // Damage to the log of a broker from outside the ISR matters only if that log once had the record.
+    let had_record = events.iter().any(|event| match event.kind {
+        EventKind::Appended { broker, leo, .. }
+        | EventKind::Truncated {
+            broker, from: leo, ..
+        } => broker == leader && leo > offset,
+        _ => false,
+    });
+    let mut causes = Vec::new();
+    if had_record {
+        causes.extend(damage);
+    }
+
+    let initial = facts
+        .verdict
+        .lost_initial
+        .iter()
+        .find(|lost| epoch_start <= lost.start)
+        .cloned();
+    causes.push(Finding::UncleanLoss {
+        broker: leader,
+        records,
+        initial,
+    });
+    Some(causes)
+}
+
+/// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without `offset`.
+fn damage_finding(event: &Event, owner: BrokerId, offset: Offset) -> Option<Finding> {
+    match event.kind {
         EventKind::Incident {
             broker,
             what: Incident::DiskWiped,
-        } if is_relevant(broker) => Some(Finding::DiskWiped(broker)),
+        } if broker == owner => Some(Finding::DiskWiped(broker)),
         EventKind::BrokerStopped {
             broker,
             how: Stop::PowerLoss(_),
             leo,
             ..
-        } if is_relevant(broker) && leo <= offset => Some(Finding::PowerLoss(broker)),
+        } if broker == owner && leo <= offset => Some(Finding::PowerLoss(broker)),
         EventKind::Truncated {
             broker, from, to, ..
-        } if is_relevant(broker)
+        } if broker == owner
             && (to..from).contains(&offset)
             && event.cause.rule == Rule::TruncateToHw =>
         {
             Some(Finding::TruncatedToHw(broker))
         }
         _ => None,
-    });
-    let Some((broker, Election::Unclean, _)) = election else {
-        return Some(vec![damage.or(new_leader.map(Finding::LeaderLacked))?]);
-    };
-    // Blame a disk wipe, power loss or truncation on the new leader only if that broker once had the record.
-    let had_record = events.iter().any(|event| match event.kind {
-        EventKind::Appended {
-            broker: to, leo, ..
-        } => to == broker && leo > offset,
-        EventKind::Truncated {
-            broker: of, from, ..
-        } => of == broker && from > offset,
-        _ => false,
-    });
-    let mut causes = Vec::from_iter(damage.filter(|_| had_record));
-    causes.push(Finding::UncleanLoss { broker, records });
-    Some(causes)
+    }
 }
 
 /// The winner, kind and event of each election that changed the leader.
