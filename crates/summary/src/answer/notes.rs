@@ -50,7 +50,8 @@ fn open_transaction_finding(facts: Facts<'_>) -> Option<Finding> {
     })
 }
 
-fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
+/// Reports how the last reassignment ended, unless one is still in progress.
+pub fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     if facts.final_cluster().controller.partition.is_reassigning() {
         return None;
     }

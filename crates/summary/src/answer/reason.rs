@@ -66,6 +66,7 @@ pub(super) fn choose_reasons(
         other => reasons.extend(other),
     }
     if reasons.is_empty() {
+        reasons.extend(notes::finished_reassignment_finding(facts));
         reasons.extend(fallback_reason(facts, weakest));
     }
 
