@@ -107,7 +107,11 @@ pub enum Finding {
     ElectedUncleanly(BrokerId),
 
     /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was available but disabled.
-    UnrecognizedRetry { idempotence_off: bool },
+    /// `is_scripted` is true if a step of the script resent the records, rather than the producer.
+    UnrecognizedRetry {
+        idempotence_off: bool,
+        is_scripted: bool,
+    },
     /// A later batch was appended before an earlier one. `in_flight` is the configured maximum of requests in flight.
     Overtaken { in_flight: u32, idempotence: bool },
     /// A send timed out waiting for followers (`request.timeout.ms`), and retries without idempotence left `copies` copies.

@@ -10,7 +10,7 @@ use super::cause::{self, cause_clause, read_delay_clause};
 use crate::answer::describe_hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::{blocker, duration};
-use crate::{Text, say};
+use crate::{Key, Text, say};
 
 pub fn sentence(text: &Text, finding: &Finding) -> String {
     let names = Arg::RecordList;
@@ -100,10 +100,21 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
         Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
 
-        Finding::UnrecognizedRetry {
-            idempotence_off: true,
-        } => say!(text, DuplicatedNoIdempotence),
-        Finding::UnrecognizedRetry { .. } => say!(text, DuplicatedWhy),
+        &Finding::UnrecognizedRetry {
+            idempotence_off,
+            is_scripted,
+        } => {
+            let sender = Arg::Said(if is_scripted {
+                Key::SenderScript
+            } else {
+                Key::NodeProducer
+            });
+            if idempotence_off {
+                say!(text, DuplicatedNoIdempotence, sender)
+            } else {
+                say!(text, DuplicatedWhy, sender)
+            }
+        }
         &Finding::Overtaken {
             in_flight: n @ 2..,
             idempotence: false,

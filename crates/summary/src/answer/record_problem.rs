@@ -1,5 +1,7 @@
 //! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and `Answer::full`.
 
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::map::Set;
 use highwater_core::kafka::settings::OffsetReset;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
@@ -101,16 +103,36 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let outlasted_timeout = wait.is_some_and(|wait| {
         wait.length() >= timeout && matches!(wait.held_by(), Some(Blocker::Followers(_)))
     });
-    let cause = match outlasted_timeout && !idempotent {
-        true => Finding::TimedOutAndRetried { copies, timeout },
-        false => Finding::UnrecognizedRetry {
+
+    let is_scripted = facts
+        .records(&|r| r.duplicated && was_retried_by_producer(facts, r))
+        .is_none();
+    let cause = if outlasted_timeout && !idempotent && !is_scripted {
+        Finding::TimedOutAndRetried { copies, timeout }
+    } else {
+        Finding::UnrecognizedRetry {
             idempotence_off: facts.settings().rules.idempotence && !idempotent,
-        },
+            is_scripted,
+        }
     };
     Some(RecordProblem::new(
         Data::Duplicated(records, copies),
         [cause],
     ))
+}
+
+/// Whether one send of the record was appended twice. A `retry-of` step is a send of its own.
+fn was_retried_by_producer(facts: Facts<'_>, record: &RecordVerdict) -> bool {
+    let mut sends = Set::new();
+    record
+        .appended
+        .iter()
+        .any(|append| match facts.event(append.since.event).kind {
+            EventKind::Appended {
+                send: Some(send), ..
+            } => !sends.insert(send),
+            _ => false,
+        })
 }
 
 fn find_reordered_records(facts: Facts<'_>) -> Option<RecordProblem> {
