@@ -267,6 +267,7 @@ fn describe_partition_changes(
     let is_in_title = matches!(scene.opening, Opening::Timer(event)
         if matches!(run.events[event.0 as usize].kind, EventKind::PartitionChanged { election: Election::FromIsr, .. }
             if !events.iter().any(|e| matches!(e.kind, EventKind::BrokerFenced { .. }))));
+    let lacked = appended_before_election(run, events, lost);
     let election = elections
         .next_back()
         .and_then(|(_, after, how)| match (after.leader, how) {
@@ -275,11 +276,11 @@ fn describe_partition_changes(
             (Some(broker), Election::FromElr) => Some(say!(text, SceneFromElr, broker)),
             // Name the records that the new leader lacks, because an election from the ISR would otherwise look
             // harmless.
-            (Some(broker), _) if !lost.is_empty() => Some(say!(
+            (Some(broker), _) if !lacked.is_empty() => Some(say!(
                 text,
                 SceneLeadsWithout,
                 broker,
-                records = Arg::RecordList(lost)
+                records = Arg::RecordList(&lacked)
             )),
             (Some(broker), _) => (!is_in_title).then(|| say!(text, SceneLeads, broker)),
         });
@@ -296,6 +297,30 @@ fn describe_partition_changes(
             }
         });
     (election, isr)
+}
+
+/// Those of the sorted `records` that a leader had appended before the last election in `events`.
+fn appended_before_election(run: &Run, events: &[Event], records: &[u64]) -> Vec<u64> {
+    let election = events.iter().rfind(|event| {
+        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. } if before.leader != after.leader)
+    });
+    let (Some(election), [_, ..]) = (election, records) else {
+        return Vec::new();
+    };
+
+    let mut appended = Vec::new();
+    for event in &run.events[..election.id.0 as usize] {
+        if let EventKind::Appended { send: Some(_), .. } = event.kind
+            && let Some((first, count)) = event.kind.records()
+        {
+            appended.extend(
+                (first..first + count).filter(|record| records.binary_search(record).is_ok()),
+            );
+        }
+    }
+    appended.sort();
+    appended.dedup();
+    appended
 }
 
 /// Returns phrases such as "broker 2 truncates to its HW" and "broker 3 truncates to match". Skips brokers with a wiped disk.
