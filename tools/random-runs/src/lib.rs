@@ -1,6 +1,7 @@
 //! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small example.
 
 pub mod claims;
+pub mod findings;
 pub mod incidents;
 pub mod prevention;
 pub mod steady_sends;
@@ -129,6 +130,19 @@ pub const EXPERIMENTS: &[Experiment] = &[
         9,
         random::scenario,
         steady_sends::check_pauses_between_sends,
+    ),
+    experiment("findings", 2, random::scenario, findings::check_findings),
+    experiment(
+        "findings in incidents",
+        3,
+        incidents::scenario_with_occasional_sends,
+        findings::check_findings,
+    ),
+    experiment(
+        "findings at any send rate",
+        11,
+        incidents::scenario_with_any_send_rate,
+        findings::check_findings,
     ),
     experiment("roles", 9, random::scenario, views::check_broker_roles),
     experiment(

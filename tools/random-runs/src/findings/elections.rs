@@ -1,0 +1,261 @@
+//! Queries about who was elected, what it lacked, and why another replica could not win.
+
+use std::ops::Range;
+
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Incident, Stop};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::partition::PartitionState;
+use highwater_summary::{Exclusion, ExclusionReason};
+
+use super::history::{Change, History};
+
+/// A way in which a broker loses records that it had.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Damage {
+    PowerLoss,
+    DiskWiped,
+    TruncatedToHw,
+}
+
+impl Damage {
+    fn of(event: &Event) -> Option<(BrokerId, Damage)> {
+        match event.kind {
+            EventKind::BrokerStopped {
+                broker,
+                how: Stop::PowerLoss(_),
+                ..
+            } => Some((broker, Damage::PowerLoss)),
+            EventKind::Incident {
+                broker,
+                what: Incident::DiskWiped,
+            } => Some((broker, Damage::DiskWiped)),
+            EventKind::Truncated { broker, .. } if event.cause.rule == Rule::TruncateToHw => {
+                Some((broker, Damage::TruncatedToHw))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Change<'_> {
+    /// Whether the change moved leadership cleanly from a leader whose session had not expired.
+    pub fn is_planned_election(&self) -> bool {
+        matches!(self.election, Election::FromIsr | Election::FromElr)
+            && self
+                .before
+                .leader
+                .is_some_and(|leader| self.reason != ChangeReason::SessionExpired(leader))
+    }
+
+    fn min_isr(&self) -> u64 {
+        match self.event.cause.value(Quantity::MinIsr) {
+            Some(Value::Count(min)) => *min,
+            other => panic!("a partition change has {other:?} as its min ISR"),
+        }
+    }
+}
+
+pub fn is_eligible(partition: &PartitionState, broker: BrokerId) -> bool {
+    partition.isr.contains(broker) || partition.elr.contains(broker)
+}
+
+impl<'a> History<'a> {
+    pub fn elections_of(&self, broker: BrokerId) -> impl Iterator<Item = &Change<'a>> {
+        self.changes.iter().filter(move |change| {
+            change.election != Election::None && change.after.leader == Some(broker)
+        })
+    }
+
+    /// The broker, the event and the LEO of each time that a broker began to lead, from `event` on.
+    fn takeovers_since(&self, event: EventId) -> impl Iterator<Item = (BrokerId, EventId, Offset)> {
+        self.since(event)
+            .iter()
+            .filter_map(|event| match event.kind {
+                EventKind::BecameLeader {
+                    broker,
+                    epoch_start,
+                    ..
+                } => Some((broker, event.id, epoch_start)),
+                _ => None,
+            })
+    }
+
+    pub fn was_replaced(&self, broker: BrokerId, event: EventId) -> bool {
+        self.partition_at(event)
+            .leader
+            .is_some_and(|leader| leader != broker)
+    }
+
+    pub fn session_expired(&self, broker: BrokerId) -> bool {
+        self.has(|kind| {
+            *kind
+                == EventKind::BrokerFenced {
+                    broker,
+                    session_expired: true,
+                }
+        })
+    }
+
+    /// Whether the record had been appended by `event`, and `broker` did not have it then.
+    fn lacked(&self, broker: BrokerId, record: u64, event: EventId) -> bool {
+        self.appends_of(record).any(|append| append.event < event)
+            && !self.holds(broker, record, event)
+    }
+
+    pub fn later_leader_lacked(&self, record: u64) -> bool {
+        self.takeovers_since(EventId(0))
+            .any(|(leader, event, _)| self.lacked(leader, record, event))
+    }
+
+    pub fn elected_uncleanly_without(
+        &self,
+        broker: BrokerId,
+        records: &[u64],
+        initial: Option<&Range<Offset>>,
+    ) -> bool {
+        let mut takeovers = self
+            .elections_of(broker)
+            .filter(|change| change.election == Election::Unclean)
+            .filter_map(|change| {
+                self.takeovers_since(change.event.id)
+                    .find(|(leader, ..)| *leader == broker)
+            });
+        takeovers.any(|(_, event, leo)| {
+            records
+                .iter()
+                .all(|record| self.lacked(broker, *record, event))
+                && initial.is_none_or(|offsets| leo <= offsets.start)
+        })
+    }
+
+    pub fn led_after(&self, broker: BrokerId, damage: Damage) -> bool {
+        let first = self
+            .run
+            .events
+            .iter()
+            .find(|event| Damage::of(event) == Some((broker, damage)));
+        first.is_some_and(|event| {
+            self.takeovers_since(event.id)
+                .any(|(leader, ..)| leader == broker)
+        })
+    }
+
+    pub fn led_without_committed_record(&self, broker: BrokerId) -> bool {
+        let initial = self
+            .run
+            .scenario
+            .start
+            .iter()
+            .flat_map(|start| &start.replicas);
+        let initial_hw = initial.map(|replica| replica.hw).max().unwrap_or_default();
+        self.takeovers_since(EventId(0))
+            .any(|(leader, event, leo)| {
+                let is_missing =
+                    |record| self.lacked(broker, record, event) && self.was_committed(record);
+                leader == broker && (leo < initial_hw || self.records().any(is_missing))
+            })
+    }
+
+    fn was_committed(&self, record: u64) -> bool {
+        self.run.events.iter().any(|event| match event.kind {
+            EventKind::HwChanged {
+                broker,
+                to,
+                leads: true,
+                ..
+            } => self
+                .entries_at(record, event.id)
+                .any(|entry| entry.broker == broker && entry.offset < to),
+            _ => false,
+        })
+    }
+
+    /// Whether a broker without the record won an election while the excluded one had it.
+    pub fn passed_over(&self, record: u64, exclusion: Exclusion) -> bool {
+        self.changes.iter().any(|change| {
+            let event = change.event.id;
+            change.election != Election::None
+                && change
+                    .after
+                    .leader
+                    .is_some_and(|winner| self.lacked(winner, record, event))
+                && self.holds(exclusion.broker, record, event)
+                && self.was_excluded(exclusion, event)
+        })
+    }
+
+    /// Whether the exclusion applied just before `event`.
+    pub fn was_excluded(&self, Exclusion { broker, reason }: Exclusion, event: EventId) -> bool {
+        if is_eligible(self.partition_at(event), broker) {
+            return reason == ExclusionReason::Fenced && self.was_fenced(broker, event);
+        }
+        let exit = self
+            .changes
+            .iter()
+            .rfind(|change| change.event.id < event && is_eligible(change.before, broker));
+        let Some(exit) = exit else {
+            return false;
+        };
+
+        let settings = &self.run.scenario.settings;
+        let is_below_min = (exit.after.isr.len() as u64) < exit.min_isr();
+        match reason {
+            ExclusionReason::Fenced => false,
+            ExclusionReason::ElrOff => {
+                is_below_min && settings.rules.elr_available && !settings.elr_enabled()
+            }
+            ExclusionReason::ElrUnavailable => is_below_min && !settings.rules.elr_available,
+            ExclusionReason::IsrMetMinimum(min) => !is_below_min && min == exit.min_isr(),
+            ExclusionReason::UncleanShutdown => {
+                exit.reason
+                    == ChangeReason::Registered {
+                        broker,
+                        clean: false,
+                    }
+            }
+            ExclusionReason::ElrCleared => exit.event.cause.rule == Rule::ClearElr,
+        }
+    }
+
+    fn was_fenced(&self, id: BrokerId, event: EventId) -> bool {
+        let latest = self
+            .before(event)
+            .iter()
+            .rev()
+            .find_map(|event| match event.kind {
+                EventKind::BrokerFenced { broker, .. }
+                | EventKind::BrokerRegistered { broker, .. }
+                | EventKind::ControlledShutdownBegan { broker }
+                    if broker == id =>
+                {
+                    Some(true)
+                }
+                EventKind::BrokerUnfenced { broker } if broker == id => Some(false),
+                _ => None,
+            });
+        latest.unwrap_or_else(|| self.starts_down(id))
+    }
+
+    pub fn starts_down(&self, broker: BrokerId) -> bool {
+        let mut initial = self
+            .run
+            .scenario
+            .start
+            .iter()
+            .flat_map(|start| &start.replicas);
+        initial.any(|replica| replica.broker == broker && replica.down)
+    }
+
+    /// Whether the run ends with these replicas, and its last request about them had this `reason`.
+    pub fn was_assigned(&self, replicas: &[BrokerId], reason: ChangeReason) -> bool {
+        let request = self.changes.iter().rfind(|change| {
+            matches!(
+                change.reason,
+                ChangeReason::Reassignment | ChangeReason::ReassignmentCancelled
+            )
+        });
+        request.is_some_and(|change| change.reason == reason)
+            && self.partition_at(self.end()).replicas == replicas
+    }
+}

@@ -1,0 +1,170 @@
+//! Queries about the acks, appends and failures of sends.
+
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
+use highwater_core::kafka::ids::{BrokerSet, SendId};
+use highwater_core::kafka::settings::Acks;
+use highwater_summary::IsrShortfall;
+
+use super::history::{Ack, Append, History};
+
+impl History<'_> {
+    pub fn records(&self) -> impl Iterator<Item = u64> {
+        self.sends.values().flat_map(|(records, _)| records.clone())
+    }
+
+    pub fn acks_of(&self, record: u64) -> impl Iterator<Item = &Ack> {
+        self.acks
+            .iter()
+            .filter(move |ack| ack.records.contains(&record))
+    }
+
+    pub fn appends_of(&self, record: u64) -> impl Iterator<Item = &Append> {
+        self.appends
+            .iter()
+            .filter(move |append| append.records.contains(&record))
+    }
+
+    /// The number of logs that had the whole batch, with the sender's offsets and epoch, when the ack was sent.
+    pub fn copies(&self, ack: &Ack) -> usize {
+        let last = ack.records.end - 1;
+        let offset = ack.base.plus(last - ack.records.start);
+        let at_offset = || {
+            self.entries_at(last, ack.sent)
+                .filter(|entry| entry.offset == offset)
+        };
+
+        let epoch = at_offset()
+            .find(|entry| entry.broker == ack.broker)
+            .map(|entry| entry.epoch);
+        at_offset()
+            .filter(|entry| Some(entry.epoch) == epoch)
+            .count()
+    }
+
+    pub fn crashed_after(&self, ack: &Ack) -> bool {
+        self.since(ack.sent).iter().any(|event| {
+            matches!(event.kind, EventKind::BrokerStopped { broker, how, .. } if broker == ack.broker && how != Stop::Clean)
+        })
+    }
+
+    /// Whether an `acks=all` send was acknowledged after a commit by an ISR of `size` members, none of them in `brokers`.
+    pub fn acked_without(&self, brokers: &BrokerSet, size: usize) -> bool {
+        let Some(last) = self.acks.iter().rfind(|ack| ack.acks == Acks::All) else {
+            return false;
+        };
+        self.before(last.sent).iter().any(|event| {
+            let EventKind::HwChanged { broker, .. } = event.kind else {
+                return false;
+            };
+            matches!(event.cause.value(Quantity::MaximalIsr(broker)),
+                Some(Value::Brokers(isr)) if isr.len() == size && isr.minus(brokers) == *isr)
+        })
+    }
+
+    /// Whether the final leader lacks the record or, without a leader, every member of the ISR and the ELR.
+    pub fn is_gone(&self, record: u64) -> bool {
+        let partition = self.partition_at(self.end());
+        let brokers = match partition.leader {
+            Some(leader) => BrokerSet::from_iter([leader]),
+            None => partition.isr.union(&partition.elr),
+        };
+        brokers
+            .iter()
+            .all(|broker| !self.holds(broker, record, self.end()))
+    }
+
+    /// Whether any log has the record at the end.
+    pub fn is_kept(&self, record: u64) -> bool {
+        self.entries_at(record, self.end()).next().is_some()
+    }
+
+    pub fn was_deleted(&self, record: u64) -> bool {
+        self.run.events.iter().any(|event| match event.kind {
+            EventKind::Incident {
+                broker,
+                what: Incident::LogStartMoved(start),
+            } => self
+                .entries_at(record, event.id)
+                .any(|entry| entry.broker == broker && entry.offset < start),
+            _ => false,
+        })
+    }
+
+    /// Whether records were appended twice: in two sends if `by_script`, or else in two attempts of one send.
+    pub fn appended_again(&self, by_script: bool) -> bool {
+        self.appends.iter().any(|first| {
+            self.appends_of(first.records.start)
+                .any(|again| again.event > first.event && (again.send != first.send) == by_script)
+        })
+    }
+
+    pub fn has_request_timeout(&self) -> bool {
+        self.has(|kind| {
+            matches!(
+                kind,
+                EventKind::ProduceAnswered {
+                    outcome: Outcome::NoAnswer | Outcome::Refused(KafkaError::RequestTimedOut),
+                    ..
+                }
+            )
+        })
+    }
+
+    /// The send that a failure of `record` refers to. A `retry-of` step sends the record again, with a result of its own.
+    fn first_send(&self, record: u64) -> SendId {
+        let first = self
+            .sends
+            .iter()
+            .find(|(_, (records, _))| records.contains(&record));
+        *first
+            .expect("a send for each record that the answer names")
+            .0
+    }
+
+    pub fn first_send_was_appended(&self, record: u64) -> bool {
+        self.appends_of(record)
+            .any(|append| append.send == self.first_send(record))
+    }
+
+    pub fn attempts(&self, record: u64) -> usize {
+        let own = self.first_send(record);
+        self.run
+            .events
+            .iter()
+            .filter(
+                |event| matches!(event.kind, EventKind::ProduceSent { send, .. } if send == own),
+            )
+            .count()
+    }
+
+    pub fn ended_with(&self, record: u64, result: Outcome) -> bool {
+        let own = self.first_send(record);
+        self.has(|kind| {
+            matches!(*kind, EventKind::ProduceAnswered { send, outcome, retry: false, .. } if send == own && outcome == result)
+        })
+    }
+
+    pub fn expired(&self, record: u64) -> bool {
+        let send = self.first_send(record);
+        self.has(|kind| *kind == EventKind::DeliveryTimedOut { send })
+    }
+
+    pub fn rejected_below_min_isr(&self, record: u64, shortfall: IsrShortfall) -> bool {
+        let own = self.first_send(record);
+        self.run.events.iter().any(|event| {
+            let EventKind::AppendRefused { broker, send, .. } = event.kind else {
+                return false;
+            };
+            let Some(Value::Brokers(isr)) = event.cause.value(Quantity::CommittedIsr(broker))
+            else {
+                return false;
+            };
+            send == own
+                && event.cause.rule == Rule::MinIsrGate
+                && event.cause.value(Quantity::MinIsr) == Some(&Value::Count(shortfall.min))
+                && (shortfall.fewest..=shortfall.most).contains(&(isr.len() as u64))
+        })
+    }
+}
