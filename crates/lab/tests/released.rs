@@ -22,8 +22,9 @@ const R653CA528: &str = include_str!("released/653ca528/links.txt");
 const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
-/// experiences it, and the full verdict gives the answer's figure.
-const CORRECTED: [(&str, &str); 7] = [
+/// experiences it, and the full verdict gives the answer's figure. The other changes are wording.
+const CORRECTED: [(&str, &str); 8] = [
+    ("没有记录丢失。", "没有消息丢失。"),
     ("Writes stopped for 9.6 s.", "Writes stopped for 10.1 s."),
     ("Writes stopped for 9.4 s.", "Writes stopped for 9.5 s."),
     (
