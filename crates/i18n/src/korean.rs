@@ -20,6 +20,12 @@ pub fn particle<'a>(word: &str, after_consonant: &'a str, after_vowel: &'a str) 
     }
 }
 
+/// Writes "10.1 s 동안" as "10.1초 동안", because Korean prose spells the unit out.
+pub fn with_spelled_seconds(text: &str) -> String {
+    text.replace(" s 동안", "초 동안")
+        .replace("\u{a0}s 동안", "초 동안")
+}
+
 /// The last sound of `word`, ignoring trailing punctuation.
 pub fn last_sound(word: &str) -> Sound {
     // Ignore a trailing "(예: …)" ("for example …"), because the particle agrees with the word before the parentheses.
@@ -118,6 +124,14 @@ mod tests {
 
     fn towards(word: &str) -> String {
         format!("{word}{}", particle(word, "으로", "로"))
+    }
+
+    #[test]
+    fn seconds_are_spelled_out_but_milliseconds_are_not() {
+        assert_eq!(
+            with_spelled_seconds("10.1 s 동안, 8 ms 동안"),
+            "10.1초 동안, 8 ms 동안"
+        );
     }
 
     #[test]

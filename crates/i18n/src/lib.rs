@@ -95,7 +95,8 @@ impl Text {
         }
         match self.locale {
             Locale::Zh => chinese::spaced(&out),
-            _ => out,
+            Locale::Ko => korean::with_spelled_seconds(&out),
+            Locale::En => out,
         }
     }
 

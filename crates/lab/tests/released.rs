@@ -23,7 +23,8 @@ const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
 /// experiences it, and the full verdict gives the answer's figure. The other changes are wording.
-const CORRECTED: [(&str, &str); 8] = [
+const CORRECTED: [(&str, &str); 9] = [
+    ("1.3 s 동안", "1.3초 동안"),
     ("没有记录丢失。", "没有消息丢失。"),
     ("Writes stopped for 9.6 s.", "Writes stopped for 10.1 s."),
     ("Writes stopped for 9.4 s.", "Writes stopped for 9.5 s."),
