@@ -228,7 +228,7 @@ test("a zone can be failed and restarted", async ({ page }) => {
   const zone = page.getByRole("group", { name: "Zone b" });
   await zone.getByRole("button", { name: "Fail the zone" }).click();
   await expect(zone).toContainText("voter unavailable");
-  await expect(group(zone, "Broker 2")).toContainText("down");
+  await expect(group(zone, "Broker 2")).toContainText("crashed");
   await expect(page.getByRole("group", { name: "Controller" })).toContainText("2 of 3 voters");
   await zone.getByRole("button", { name: "Restart the zone" }).click();
   await expect(page.getByRole("group", { name: "Controller" })).toContainText("3 of 3 voters");

@@ -66,7 +66,7 @@ test("with reduced motion the picture jumps, and an answered step reopens whole"
   await expect(page.locator(".question fieldset")).toBeFocused();
 
   await button(page, "Go to moment 1").click();
-  await expect(node(page, "Broker 2")).toContainText("down");
+  await expect(node(page, "Broker 2")).toContainText("lost power");
   await page.getByRole("radio", { name: "LEO 1" }).check();
   await button(page, "Restart broker 1").click();
   await expect(subjects(page)).toContainText("epoch ends at offset 1");
@@ -78,7 +78,7 @@ test("with reduced motion the picture jumps, and an answered step reopens whole"
   await expect(page.getByText("Common misconception")).toBeVisible();
   await button(page, "Ask me again").click();
   await expect(sentences(page)).toHaveCount(3);
-  await expect(node(page, "Broker 1")).toContainText("down");
+  await expect(node(page, "Broker 1")).toContainText("crashed");
 });
 
 test("a comparison's results belong to its last sentence", async ({ page }) => {
@@ -175,7 +175,7 @@ test.describe("without scripts", () => {
     const listed = step.getByRole("list", { name: "What happens" }).getByRole("listitem");
     const broker = step.getByRole("group", { name: "Broker 1", exact: true });
     await expect(listed).toHaveCount(3);
-    await expect(broker).toContainText("down");
+    await expect(broker).toContainText("crashed");
     await step.getByText("Check answer").click();
     await expect(listed).toHaveCount(5);
     await expect(broker).toContainText("m3");

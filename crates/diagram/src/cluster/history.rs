@@ -1,6 +1,7 @@
 //! Reconstructs past state that the simulator no longer holds, such as truncated batches, from a run's events.
 
-use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Event, EventKind, Stop};
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::record::Batch;
 use highwater_core::sim::{Instant, MessageRecord, Run};
@@ -46,4 +47,18 @@ pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Bat
         }
     }
     logs
+}
+
+/// How the broker last stopped. `None` if it has not stopped in `events`, or if it exited because it failed to start.
+pub fn last_stop(events: &[Event], id: BrokerId) -> Option<Stop> {
+    let (how, rule) = events.iter().rev().find_map(|event| match event.kind {
+        EventKind::BrokerStopped { broker, how, .. } if broker == id => {
+            Some((how, event.cause.rule))
+        }
+        _ => None,
+    })?;
+
+    // A failed start is an orderly exit, but the controller does not count it as a clean shutdown.
+    let is_failed_start = how == Stop::Clean && rule != Rule::Script;
+    (!is_failed_start).then_some(how)
 }

@@ -2,7 +2,9 @@
 
 use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, TransactionState};
+use highwater_core::kafka::event::{
+    ChangeReason, Election, Event, EventKind, Stop, TransactionState,
+};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
@@ -29,6 +31,8 @@ pub const COLUMNS: u64 = 7;
 pub struct Replica {
     pub id: BrokerId,
     pub process: Process,
+    /// How the broker last stopped. See [`history::last_stop`].
+    pub last_stop: Option<Stop>,
     /// The leader epoch, if the broker believes that it is the leader. The controller may since have elected another.
     pub leading: Option<LeaderEpoch>,
     /// Whether the broker is running and follows a leader.
@@ -65,6 +69,7 @@ pub struct Replica {
 impl Replica {
     fn new(
         simulation: &Simulation,
+        events: &[Event],
         slow: &SlowLinks,
         broker: &Broker,
         cells: Vec<Cell>,
@@ -81,6 +86,7 @@ impl Replica {
         Replica {
             id: broker.id,
             process: broker.process,
+            last_stop: history::last_stop(events, broker.id),
             frozen: simulation.is_frozen(broker.id),
             blackholed: simulation.is_blackholed(broker.id),
             leading: broker.leader().map(|leader| leader.epoch),
@@ -255,13 +261,16 @@ impl ClusterSnapshot {
             let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
             Replica::new(
                 simulation,
+                events,
                 &slow,
                 marks.broker,
                 columns.iter().cloned().map(cell).collect(),
             )
         }));
         let others = others.iter().filter_map(|id| cluster.broker(*id));
-        brokers.extend(others.map(|broker| Replica::new(simulation, &slow, broker, Vec::new())));
+        brokers.extend(
+            others.map(|broker| Replica::new(simulation, events, &slow, broker, Vec::new())),
+        );
         let running = |replica| timer::timers_to_show(simulation, replica, events, instant.at);
         // Show no timers after the end of the run, where heartbeats stop and every session would seem to expire. The
         // playhead gets there when this run is compared with a longer one.

@@ -3,6 +3,7 @@
 
 mod cluster;
 mod cluster_marks;
+mod cluster_states;
 mod comparison;
 mod editing;
 mod guidance;

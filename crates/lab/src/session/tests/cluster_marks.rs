@@ -35,17 +35,17 @@ fn samples(run: &Run) -> impl Iterator<Item = Instant> {
     (instants.map(|event| Instant::end_of(event.at))).chain([run.end()])
 }
 
-fn at(script: &str, ms: Option<u64>) -> ClusterSnapshot {
+pub(super) fn at(script: &str, ms: Option<u64>) -> ClusterSnapshot {
     let result = RunResult::of_script(Script::parse(script).unwrap());
     let instant = ms.map_or(result.run.end(), |ms| Instant::end_of(Millis(ms)));
     ClusterSnapshot::with_zones(&result.script, &result.run, instant, COLUMNS)
 }
 
-fn broker(id: u8) -> Node {
+pub(super) fn broker(id: u8) -> Node {
     Node::Broker(BrokerId(id.into()))
 }
 
-fn status(snapshot: &ClusterSnapshot, node: Node) -> Vec<String> {
+pub(super) fn status(snapshot: &ClusterSnapshot, node: Node) -> Vec<String> {
     let labels = labels::status_and_timer_labels(&Text::english(), snapshot, node, Parts::ALL);
     labels.into_iter().map(|label| label.text).collect()
 }
@@ -235,13 +235,13 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
     assert!(status(&cut, broker(1)).is_empty());
     assert_eq!(status(&cut, broker(3))[0], "cannot reach broker 1");
     let killed = at("at 0ms cut 1 3\nat 1ms kill 3\nat 1s check", Some(500));
-    assert_eq!(status(&killed, broker(3)), ["down"]);
+    assert_eq!(status(&killed, broker(3)), ["crashed"]);
 
     let old = at(
         "set kafka.version=2.8\nat 0ms kill 3\nthen await-fenced 3",
         None,
     );
-    assert_eq!(status(&old, broker(3)), ["down", "declared dead"]);
+    assert_eq!(status(&old, broker(3)), ["crashed", "declared dead"]);
 
     let dead = at(
         "set client=java\nat 0ms produce\nat 4s blackhole 1\nat 4.5s produce",
@@ -309,7 +309,7 @@ fn a_broker_without_a_replica_is_drawn_if_it_votes_or_fills_a_zone() {
             "{settings}"
         );
         assert_eq!(
-            status(&snapshot, broker(4)).contains(&"down".to_owned()),
+            status(&snapshot, broker(4)).contains(&"crashed".to_owned()),
             is_drawn
         );
     }

@@ -1,6 +1,7 @@
 //! The labels on a broker's card.
 
 use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::event::Stop;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::ControllerKind;
@@ -71,8 +72,15 @@ pub(super) fn broker_status_labels(
         ControllerKind::ZooKeeper => Key::ClusterDeclaredDead,
         ControllerKind::KRaft => Key::ClusterFenced,
     };
+    let stopped = match replica.last_stop {
+        Some(Stop::Kill) => Key::ClusterCrashed,
+        Some(Stop::Clean) => Key::ClusterShutDown,
+        Some(Stop::PowerLoss(_)) => Key::ClusterLostPower,
+        None => Key::ClusterDown,
+    };
+
     let states = [
-        (!replica.is_up(), Key::ClusterDown, None),
+        (!replica.is_up(), stopped, None),
         (
             replica.process == Process::Registering,
             Key::ClusterStarting,

@@ -1,0 +1,56 @@
+//! States with different consequences look different in the cluster view.
+
+use highwater_core::scenario::Script;
+use highwater_diagram::cluster::draw_cluster;
+use highwater_diagram::part::Parts;
+use highwater_i18n::{Text, every_language};
+
+use super::cluster_marks::{at, broker, status};
+use crate::session::RunResult;
+
+fn simulate(script: &str) -> RunResult {
+    RunResult::of_script(Script::parse(script).unwrap())
+}
+
+/// The SVG of the cluster at the end of the run.
+fn picture(text: &Text, script: &str) -> String {
+    let result = simulate(script);
+    let (figure, _) = draw_cluster(
+        text,
+        &result.script,
+        &result.run,
+        result.run.end(),
+        Parts::ALL,
+        false,
+        700,
+    );
+    figure.markup
+}
+
+#[test]
+fn a_stopped_broker_says_how_it_last_stopped() {
+    for (script, words) in [
+        ("kill 3", ["crashed", "비정상 종료", "已崩溃"]),
+        ("stop 3", ["shut down", "정상 종료", "正常关闭"]),
+        ("power-loss 3 keep=0", ["lost power", "정전", "已断电"]),
+        (
+            "stop 3\nstart 3\nkill 3",
+            ["crashed", "비정상 종료", "已崩溃"],
+        ),
+    ] {
+        for (text, words) in every_language().iter().zip(words) {
+            assert!(
+                picture(text, script).contains(&format!(">{words}<")),
+                "{script}: {words}"
+            );
+        }
+    }
+
+    assert!(status(&at("stop 3\nstart 3", None), broker(3)).is_empty());
+}
+
+#[test]
+fn a_failed_start_is_not_called_a_shutdown() {
+    let script = "at 0ms kill 3\nat 1s kill-controller\nat 2s start 3 no-wait\nat 70s check";
+    assert_eq!(status(&at(script, None), broker(3))[0], "down");
+}
