@@ -117,7 +117,7 @@ pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'sta
 
 pub fn link_class(state: LinkState) -> &'static str {
     match state {
-        LinkState::Open => "cl-open",
+        LinkState::Open | LinkState::Silent => "cl-open",
         LinkState::Slow => "cl-slow",
         LinkState::Paused => "cl-paused",
         LinkState::Broken => "cl-broken",
@@ -135,6 +135,7 @@ pub fn link_label(text: &Text, link: &Link) -> String {
         LinkState::Open => request,
         LinkState::Slow => say!(text, ClusterSlowFlow),
         LinkState::Paused => say!(text, ClusterPausedFlow),
+        LinkState::Silent => say!(text, ClusterSilentFlow),
         LinkState::Broken => format!("✕ {request}"),
     }
 }

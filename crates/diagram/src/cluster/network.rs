@@ -23,7 +23,9 @@ pub enum LinkState {
     Slow,
     /// The script holds the link's messages, or has paused the follower's fetches. With `fetch=manual`, waiting is normal, so the link stays `Open`.
     Paused,
-    /// The link is cut, or the other end is down or unresponsive.
+    /// The connection stays open, but no response comes: one end is blackholed, or the receiver is frozen.
+    Silent,
+    /// The link is cut, or the other end is down.
     Broken,
 }
 
@@ -43,10 +45,12 @@ impl Link {
         let is_held = |(from, to): (Node, Node)| simulation.network.is_held(from, to);
         let delays_fetches = matches!(from, Node::Broker(id)
             if cluster.broker(id).is_some_and(|broker| broker.fetch_delay > Millis(0)));
-        let state = if simulation.network.is_cut(from, to)
-            || is_stalled(simulation, from, to)
-            || !cluster.is_up(to)
-        {
+
+        let state = if simulation.network.is_cut(from, to) {
+            LinkState::Broken
+        } else if is_stalled(simulation, from, to) {
+            LinkState::Silent
+        } else if !cluster.is_up(to) {
             LinkState::Broken
         } else if directions.into_iter().any(is_held)
             || (is_paused(simulation, from) && cluster.settings.fetch_mode != FetchMode::Manual)

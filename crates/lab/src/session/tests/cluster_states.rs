@@ -1,7 +1,8 @@
 //! States with different consequences look different in the cluster view.
 
+use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Script;
-use highwater_diagram::cluster::draw_cluster;
+use highwater_diagram::cluster::{draw_cluster, labels};
 use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, every_language};
 
@@ -53,4 +54,26 @@ fn a_stopped_broker_says_how_it_last_stopped() {
 fn a_failed_start_is_not_called_a_shutdown() {
     let script = "at 0ms kill 3\nat 1s kill-controller\nat 2s start 3 no-wait\nat 70s check";
     assert_eq!(status(&at(script, None), broker(3))[0], "down");
+}
+
+#[test]
+fn a_silent_connection_does_not_look_closed() {
+    for (fault, label, class) in [
+        ("blackhole 1", "silent", "cl-open"),
+        ("freeze 1", "silent", "cl-open"),
+        ("kill 1", "✕ write", "cl-broken"),
+    ] {
+        let snapshot = at(
+            &format!("at 0ms produce\nat 1s {fault}\nat 3s check"),
+            Some(2_000),
+        );
+        let link = snapshot
+            .links
+            .iter()
+            .find(|link| link.from == Node::Producer)
+            .unwrap();
+
+        assert_eq!(labels::link_label(&Text::english(), link), label);
+        assert_eq!(labels::link_class(link.state), class);
+    }
 }
