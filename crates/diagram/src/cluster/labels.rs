@@ -33,6 +33,8 @@ pub enum Tone {
     Strong,
     /// Blue, for normal information, such as the ISR, the HW or a setting.
     Info,
+    /// An outline without colour, for the ELR, which must not look like the ISR.
+    Outline,
     /// Green, for acknowledged writes.
     Good,
     /// Grey, for a fault inside the cluster, such as a broker that is down, and for a timeout's countdown.
@@ -49,6 +51,7 @@ impl Tone {
             Tone::Quiet => "cl-quiet",
             Tone::Strong => "mark mark-strong",
             Tone::Info => "mark mark-info",
+            Tone::Outline => "mark mark-outline",
             Tone::Good => "mark mark-acked",
             Tone::Offline => "mark mark-offline",
             Tone::Warning => "mark mark-warning",

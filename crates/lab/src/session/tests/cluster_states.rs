@@ -77,3 +77,20 @@ fn a_silent_connection_does_not_look_closed() {
         assert_eq!(labels::link_class(link.state), class);
     }
 }
+
+#[test]
+fn the_elr_does_not_look_like_the_isr() {
+    let snapshot = at("set elr=on\nstop 3\nstop 2", None);
+    let class = |node, term| {
+        let roles = labels::role_labels(&Text::english(), &snapshot, node, Parts::ALL);
+        roles
+            .iter()
+            .find(|label| label.term == Some(term))
+            .unwrap()
+            .tone
+            .class()
+    };
+
+    assert_ne!(class(broker(2), "elr"), class(broker(1), "isr"));
+    assert_eq!(class(broker(2), "elr"), class(Node::Controller, "elr"));
+}

@@ -41,9 +41,9 @@ pub(super) fn broker_role_labels(
     } else if parts.has(FigurePart::Isr) && is_in_isr {
         labels.push(Tone::Info.label("ISR").term("isr"));
     } else if parts.has(FigurePart::Controller) && is_elr_masked(snapshot, parts) {
-        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Info, "ELR", "elr")));
+        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Outline, "ELR", "elr")));
     } else if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
-        labels.push(Tone::Info.label("ELR").term("elr"));
+        labels.push(Tone::Outline.label("ELR").term("elr"));
     }
     if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
         let is_active =

@@ -28,10 +28,10 @@ pub(super) fn isr_and_elr_labels(
         labels.push(Tone::Quiet.label(min_isr).term("min-isr"));
     }
     if is_elr_masked(snapshot, parts) {
-        labels.push(masked(Tone::Info, "ELR", "elr"));
+        labels.push(masked(Tone::Outline, "ELR", "elr"));
     } else if !partition.elr.is_empty() {
         let elr = format!("ELR {}", broker_set(partition.elr.iter()));
-        labels.push(Tone::Info.label(elr).term("elr"));
+        labels.push(Tone::Outline.label(elr).term("elr"));
     }
     labels
 }
