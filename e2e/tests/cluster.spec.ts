@@ -233,3 +233,23 @@ test("a zone can be failed and restarted", async ({ page }) => {
   await zone.getByRole("button", { name: "Restart the zone" }).click();
   await expect(page.getByRole("group", { name: "Controller" })).toContainText("3 of 3 voters");
 });
+
+test("neither a ring nor a label can be taken for an HW line @phone", async ({ page }) => {
+  await open(page, "lessons/en/truncating-to-the-hw/?step=5");
+  const ringed = page.locator(".lesson-played .cl-cell[data-selected]").filter({ visible: true });
+  await expect(ringed.first()).toHaveCSS("outline-style", "solid");
+  const gaps = await ringed.evaluateAll((cells) =>
+    cells.flatMap((cell) => {
+      const { left, right } = cell.getBoundingClientRect();
+      const { outlineWidth, outlineOffset } = getComputedStyle(cell);
+      const ring = Number.parseFloat(outlineWidth) + Number.parseFloat(outlineOffset);
+      return Array.from(cell.closest(".cl-row")?.querySelectorAll(".cl-line") ?? [], (line) => {
+        const start = line.getBoundingClientRect().left;
+        return Math.max(start - right, left - start - line.clientLeft) - ring;
+      });
+    }),
+  );
+  expect(gaps).not.toEqual([]);
+  expect(Math.min(...gaps)).toBeGreaterThan(0);
+  await expect(page.locator(".cl-marks > .cl-hw").first()).toHaveCSS("border-left-width", "0px");
+});

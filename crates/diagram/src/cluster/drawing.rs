@@ -225,7 +225,6 @@ impl Canvas<'_> {
                 let x = left + column as i32 * pitch - thickness / 2;
                 self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);
             }
-            self.rect(&class, [names - thickness / 2, y + 1, thickness, 12], 0);
             self.write_text(&class, names + 5, y + 11, &mark.label());
         }
         self.draw_bands(replica, pitch, top + CELL_HEIGHT + 3) + 2

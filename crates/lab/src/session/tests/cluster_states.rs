@@ -94,3 +94,14 @@ fn the_elr_does_not_look_like_the_isr() {
     assert_ne!(class(broker(2), "elr"), class(broker(1), "isr"));
     assert_eq!(class(broker(2), "elr"), class(Node::Controller, "elr"));
 }
+
+#[test]
+fn a_picture_has_one_hw_line_and_one_leo_line_for_each_log() {
+    let picture = picture(&Text::english(), "produce");
+    for class in ["cl-hw", "cl-leo"] {
+        assert_eq!(
+            picture.matches(&format!("<rect class=\"{class}\"")).count(),
+            3
+        );
+    }
+}
