@@ -216,12 +216,15 @@ impl Canvas<'_> {
         let first = top + (CELL_HEIGHT - marks.len() as i32 * OFFSET_LABEL_HEIGHT) / 2;
         // Draw the LEO line first, so that the thicker HW and LSO lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
+            let would_cover_hw = mark.term == "lso" && replica.lso == replica.hw;
             let (class, y) = (
                 format!("cl-{}", mark.term),
                 first + row as i32 * OFFSET_LABEL_HEIGHT,
             );
             let thickness = if mark.term == "leo" { 1 } else { 3 };
-            if let Some(column) = mark.column {
+            if let Some(column) = mark.column
+                && !would_cover_hw
+            {
                 let x = left + column as i32 * pitch - thickness / 2;
                 self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);
             }

@@ -55,6 +55,8 @@ pub struct Replica {
     pub log_start: Offset,
     /// The broker's last stable offset.
     pub lso: Offset,
+    /// Whether the LSO is drawn even where it equals the HW, as it is on the leader of a run with transactions.
+    pub always_shows_lso: bool,
     /// The broker's own high watermark.
     pub hw: Offset,
     /// The broker's log end offset.
@@ -68,6 +70,7 @@ pub struct Replica {
 
 impl Replica {
     fn new(
+        run: &Run,
         simulation: &Simulation,
         events: &[Event],
         slow: &SlowLinks,
@@ -112,6 +115,7 @@ impl Replica {
             log_start: broker.log.log_start(),
             // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it loads the log.
             lso: broker.log.lso().min(broker.leo()),
+            always_shows_lso: broker.leader().is_some() && has_transactions(run),
             hw: broker.hw().min(broker.leo()),
             leo: broker.leo(),
             reported_leo: leader.and_then(|leader| leader.followers.get(&broker.id)?.leo),
@@ -206,6 +210,16 @@ fn awaited_followers(cluster: &Cluster) -> Option<BrokerSet> {
     Some(partition.isr.iter().filter(is_behind).collect())
 }
 
+fn starts_in_transaction(run: &Run) -> bool {
+    let start = run.scenario.start.as_ref();
+    start.is_some_and(|start| start.open_transaction.is_some())
+}
+
+fn has_transactions(run: &Run) -> bool {
+    let is_transaction = |event: &Event| matches!(event.kind, EventKind::TransactionChanged { .. });
+    starts_in_transaction(run) || run.events.iter().any(is_transaction)
+}
+
 fn last_election(events: &[Event]) -> Option<Election> {
     events.iter().rev().find_map(|event| match &event.kind {
         EventKind::PartitionChanged {
@@ -260,6 +274,7 @@ impl ClusterSnapshot {
             let duplicates = log::duplicates(&marks.broker.log);
             let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
             Replica::new(
+                run,
                 simulation,
                 events,
                 &slow,
@@ -269,7 +284,7 @@ impl ClusterSnapshot {
         }));
         let others = others.iter().filter_map(|id| cluster.broker(*id));
         brokers.extend(
-            others.map(|broker| Replica::new(simulation, events, &slow, broker, Vec::new())),
+            others.map(|broker| Replica::new(run, simulation, events, &slow, broker, Vec::new())),
         );
         let running = |replica| timer::timers_to_show(simulation, replica, events, instant.at);
         // Show no timers after the end of the run, where heartbeats stop and every session would seem to expire. The
@@ -297,11 +312,6 @@ impl ClusterSnapshot {
             EventKind::TransactionChanged { state, .. } => Some(state == TransactionState::Began),
             _ => None,
         });
-        let began_in_transaction = run
-            .scenario
-            .start
-            .as_ref()
-            .is_some_and(|start| start.open_transaction.is_some());
         ClusterSnapshot {
             at: instant.at,
             partition: partition.clone(),
@@ -329,7 +339,7 @@ impl ClusterSnapshot {
             ),
             sends,
             has_earlier_sends,
-            in_transaction: in_transaction.unwrap_or(began_in_transaction),
+            in_transaction: in_transaction.unwrap_or_else(|| starts_in_transaction(run)),
             links: links.collect(),
             consumer,
             flights: network::flights(run, simulation, events, instant.at),

@@ -119,11 +119,13 @@ impl OffsetMark {
 }
 
 /// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included only while it is below
-/// the HW, or is asked for.
+/// the HW, is asked for, or is the leader's in a run with transactions.
 pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     let (has_hw, is_hw_masked) = (parts.has(FigurePart::Hw), replica.is_hw_masked(parts));
     let is_lso_masked = parts.masks(Mask::Lso);
-    let has_lso = has_hw && (is_lso_masked || (replica.lso < replica.hw && !is_hw_masked));
+    let is_lso_relevant = replica.always_shows_lso || replica.lso < replica.hw;
+    let has_lso = has_hw && (is_lso_masked || (is_lso_relevant && !is_hw_masked));
+
     let mark = |name, term, offset, is_masked: bool| OffsetMark {
         name,
         offset,

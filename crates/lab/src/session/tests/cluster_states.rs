@@ -105,3 +105,15 @@ fn a_picture_has_one_hw_line_and_one_leo_line_for_each_log() {
         );
     }
 }
+
+#[test]
+fn the_leader_keeps_its_lso_in_a_run_with_transactions() {
+    let first_mark = |script, row: usize| {
+        labels::offset_marks(&at(script, None).brokers[row], Parts::ALL)[0].label()
+    };
+    let committed = "begin-transaction\nproduce transactional\ncommit-transaction\nafter 2s check";
+
+    assert_eq!(first_mark(committed, 0), "LSO 2");
+    assert_eq!(first_mark(committed, 1), "HW 2");
+    assert_eq!(first_mark("produce", 0), "HW 1");
+}
