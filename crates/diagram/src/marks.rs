@@ -28,7 +28,7 @@ pub enum RecordMark {
     Diverged,
     /// The record is below a broker's HW, but that HW has not passed its transaction's commit or abort marker.
     Undecided,
-    /// The record belongs to an aborted transaction.
+    /// The record belongs to a transaction whose abort marker is below the replica's HW.
     Aborted,
     /// The record was truncated, or lost with the disk.
     Dropped,
@@ -42,13 +42,15 @@ impl RecordMark {
     /// Refines the result of `LogMarks::at`, which ignores transactions, to `Aborted` or `Undecided` where they apply.
     pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
+        let is_pending = is_in_pending_transaction(log, batch);
+
         match self {
             RecordMark::Offline | RecordMark::Diverged => self,
-            _ if !is_marker && log.producers().is_aborted(batch) => RecordMark::Aborted,
-            RecordMark::Committed | RecordMark::CommittedElsewhere
-                if is_in_pending_transaction(log, batch) =>
-            {
+            RecordMark::Committed | RecordMark::CommittedElsewhere if is_pending => {
                 RecordMark::Undecided
+            }
+            _ if !is_marker && !is_pending && log.producers().is_aborted(batch) => {
+                RecordMark::Aborted
             }
             _ => self,
         }

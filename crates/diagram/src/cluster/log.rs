@@ -57,7 +57,8 @@ impl Cell {
         let last = batch_at(Offset(offsets.end.0.saturating_sub(1)));
         let is_aborted = last == Some(first)
             && !matches!(first.payload, Payload::Marker { .. })
-            && log.producers().is_aborted(&first);
+            && log.producers().is_aborted(&first)
+            && !is_in_pending_transaction(log, &first);
         let is_undecided = last.is_some_and(|last| {
             is_in_pending_transaction(log, &first) && is_in_pending_transaction(log, &last)
         });

@@ -3,6 +3,7 @@
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Script;
 use highwater_diagram::cluster::{draw_cluster, labels};
+use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, every_language};
 
@@ -116,4 +117,19 @@ fn the_leader_keeps_its_lso_in_a_run_with_transactions() {
     assert_eq!(first_mark(committed, 0), "LSO 2");
     assert_eq!(first_mark(committed, 1), "HW 2");
     assert_eq!(first_mark("produce", 0), "HW 1");
+}
+
+#[test]
+fn a_record_is_struck_out_only_once_the_hw_passes_its_abort_marker() {
+    let script = "at 0ms begin-transaction\nat 100ms produce transactional\nat 1s pause-fetch 3\n\
+        at 2s abort-transaction\nat 4s resume-fetch 3";
+
+    for (ms, hw, mark) in [
+        (Some(3_000), 1, RecordMark::Undecided),
+        (None, 2, RecordMark::Aborted),
+    ] {
+        let leader = &at(script, ms).brokers[0];
+        assert_eq!((leader.hw.0, leader.leo.0), (hw, 2));
+        assert_eq!(leader.cells[0].mark, Some(mark));
+    }
 }
