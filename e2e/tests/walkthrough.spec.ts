@@ -69,7 +69,7 @@ test("with reduced motion the picture jumps, and an answered step reopens whole"
   await expect(node(page, "Broker 2")).toContainText("lost power");
   await page.getByRole("radio", { name: "LEO 1" }).check();
   await button(page, "Restart broker 1").click();
-  await expect(subjects(page)).toContainText("epoch ends at offset 1");
+  await expect(subjects(page)).toContainText("epoch 0 ends at offset 1");
   await expectAccessible(page);
 
   await open(page, EPOCHS);

@@ -32,7 +32,8 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
 
 /// Describes a message in one line: its sender and receiver, its type, and when or whether it arrived.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
-    let label = short_label(text, &record.message.body, Parts::ALL).text;
+    let truncation = run.scenario.settings.rules.truncation;
+    let label = short_label(text, &record.message.body, truncation, Parts::ALL).text;
     let name = message_fields::name(&record.message.body);
     let content = if name.starts_with(&label) {
         name.to_owned()

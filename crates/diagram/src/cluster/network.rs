@@ -6,6 +6,7 @@ use highwater_core::kafka::event::{self, Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Message, Node};
+use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::{MessageRecord, Run, Simulation};
 
@@ -136,6 +137,8 @@ pub struct Flight {
     pub state: FlightState,
     /// The number of later undelivered messages with the same sender and receiver.
     pub queued: usize,
+    /// The release's truncation protocol, which decides the fields of a response about an epoch.
+    pub truncation: Truncation,
 }
 
 impl Flight {
@@ -237,6 +240,7 @@ pub(super) fn flights(
                 message: message.clone(),
                 state,
                 queued: 0,
+                truncation: run.scenario.settings.rules.truncation,
             }),
         }
     }

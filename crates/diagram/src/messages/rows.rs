@@ -158,7 +158,8 @@ pub fn build_rows(
                 list.idle.push(None);
                 continue;
             }
-            let (arrow, label) = arrow_and_label(text, &retries, record, end, event.at, is_ack);
+            let (arrow, label) =
+                arrow_and_label(text, run, &retries, record, end, event.at, is_ack);
             let carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
@@ -245,6 +246,7 @@ fn message_drawn_at<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecor
 
 fn arrow_and_label(
     text: &Text,
+    run: &Run,
     retries: &Retries,
     record: &MessageRecord,
     end: ArrowEnd,
@@ -252,7 +254,8 @@ fn arrow_and_label(
     is_ack: bool,
 ) -> (Arrow, String) {
     let message = &record.message;
-    let mut label = message::sequence_diagram_label(text, &message.body);
+    let truncation = run.scenario.settings.rules.truncation;
+    let mut label = message::sequence_diagram_label(text, &message.body, truncation);
     let is_retry = retries.requests.contains(&record.id);
     if is_retry {
         label.text = say!(text, MessagesRetry, message = label.text);

@@ -1,8 +1,9 @@
 //! The label of a request or a response, in the cluster view and in the sequence diagram.
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::message::{Body, FetchResponse, Node, ProduceResponse};
+use highwater_core::kafka::message::{Body, DivergingEpoch, FetchResponse, Node, ProduceResponse};
 use highwater_core::kafka::record::Payload;
+use highwater_core::kafka::rules::Truncation;
 use highwater_i18n::arg::acks_word;
 use highwater_i18n::{Text, say};
 
@@ -12,7 +13,7 @@ use crate::part::{FigurePart, Mask, Parts};
 
 /// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in "held: m3 (+2 more)".
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
-    let mut label = short_label(text, &flight.message.body, parts);
+    let mut label = short_label(text, &flight.message.body, flight.truncation, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);
     }
@@ -33,8 +34,8 @@ pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> La
 }
 
 /// A longer form of [`short_label`] for the sequence diagram, such as "produce m3, acks=all" in place of "m3".
-pub fn sequence_diagram_label(text: &Text, body: &Body) -> Label {
-    let mut label = short_label(text, body, Parts::ALL);
+pub fn sequence_diagram_label(text: &Text, body: &Body, truncation: Truncation) -> Label {
+    let mut label = short_label(text, body, truncation, Parts::ALL);
     let gist = label.text;
     label.text = match body {
         Body::ProduceRequest(request) => {
@@ -65,7 +66,7 @@ pub fn sequence_diagram_label(text: &Text, body: &Body) -> Label {
 }
 
 /// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its error.
-pub fn short_label(text: &Text, body: &Body, parts: Parts) -> Label {
+pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Parts) -> Label {
     // A fetch response tells its receiver the HW, so it would show a value that is asked for.
     let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));
     let error_or = |error: Option<KafkaError>, label| {
@@ -89,14 +90,12 @@ pub fn short_label(text: &Text, body: &Body, parts: Parts) -> Label {
             quiet(say!(text, ClusterEpochQuery, epoch = request.epoch))
         }
         Body::OffsetsForLeaderEpochResponse(response) => {
-            let end = response
-                .answer
-                .end_offset
-                .map_or("?".to_owned(), |end| end.to_string());
-            error_or(
-                response.error,
-                quiet(say!(text, ClusterEndsAt, offset = end)),
-            )
+            let mut answer = response.answer;
+            // The model fills in the epoch in every release, but it is sent only since KIP-279.
+            if truncation == Truncation::LeaderEpoch {
+                answer.epoch = None;
+            }
+            error_or(response.error, quiet(epoch_end(text, answer, parts)))
         }
         Body::ListOffsetsRequest(_) => quiet("ListOffsets".to_owned()),
         Body::ListOffsetsResponse(response) => error_or(
@@ -136,12 +135,22 @@ pub fn short_label(text: &Text, body: &Body, parts: Parts) -> Label {
     }
 }
 
+/// For example, "epoch 0 ends at offset 2", or "ends at offset 2" if the epoch is absent or masked.
+fn epoch_end(text: &Text, end: DivergingEpoch, parts: Parts) -> String {
+    let offset = end
+        .end_offset
+        .map_or("?".to_owned(), |offset| offset.to_string());
+
+    match end.epoch {
+        Some(epoch) if !parts.masks(Mask::Epochs) => say!(text, ClusterEpochEndsAt, epoch, offset),
+        _ => say!(text, ClusterEndsAt, offset),
+    }
+}
+
 fn fetch_response_label(text: &Text, response: &FetchResponse, parts: Parts) -> Label {
-    if let Some(end) = response
-        .diverging
-        .and_then(|diverging| diverging.end_offset)
-    {
-        return Tone::Bad.label(say!(text, ClusterDiverges, offset = end));
+    if let Some(end) = response.diverging.filter(|end| end.end_offset.is_some()) {
+        let message = epoch_end(text, end, parts);
+        return Tone::Bad.label(say!(text, ClusterDiverges, message));
     }
     if let Some(broker) = response.preferred_read_replica {
         return Tone::Quiet.label(say!(text, ClusterRedirect, broker = broker));

@@ -1,6 +1,6 @@
 //! States with different consequences look different in the cluster view.
 
-use highwater_core::kafka::message::Node;
+use highwater_core::kafka::message::{Body, Node};
 use highwater_core::scenario::Script;
 use highwater_diagram::cluster::{draw_cluster, labels};
 use highwater_diagram::marks::RecordMark;
@@ -131,5 +131,40 @@ fn a_record_is_struck_out_only_once_the_hw_passes_its_abort_marker() {
         let leader = &at(script, ms).brokers[0];
         assert_eq!((leader.hw.0, leader.leo.0), (hw, 2));
         assert_eq!(leader.cells[0].mark, Some(mark));
+    }
+}
+
+#[test]
+fn a_response_names_its_epoch_from_kip_279_on() {
+    for (version, expected) in [
+        ("1.1", "ends at offset 1"),
+        ("2.0", "epoch 0 ends at offset 1"),
+        ("4.1", "diverged: epoch 0 ends at offset 1"),
+    ] {
+        let result = simulate(&format!(
+            "set version={version} replicas=1,2 acks=1\nproduce\nafter 1s pause-fetch 2\nafter 1s produce\n\
+            kill 1\nawait-fenced 1\nafter 1s produce\nstart 1"
+        ));
+        let response = result
+            .run
+            .messages
+            .iter()
+            .rfind(|record| match &record.message.body {
+                Body::OffsetsForLeaderEpochResponse(_) => true,
+                Body::FetchResponse(response) => response.diverging.is_some(),
+                _ => false,
+            })
+            .unwrap();
+
+        let snapshot = result.cluster_snapshot(result.run.after(response.sent_event), false);
+        let flight = snapshot
+            .flights
+            .iter()
+            .find(|flight| flight.id == response.id)
+            .unwrap();
+        assert_eq!(
+            labels::in_flight_message_label(&Text::english(), flight, Parts::ALL).text,
+            expected
+        );
     }
 }
