@@ -197,7 +197,7 @@ pub struct Consumer {
     pub rack: String,
     /// The records delivered to the application, in order.
     pub read: Vec<Records>,
-    /// The records that the `source` broker holds but does not yet let the consumer read.
+    /// The records that the `source` broker holds but does not yet let the consumer read, except copies of those in `read`.
     pub hidden: Vec<Records>,
     /// `source`'s log as `[readable, not yet readable]`, split at the HW (the LSO with `read_committed`). Both ranges are
     /// empty while that broker is down.
@@ -256,14 +256,34 @@ impl Consumer {
                 .iter()
                 .filter_map(move |batch| batch.starting_at(bound))
         });
+        let read = Records::of(read);
+        let hidden = Records::of(hidden.filter_map(|batch| unread_part(batch, &read)));
+
         Consumer {
             source,
             rack: cluster.settings.client_rack.clone(),
-            read: Records::of(read),
-            hidden: Records::of(hidden),
+            read,
+            hidden,
             offsets: offsets.unwrap_or_default(),
         }
     }
+}
+
+/// Drops the leading records of `batch` that the consumer has already read at other offsets.
+fn unread_part(batch: Batch, read: &[Records]) -> Option<Batch> {
+    let Payload::Records { first } = batch.payload else {
+        return Some(batch);
+    };
+
+    let mut first_unread = first;
+    for range in read {
+        if let Some(start) = range.first
+            && start <= first_unread
+        {
+            first_unread = first_unread.max(start + range.count);
+        }
+    }
+    batch.starting_at(batch.base.plus(first_unread - first))
 }
 
 /// The broker of the consumer's last request. Before the first, and while that broker is down, the leader.

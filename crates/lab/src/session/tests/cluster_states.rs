@@ -168,3 +168,20 @@ fn a_response_names_its_epoch_from_kip_279_on() {
         );
     }
 }
+
+#[test]
+fn a_record_that_was_read_is_not_also_called_invisible() {
+    let result =
+        simulate("set retries=3 enable.idempotence=off client=java\nproduce lose=response");
+    let mut snapshots = result
+        .run
+        .events
+        .iter()
+        .map(|event| result.cluster_snapshot(result.run.after(event.id), false));
+    let retried = snapshots
+        .find(|snapshot| snapshot.has_duplicates())
+        .unwrap();
+
+    assert!(retried.brokers[0].hw < retried.brokers[0].leo);
+    assert_eq!(status(&retried, Node::Consumer), ["read m1"]);
+}
