@@ -26,24 +26,26 @@ pub struct Zones {
     /// Each controller quorum voter, and whether it is available. A voter is unavailable if it is down, frozen or
     /// blackholed, or is cut off from a majority that the other voters still form.
     pub voters: Vec<(Voter, bool)>,
-    /// The voter that is the active KRaft controller or is being elected. `None` if the controller is down or is not a voter
+    /// The voter that is the active KRaft controller. `None` if the controller is down or is not a voter
     /// that the script declares.
     pub active: Option<Voter>,
+    /// Whether a majority of the voters is choosing a new active controller.
+    pub is_electing: bool,
 }
 
 impl Zones {
     /// Returns the state of the zones and voters after the last script statement that has begun by `instant`.
     pub fn new(script: &Script, run: &Run, instant: Instant, controller_up: bool) -> Zones {
         let placement = script.placement();
-        let has_begun = |statement: &Statement| {
-            let event = run
-                .steps
-                .get(statement.steps.start)
-                .and_then(|step| step.event);
+        let has_run = |step: usize| {
+            let event = run.steps.get(step).and_then(|step| step.event);
             event.is_some_and(|event| run.after(event) <= instant)
         };
         let statements = script.statements();
-        let last = statements[..statements.partition_point(has_begun)].last();
+        let begun =
+            &statements[..statements.partition_point(|statement| has_run(statement.steps.start))];
+        let last = begun.last();
+
         let is_available = |place| !last.is_some_and(|last| last.leaves_voter_failed(place));
         let voters = Vec::from_iter(
             placement
@@ -52,9 +54,17 @@ impl Zones {
                 .cloned()
                 .zip((0..).map(is_available)),
         );
+
+        // The failover is among a statement's last steps, so the successor is not active before those have run.
+        let finished = begun
+            .iter()
+            .rfind(|statement| has_run(statement.steps.end - 1));
         let is_kraft = script.settings().rules.controller == ControllerKind::KRaft;
-        let active = last.map_or(placement.active_voter(), Statement::active_voter);
-        let active = active.filter(|_| controller_up && is_kraft);
+        let chosen = finished
+            .map_or(placement.active_voter(), Statement::active_voter)
+            .filter(|place| is_kraft && is_available(*place));
+        let active = if controller_up { chosen } else { None };
+
         let zone = |name: &str| {
             let is_inside =
                 |place: &usize| matches!(&voters[*place].0, Voter::Zone(zone) if zone == name);
@@ -69,6 +79,7 @@ impl Zones {
         Zones {
             all: placement.zones().into_iter().map(zone).collect(),
             active: active.map(|place| voters[place].0.clone()),
+            is_electing: !controller_up && chosen.is_some(),
             voters,
         }
     }

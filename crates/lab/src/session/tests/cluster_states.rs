@@ -185,3 +185,29 @@ fn a_record_that_was_read_is_not_also_called_invisible() {
     assert!(retried.brokers[0].hw < retried.brokers[0].leo);
     assert_eq!(status(&retried, Node::Consumer), ["read m1"]);
 }
+
+#[test]
+fn a_voter_becomes_active_only_after_its_election() {
+    let script = "set broker.rack=1:a,2:b,3:c voters=zone:a:active,zone:b,zone:c\nat 1s kill zone:a\nat 4s check";
+    let result = simulate(script);
+    let mut active_zones: Vec<_> = result
+        .run
+        .events
+        .iter()
+        .filter(|event| !event.idle)
+        .map(|event| {
+            let zones = result
+                .cluster_snapshot(result.run.after(event.id), false)
+                .zones;
+            zones.all.iter().position(|zone| zone.active.is_some())
+        })
+        .skip_while(|zone| *zone == Some(0))
+        .collect();
+    active_zones.dedup();
+
+    assert_eq!(active_zones, [None, Some(1)]);
+    assert_eq!(
+        status(&at(script, Some(2_000)), Node::Controller),
+        ["no active voter yet", "2 of 3 voters"]
+    );
+}

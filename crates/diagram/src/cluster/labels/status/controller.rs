@@ -52,8 +52,15 @@ pub(super) fn controller_status_labels(
     let voters = voters_label(text, snapshot);
     // A controller that is down decides nothing, and "down leader 1" would read as if the leader were down.
     if !snapshot.controller_up {
-        let down = Tone::Offline.label(say!(text, ClusterDown));
-        return [down].into_iter().chain(voters).collect();
+        let state = if snapshot.zones.is_electing {
+            say!(text, ClusterNoActiveVoter)
+        } else {
+            say!(text, ClusterDown)
+        };
+        return [Tone::Offline.label(state)]
+            .into_iter()
+            .chain(voters)
+            .collect();
     }
     let mut labels = Vec::from_iter(voters);
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
@@ -94,19 +101,23 @@ fn voters_label(text: &Text, snapshot: &ClusterSnapshot) -> Option<Label> {
     let voters = snapshot.zones.voters.iter().map(|(_, is_up)| *is_up);
     let (n, max) = (voters.clone().filter(|is_up| *is_up).count(), voters.len());
     let marks = String::from_iter(voters.map(|is_up| if is_up { '✓' } else { '✕' }));
-    (max > 0).then(|| {
-        Tone::Quiet.label(match snapshot.controller_up {
-            true => say!(text, ClusterVoters, n, max),
-            false => say!(
-                text,
-                ClusterVotersNeeded,
-                marks,
-                n,
-                max,
-                needed = max / 2 + 1
-            ),
-        })
-    })
+    if max == 0 {
+        return None;
+    }
+
+    let words = if snapshot.controller_up || snapshot.zones.is_electing {
+        say!(text, ClusterVoters, n, max)
+    } else {
+        say!(
+            text,
+            ClusterVotersNeeded,
+            marks,
+            n,
+            max,
+            needed = max / 2 + 1
+        )
+    };
+    Some(Tone::Quiet.label(words))
 }
 
 /// One label for each dedicated controller in a zone: active, standby or failed.
