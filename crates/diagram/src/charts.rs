@@ -87,7 +87,7 @@ impl Charts {
                 .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
-                incidents: incident_bars(source, range, &|_| true, text),
+                incidents: incident_bars(source, Form::Full, range, &|_| true, text),
                 charts: panels
                     .map(|panel| Chart::new(panel, source, range, Form::Full, text))
                     .collect(),

@@ -6,11 +6,12 @@ use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
-use highwater_summary::{BrokerFault, NOTICEABLE};
+use highwater_summary::{BrokerFault, NOTICEABLE, RunIndex};
 use serde::{Deserialize, Serialize};
 
+use super::Form;
 use crate::steps::labels::{incident, of_broker, with_duration};
-use crate::timeline::{Lane, Mark, MarkKind, SpanKind};
+use crate::timeline::{Lane, Mark, MarkKind, Span, SpanKind};
 use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
@@ -167,8 +168,9 @@ impl IncidentGroup {
 }
 
 /// Returns the labelled bars of the faults, outages, shutdowns, ISR changes and duplicates between `from` and `to`.
-pub fn incident_bars(
+pub(super) fn incident_bars(
     source: &Source<'_>,
+    form: Form,
     (from, to): (Millis, Millis),
     is_shown: &dyn Fn(IncidentKind) -> bool,
     text: &Text,
@@ -218,6 +220,11 @@ pub fn incident_bars(
                 add(kind, Some(id), say!(text, ChartCrashed), occurrence);
             }
             (Lane::Broker(id), _) => add(kind, Some(id), name, occurrence),
+            // The cluster above the lanes still marks a failed leader as the leader.
+            (_, SpanKind::NoLeader) if form != Form::Full => {
+                let name = failed_leader_label(text, source.index, span, to).unwrap_or(name);
+                add(kind, None, name, occurrence);
+            }
             _ => add(kind, None, name, occurrence),
         }
     }
@@ -225,6 +232,32 @@ pub fn incident_bars(
         .iter()
         .flat_map(|group| group.incidents(text))
         .collect()
+}
+
+/// "leader down" or "leader silent", for an outage in which the controller has listed a leader at all times up to `now`.
+fn failed_leader_label(
+    text: &Text,
+    index: &RunIndex,
+    outage: &Span,
+    now: Millis,
+) -> Option<String> {
+    let leaderless = index.spans(|status| status.partition.leader.is_none().then_some(()));
+    if leaderless
+        .iter()
+        .any(|period| period.start <= now && outage.overlaps(period.start, period.start))
+    {
+        return None;
+    }
+
+    let status = index.at(outage.start);
+    let leader = status.partition.leader?;
+    if status.down.contains(leader) {
+        Some(say!(text, ChartLeaderDown))
+    } else if status.leaders.contains(leader) {
+        Some(say!(text, ChartLeaderSilent))
+    } else {
+        None
+    }
 }
 
 /// Labels a duplicated record or an ISR change, such as "ISR shrinks to …". Only ISR changes that the leader requested

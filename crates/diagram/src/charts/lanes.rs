@@ -40,7 +40,7 @@ impl Lanes {
         };
         let side = |source: &Source<'_>| RunCharts {
             name: source.name.clone(),
-            incidents: incident_bars(source, (from, now), &is_chosen, text),
+            incidents: incident_bars(source, form, (from, now), &is_chosen, text),
             charts: (Panel::ALL.into_iter())
                 .filter(|panel| self.panels.has(*panel))
                 .map(|panel| lane(panel, source))

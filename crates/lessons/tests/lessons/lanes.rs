@@ -46,7 +46,7 @@ fn a_number_in_the_text_is_the_number_on_the_bar() {
         ("first-ten-minutes", 10, 0, "m2: ", "13 s"),
         ("committed-but-not-yet-visible", 2, 1, "m2: ", "52 ms"),
         ("committed-but-not-yet-visible", 4, 1, "m1: ", "516 ms"),
-        ("unclean-election", 4, 0, "no leader for ", "9.4 s"),
+        ("unclean-election", 4, 0, "leader down for ", "9.4 s"),
     ] {
         let step = &lesson(slug).steps[number - 1];
         let labels = finished_labels(step, side);

@@ -1,10 +1,14 @@
 //! States with different consequences look different in the cluster view.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::scenario::Script;
+use highwater_core::sim::Instant;
+use highwater_diagram::charts::{IncidentKind, Lanes};
 use highwater_diagram::cluster::{draw_cluster, labels};
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::Parts;
+use highwater_diagram::view::Source;
 use highwater_i18n::{Text, every_language};
 
 use super::cluster_marks::{at, broker, status};
@@ -210,4 +214,35 @@ fn a_voter_becomes_active_only_after_its_election() {
         status(&at(script, Some(2_000)), Node::Controller),
         ["no active voter yet", "2 of 3 voters"]
     );
+}
+
+#[test]
+fn a_lane_says_no_leader_only_once_no_broker_has_the_badge() {
+    let lanes = Lanes {
+        panels: Parts::ALL,
+        incidents: vec![IncidentKind::NoLeader],
+        range: (0, 20_000),
+    };
+
+    for (fault, ms, expected) in [
+        ("kill 1", 5_000, "leader down"),
+        ("kill 1", 19_000, "leader down for"),
+        ("blackhole 1", 5_000, "leader silent"),
+        ("kill 1,2,3", 5_000, "leader down"),
+        ("kill 1,2,3", 19_000, "no leader"),
+    ] {
+        let result = simulate(&format!("at 1s {fault}\nat 20s check"));
+        let timeline = result.timeline(Some(Instant::end_of(Millis(ms))));
+        let source = Source {
+            run: &result.run,
+            index: result.index(),
+            timeline: &timeline,
+            name: String::new(),
+        };
+
+        let labels = lanes
+            .charts(&[source], Millis(ms), &Text::english())
+            .describe(0);
+        assert!(labels.contains(expected), "{fault} at {ms}: {labels}");
+    }
 }
