@@ -253,3 +253,14 @@ test("neither a ring nor a label can be taken for an HW line @phone", async ({ p
   expect(Math.min(...gaps)).toBeGreaterThan(0);
   await expect(page.locator(".cl-marks > .cl-hw").first()).toHaveCSS("border-left-width", "0px");
 });
+
+test("a lost message's cross goes once its retry arrives", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "lessons/en/seven-exercises/?step=8");
+  const dropped = page.getByText(/ack of m1 dropped$/).filter({ visible: true });
+  await button(page, "Watch it happen").click();
+  await expect(dropped).toHaveCount(1);
+  await page.locator(".question-actions .plain").first().click();
+  await expect(log(page, 1)).toHaveAccessibleName(/LEO 2/);
+  await expect(dropped).toHaveCount(0);
+});

@@ -1,5 +1,7 @@
 //! The message that a sentence is about.
 
+use std::mem::discriminant;
+
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::sim::{Instant, MessageRecord, Run};
 use highwater_diagram::cluster::ClusterSnapshot;
@@ -33,6 +35,26 @@ impl<'a> SubjectMessage<'a> {
 
     pub fn is_lost(self) -> bool {
         self.record.arrived_at.is_none()
+    }
+
+    /// The message itself if it is a request, and otherwise the request that it responds to.
+    pub fn request(self) -> &'a MessageRecord {
+        let request = self.record.message.reply_to;
+        request.map_or(self.record, |id| &self.run.messages[id.0 as usize])
+    }
+
+    /// The instant at which the first retry of [`SubjectMessage::request`] arrives, if one does.
+    pub fn retry_arrival(self) -> Option<Instant> {
+        let request = self.request();
+        let is_retry = |later: &MessageRecord| {
+            is_same_kind(later, request) && later.message.body.send() == request.message.body.send()
+        };
+
+        let later = &self.run.messages[request.id.0 as usize + 1..];
+        let retry = later
+            .iter()
+            .find(|later| is_retry(later) && later.arrived_at.is_some())?;
+        Some(self.run.after(retry.end_event?))
     }
 
     /// A label such as "fetch offset 2". An ack names its records, because it is shown without its request.
@@ -69,4 +91,10 @@ impl<'a> SubjectMessage<'a> {
             _ => &[],
         }
     }
+}
+
+/// Whether two messages have the same sender and type.
+fn is_same_kind(a: &MessageRecord, b: &MessageRecord) -> bool {
+    a.message.from == b.message.from
+        && discriminant(&a.message.body) == discriminant(&b.message.body)
 }

@@ -9,6 +9,7 @@ use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 use highwater_lessons::marks::{ExchangeLine, disk_bands, error_name, waiting_fetches};
+use highwater_lessons::walkthrough::SubjectMessage;
 
 use super::lesson;
 
@@ -205,4 +206,26 @@ fn an_epoch_response_names_its_epoch_only_since_kip_279() {
         Vec::from_iter(names),
         ["endOffset", "leaderEpoch endOffset"]
     );
+}
+
+#[test]
+fn a_lost_message_is_replaced_by_its_own_retry_only() {
+    for (retries, lost) in [
+        (3, "request"),
+        (3, "response"),
+        (0, "request"),
+        (0, "response"),
+    ] {
+        let script = format!(
+            "set client=java enable.idempotence=off retries={retries}\nproduce lose={lost}\nproduce"
+        );
+        let run = run(&highwater_core::scenario::parse(&script).unwrap());
+        let index = run
+            .messages
+            .iter()
+            .position(|record| record.arrived_at.is_none() && record.message.body.send().is_some());
+
+        let arrival = SubjectMessage::new(&run, index.unwrap()).retry_arrival();
+        assert_eq!(arrival.is_some(), retries > 0, "{script}");
+    }
 }

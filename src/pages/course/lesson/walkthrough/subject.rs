@@ -55,7 +55,7 @@ enum MessageState {
     Travelling,
     /// The message has just arrived, or has just been lost.
     Resting,
-    /// The message was lost at an earlier moment.
+    /// The message was lost at an earlier moment, and no retry has arrived yet.
     LostEarlier,
 }
 
@@ -89,12 +89,14 @@ fn SentenceMessage(
     let ([from, to], is_lost) = (message.route(), message.is_lost());
     let name = message.label(text, board.parts.get_untracked());
     let end = marks.walkthrough.read_value().moments[sentence].instant();
+    let retry_arrival = message.retry_arrival();
     let state = Memo::new(move |_| {
         let (marked, playhead) = (marks.marked.get(), lab.playhead.get());
         match (marked == Some(sentence)).then(|| marks.phase.get()) {
             Some(Phase::Playing(_)) => MessageState::Hidden,
             Some(Phase::Travelling) => MessageState::Travelling,
             Some(Phase::Resting) if playhead.at == end.at => MessageState::Resting,
+            _ if retry_arrival.is_some_and(|arrival| playhead >= arrival) => MessageState::Hidden,
             _ if is_lost && playhead >= end && marked.is_none_or(|marked| marked >= sentence) => {
                 MessageState::LostEarlier
             }
