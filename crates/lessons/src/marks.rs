@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use crate::query::eval::outcome_word;
 use crate::query::response_label;
 
-pub use exchange::{Exchange, ExchangeLine, ExchangeRow, field_values};
+pub use exchange::{Exchange, ExchangeLine, ExchangeRow, LaterExchange, field_values};
 pub use waiting::{WaitingFetch, waiting_fetches};
 
 /// The marks that a step or a challenge names. By default there are none.

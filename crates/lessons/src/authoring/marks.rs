@@ -5,10 +5,11 @@ use highwater_core::sim::Instant;
 use highwater_lab::session::RunResult;
 
 use super::diagnostic::Source;
-use super::requests::Requests;
+use super::requests::{Requests, response_to};
 use super::spec::{self, Expression};
-use crate::marks::{Exchange, ExchangeRow, LessonMarks, field_values};
+use crate::marks::{Exchange, ExchangeRow, LaterExchange, LessonMarks, field_values};
 use crate::query::{Mismatch, Query, anchor};
+use crate::walkthrough::{SubjectMessage, Walkthrough, is_same_kind};
 
 /// Parses names such as `waiting errors`.
 pub fn named(names: Option<&Expression>, source: &mut Source) -> LessonMarks {
@@ -31,6 +32,7 @@ pub fn exchange_row(
     asked: Option<&Query>,
     runs: &[&RunResult],
     opening: Instant,
+    walkthrough: Option<&Walkthrough>,
     source: &mut Source,
 ) -> Option<ExchangeRow> {
     let requests = Requests::parse(&spec.api, &spec.from, source)?;
@@ -63,10 +65,50 @@ pub fn exchange_row(
         names(&spec.response, |exchange| exchange.response)?,
     ];
     Some(ExchangeRow {
+        later: walkthrough.map_or_else(Vec::new, |own| later_exchanges(own, runs, &exchanges)),
         runs: exchanges,
         fields,
         asked: asked.cloned(),
     })
+}
+
+/// Finds the sentences about a later request like the `first` of their run, or about its response.
+fn later_exchanges(
+    walkthrough: &Walkthrough,
+    runs: &[&RunResult],
+    first: &[Option<Exchange>],
+) -> Vec<LaterExchange> {
+    let of_sentence = |index: usize| {
+        let moment = &walkthrough.moments[index];
+        let side = moment.side?;
+        let run = &runs[side].run;
+        let first = &run.messages[first[side]?.request];
+        let request = SubjectMessage::new(run, moment.message()?).request();
+        if request.id <= first.id || !is_same_kind(request, first) {
+            return None;
+        }
+
+        // A follower fetches again as soon as a response arrives, and the previous sentence may be about that response.
+        let previous = walkthrough.moments[..index]
+            .last()
+            .map_or(walkthrough.opening, |moment| moment.at);
+        let after = run.after(request.sent_event).max(previous.into());
+
+        let response = response_to(run, request).filter(|response| response.arrived_at.is_some());
+        let exchange = Exchange {
+            request: request.id.0 as usize,
+            response: response.map(|response| response.id.0 as usize),
+        };
+        Some(LaterExchange {
+            side,
+            after: after.into(),
+            exchange,
+        })
+    };
+
+    (0..walkthrough.moments.len())
+        .filter_map(of_sentence)
+        .collect()
 }
 
 /// Splits `names`, each of which must be a field of one of `bodies`.

@@ -140,7 +140,9 @@ impl Step {
             .map_or(end, |lanes| end.max(lanes.end.into()));
         let marks = LessonMarks {
             request: (spec.request.as_ref())
-                .and_then(|request| marks::exchange_row(request, asked, &shown, pause, source))
+                .and_then(|request| {
+                    marks::exchange_row(request, asked, &shown, pause, walkthrough.as_ref(), source)
+                })
                 .map(Box::new),
             ..marks::named(spec.marks.as_ref(), source)
         };

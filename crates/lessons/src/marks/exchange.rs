@@ -9,6 +9,7 @@ use highwater_i18n::{Text, say};
 use highwater_lab::message_fields::{self, describe_payload, or_minus_one};
 use serde::{Deserialize, Serialize};
 
+use crate::clip::Cue;
 use crate::query::{Direction, Quantity, Query};
 
 /// The request that a step is about, and the fields to show.
@@ -16,6 +17,8 @@ use crate::query::{Direction, Quantity, Query};
 pub struct ExchangeRow {
     /// The exchange in each run of the step, unless the run has no such request.
     pub runs: Vec<Option<Exchange>>,
+    /// The later exchanges of the same kind that the step's sentences are about, in order.
+    pub later: Vec<LaterExchange>,
     /// The names of the request's fields, and those of the response's.
     pub fields: [Vec<String>; 2],
     /// The query of the step's question. If it reads a field, that is masked.
@@ -30,6 +33,16 @@ pub struct Exchange {
     pub response: Option<usize>,
 }
 
+/// An exchange that replaces the one in the row.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct LaterExchange {
+    /// The index of its run among those of the step.
+    pub side: usize,
+    /// The last instant at which the row shows the previous exchange.
+    pub after: Cue,
+    pub exchange: Exchange,
+}
+
 /// The text of a request or a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExchangeLine {
@@ -42,6 +55,15 @@ pub struct ExchangeLine {
 }
 
 impl ExchangeRow {
+    /// The exchange that the row shows at `now` in the step's run number `side`.
+    fn exchange_at(&self, side: usize, now: Instant) -> Option<Exchange> {
+        let has_begun = |later: &&LaterExchange| later.side == side && now > later.after.into();
+        match self.later.iter().rfind(has_begun) {
+            Some(later) => Some(later.exchange),
+            None => *self.runs.get(side)?,
+        }
+    }
+
     /// The request and the response in the step's run number `side`. The request appears when it is sent, and the response
     /// when it arrives.
     pub fn lines(
@@ -52,7 +74,7 @@ impl ExchangeRow {
         now: Instant,
         is_asking: bool,
     ) -> Option<[ExchangeLine; 2]> {
-        let exchange = (*self.runs.get(side)?)?;
+        let exchange = self.exchange_at(side, now)?;
         let request = run.messages.get(exchange.request)?;
         let response = exchange.response.and_then(|index| run.messages.get(index));
         let has_happened = |event: EventId| (event.0 as usize) < run.events_before(now);

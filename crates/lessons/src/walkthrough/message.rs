@@ -94,7 +94,7 @@ impl<'a> SubjectMessage<'a> {
 }
 
 /// Whether two messages have the same sender and type.
-fn is_same_kind(a: &MessageRecord, b: &MessageRecord) -> bool {
+pub(crate) fn is_same_kind(a: &MessageRecord, b: &MessageRecord) -> bool {
     a.message.from == b.message.from
         && discriminant(&a.message.body) == discriminant(&b.message.body)
 }

@@ -173,11 +173,27 @@ fn a_request_stays_with_its_response_and_the_asked_field_is_masked() {
     };
     assert_eq!(content(2, false), ["fetchOffset=?", "none yet"]);
     let [request, response] = content(3, true);
-    assert!(request.starts_with("fetchOffset=2"), "{request}");
-    assert!(
-        response.contains("divergingEpoch.endOffset=1"),
-        "{response}"
+    assert!(request.starts_with("fetchOffset=1"), "{request}");
+    assert!(response.contains("records=m3"), "{response}");
+}
+
+#[test]
+fn the_request_box_keeps_a_response_until_the_next_sentence() {
+    let clip = &lesson("the-first-fetch").steps[2].clip;
+    let session = clip.session(true);
+    let row = clip.marks.request.as_ref().unwrap();
+    let truncation = clip.walkthrough.as_ref().unwrap().moments[1].instant();
+
+    let lines = row.lines(
+        &Text::english(),
+        &session.result().run,
+        0,
+        truncation,
+        false,
     );
+    let [request, response] = lines.unwrap().map(|line| line.content.unwrap());
+    assert!(request.contains(&("fetchOffset".into(), "2".into())));
+    assert!(response.contains(&("divergingEpoch.endOffset".into(), "1".into())));
 }
 
 #[test]
