@@ -1,20 +1,18 @@
 //! The marks that only lessons add to the cluster view. They are here so that the lab and widgets do not download them.
 
+mod disk;
 mod exchange;
 mod waiting;
 
-use std::ops::Range;
-
-use highwater_core::kafka::event::{EventKind, Outcome, Stop};
-use highwater_core::sim::{Instant, Run};
-use highwater_diagram::cluster::labels::{self, Band};
-use highwater_diagram::cluster::{Cell, Replica, SendState, Sent};
-use highwater_i18n::{Text, say};
+use highwater_core::kafka::event::Outcome;
+use highwater_diagram::cluster::{SendState, Sent};
+use highwater_i18n::Text;
 use serde::{Deserialize, Serialize};
 
 use crate::query::eval::outcome_word;
 use crate::query::response_label;
 
+pub use disk::{assumed_flush_point, disk_bands};
 pub use exchange::{Exchange, ExchangeLine, ExchangeRow, LaterExchange, field_values};
 pub use waiting::{WaitingFetch, waiting_fetches};
 
@@ -25,7 +23,7 @@ pub struct LessonMarks {
     pub waiting: bool,
     /// Whether a failed send shows its error.
     pub errors: bool,
-    /// Whether a log shows what the next power loss keeps.
+    /// Whether a log shows which records are on disk and which are only in memory.
     pub disk: bool,
     pub request: Option<Box<ExchangeRow>>,
 }
@@ -42,51 +40,4 @@ pub fn error_name(text: &Text, sent: &Sent) -> Option<String> {
         Outcome::Ok(_) | Outcome::NoAnswerExpected => None,
         failure => Some(response_label(text, outcome_word(failure))),
     }
-}
-
-/// The bands under the records that the broker's next power loss keeps and drops. The model has no flush, so a broker
-/// without a power loss ahead has none.
-pub fn disk_bands(
-    text: &Text,
-    run: &Run,
-    now: Instant,
-    replica: &Replica,
-) -> Vec<(Range<usize>, Band)> {
-    let mut later = run.events[run.events_before(now)..].iter();
-    let keep = later.find_map(|event| match event.kind {
-        EventKind::BrokerStopped {
-            broker,
-            how: Stop::PowerLoss(keep),
-            ..
-        } if broker == replica.id => Some(keep),
-        _ => None,
-    });
-    let band = |text, short, class| {
-        Some(Band {
-            text,
-            short,
-            class,
-            term: None,
-        })
-    };
-    labels::bands(&replica.cells, |cell: &Cell| {
-        let (keep, Range { start, end }) = (keep?, cell.offsets.clone());
-        if start < replica.log_start || end > replica.leo {
-            None
-        } else if end <= keep {
-            band(
-                say!(text, ClusterOnDisk),
-                say!(text, ClusterOnDiskShort),
-                "mark mark-band",
-            )
-        } else if start >= keep {
-            band(
-                say!(text, ClusterInMemory),
-                say!(text, ClusterInMemoryShort),
-                "mark mark-band-warning",
-            )
-        } else {
-            None
-        }
-    })
 }

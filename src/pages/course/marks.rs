@@ -48,7 +48,10 @@ impl ClusterExtras for Extras {
     fn bands(&self, board: Board, replica: &Replica) -> Option<Vec<(Range<usize>, Band)>> {
         self.marks.disk.then(|| {
             let (result, now) = (self.lab.result(board.is_b), self.lab.playhead.get());
-            marks::disk_bands(self.text, &result.run, now, replica)
+            let assumed = self.lab.peek(|session| {
+                marks::assumed_flush_point(session.runs().map(|result| &result.run))
+            });
+            marks::disk_bands(self.text, &result.run, now, replica, assumed)
         })
     }
 

@@ -8,7 +8,9 @@ use highwater_core::sim::{Instant, Run, run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
-use highwater_lessons::marks::{ExchangeLine, disk_bands, error_name, waiting_fetches};
+use highwater_lessons::marks::{
+    ExchangeLine, assumed_flush_point, disk_bands, error_name, waiting_fetches,
+};
 use highwater_lessons::walkthrough::SubjectMessage;
 
 use super::lesson;
@@ -111,7 +113,7 @@ fn disk_and_memory_are_what_the_next_power_loss_keeps_and_drops() {
             if between.is_none_or(|events| events.iter().any(cuts_a_log)) {
                 continue;
             }
-            for (columns, band) in disk_bands(&text, &run, before, replica) {
+            for (columns, band) in disk_bands(&text, &run, before, replica, None) {
                 let is_on_disk = band.text == "on disk";
                 seen[usize::from(is_on_disk)] += 1;
                 for cell in &replica.cells[columns] {
@@ -121,7 +123,12 @@ fn disk_and_memory_are_what_the_next_power_loss_keeps_and_drops() {
             }
         }
         for replica in &ClusterSnapshot::new(&run, run.end(), COLUMNS).brokers {
-            assert_eq!(disk_bands(&text, &run, run.end(), replica), []);
+            let bands = disk_bands(&text, &run, run.end(), replica, None);
+            assert!(
+                bands
+                    .iter()
+                    .all(|(_, band)| !replica.is_up() && band.text == "on disk")
+            );
         }
     }
     assert!(seen.iter().all(|count| *count > 2), "{seen:?}");
@@ -244,4 +251,38 @@ fn a_lost_message_is_replaced_by_its_own_retry_only() {
         let arrival = SubjectMessage::new(&run, index.unwrap()).retry_arrival();
         assert_eq!(arrival.is_some(), retries > 0, "{script}");
     }
+}
+
+#[test]
+fn every_broker_of_both_runs_shows_its_memory() {
+    let runs = ["power-loss 1 keep=1", "kill 1\nat 2s stop 2"].map(|fault| {
+        let script = format!("at 0ms produce\nat 1s produce\nat 2s {fault}\nat 30s check");
+        run(&highwater_core::scenario::parse(&script).unwrap())
+    });
+    let assumed = assumed_flush_point(runs.iter());
+    let last_bands = |run: &Run, ms| -> Vec<String> {
+        let now = Instant::end_of(Millis(ms));
+        let replicas = ClusterSnapshot::new(run, now, COLUMNS).brokers;
+        replicas
+            .iter()
+            .map(|replica| {
+                let (_, band) = disk_bands(&Text::english(), run, now, replica, assumed)
+                    .pop()
+                    .unwrap();
+                band.text
+            })
+            .collect()
+    };
+
+    for run in &runs {
+        assert_eq!(last_bands(run, 1_900), ["memory"; 3]);
+    }
+    assert_eq!(
+        last_bands(&runs[0], 29_000),
+        ["on disk", "memory", "memory"]
+    );
+    assert_eq!(
+        last_bands(&runs[1], 29_000),
+        ["memory", "on disk", "memory"]
+    );
 }
