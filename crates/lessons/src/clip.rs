@@ -78,6 +78,8 @@ pub struct LessonClip {
     pub spoilers: Vec<FigurePart>,
     /// The values that the cluster view replaces with "?" until the reader has answered.
     pub masks: Vec<Mask>,
+    /// Those of `masks` that the author named in `hide`. Only they apply before the question appears.
+    pub lead_up_masks: Vec<Mask>,
     /// Whether the step shows playback captions and lists the run's settings. A step that compares two runs does neither.
     pub narrate: bool,
     /// Whether playback advances one captioned event (a "hop"), such as a request or an append, at a time. Such a step is not
@@ -162,6 +164,23 @@ impl LessonClip {
         match is_asking {
             true => (self.parts.without(self.spoilers.iter().copied())).with_masks(&self.masks),
             false => self.parts,
+        }
+    }
+
+    /// Like [`LessonClip::cluster_parts`], at `now`. The moments that lead up to a question are its premise, so the value
+    /// that it asks for is masked only from the last of them on.
+    pub fn cluster_parts_at(&self, is_asking: bool, now: Instant) -> Parts {
+        let last_premise = self
+            .walkthrough
+            .as_ref()
+            .and_then(|own| own.moments[..own.lead_up].last());
+
+        if is_asking && last_premise.is_some_and(|moment| now < moment.instant()) {
+            self.parts
+                .without(self.spoilers.iter().copied())
+                .with_masks(&self.lead_up_masks)
+        } else {
+            self.cluster_parts(is_asking)
         }
     }
 

@@ -104,6 +104,7 @@ impl Step {
         let asked = question.as_ref().and_then(|key| key.kind.query());
         let answer_masks = (asked.zip(question.as_ref()))
             .map(|(query, key)| masks::of_question(query, &runs[&key.run], moment, key.at));
+        let (_, lead_up_masks) = masks::resolve(hidden.clone(), &[]);
         let (spoilers, masks) = masks::resolve(hidden, answer_masks.unwrap_or_default());
         let views = resolve_views(spec, show.len() == 2, source);
         let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
@@ -162,6 +163,7 @@ impl Step {
             marks,
             spoilers,
             masks,
+            lead_up_masks,
             narrate: spec.narrate.unwrap_or(true),
             hops: spec.hops && last_moment.is_none(),
             metrics,

@@ -99,7 +99,7 @@ pub fn check_subjects(
                 "`walkthrough` needs \"cluster\" as the first view",
             );
         }
-        let parts = clip.cluster_parts(index < walkthrough.lead_up);
+        let parts = clip.cluster_parts_at(index < walkthrough.lead_up, moment.instant());
         let mut own = (runs.iter().enumerate()).filter(|(side, _)| moment.is_in(*side));
         let is_drawn = own.all(|(_, result)| {
             let snapshot = result.cluster_snapshot(moment.instant(), runs.len() > 1);

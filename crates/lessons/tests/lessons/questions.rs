@@ -17,7 +17,7 @@ pub fn pending_picture(step: &Step) -> String {
     let (clip, text) = (&step.clip, Text::english());
     let session = clip.session(false);
     let snapshot = ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS);
-    let parts = clip.cluster_parts(true);
+    let parts = clip.cluster_parts_at(true, session.playhead());
     let flights = snapshot.shown_flights(parts).into_iter();
     let flights = flights.map(|flight| labels::in_flight_message_label(&text, &flight, parts).text);
     text.sentences(
@@ -101,4 +101,24 @@ fn misconceptions_and_traces_wait_for_the_answer() {
         .as_ref()
         .unwrap();
     assert!(refutation.feedback_html.contains("Common misconception"));
+}
+
+#[test]
+fn a_question_keeps_its_premise() {
+    let clip = &lesson("in-sync-by-time").steps[0].clip;
+    let opening = clip.walkthrough.as_ref().unwrap().opening.into();
+    assert_eq!(clip.cluster_parts_at(true, opening), clip.parts);
+    assert_ne!(clip.cluster_parts_at(true, clip.pause.into()), clip.parts);
+
+    for step in &lesson("last-stable-offset").steps[..2] {
+        let picture = pending_picture(step);
+        assert!(
+            picture.contains("LSO ?") && !picture.contains("HW ?"),
+            "{picture}"
+        );
+        assert!(
+            picture.contains("in a pending transaction: m2 and m3"),
+            "{picture}"
+        );
+    }
 }

@@ -25,7 +25,9 @@ fn assert_rests_at(step: &Step, index: usize, cursor: Cursor, session: &Session)
     assert_eq!(cursor.marked(walkthrough, session.playhead()), Some(index));
     let result = session.runs().nth(moment.side.unwrap_or(0)).unwrap();
     let snapshot = result.cluster_snapshot(session.playhead(), step.comparison.is_some());
-    let parts = step.clip.cluster_parts(index < walkthrough.lead_up);
+    let parts = step
+        .clip
+        .cluster_parts_at(index < walkthrough.lead_up, moment.instant());
     assert!(moment.is_drawn(&result.run, &snapshot, parts), "{place:?}");
 }
 
@@ -81,7 +83,7 @@ fn every_walkthrough_rests_at_each_moment_forwards_and_backwards() {
 fn sentences_before_a_question_stay_before_it_and_keep_its_masks() {
     let (text, mut masked) = (Text::english(), 0);
     for (step, walkthrough) in walkthroughs() {
-        let (session, parts) = (step.clip.session(false), step.clip.cluster_parts(true));
+        let session = step.clip.session(false);
         for moment in &walkthrough.moments[..walkthrough.lead_up] {
             assert!(
                 moment.instant() <= step.clip.pause.into(),
@@ -90,6 +92,7 @@ fn sentences_before_a_question_stay_before_it_and_keep_its_masks() {
             );
             let result = session.result();
             let snapshot = result.cluster_snapshot(moment.instant(), false);
+            let parts = step.clip.cluster_parts_at(true, moment.instant());
             let mut picture = labels::describe_cluster(&text, &snapshot, parts);
             let label = |index| SubjectMessage::new(&result.run, index).label(&text, parts);
             picture.extend(moment.message().map(label));

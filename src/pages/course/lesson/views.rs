@@ -14,6 +14,7 @@ use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
 use crate::pages::course::marks::cluster_extras;
 use crate::pages::course::prose::Fold;
+use crate::store::use_lab;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
@@ -69,9 +70,14 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
 
 #[component]
 fn StepClusterView(figure: StepFigure) -> impl IntoView {
+    let lab = use_lab();
+    let parts = Memo::new(move |_| {
+        let clip = figure.clip.read_value();
+        clip.cluster_parts_at(figure.waiting.get(), lab.playhead.get())
+    });
+
     move || {
         let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
-        let parts = clip.cluster_parts(waiting);
         let extras = cluster_extras(clip.marks.clone(), figure.subjects, waiting);
         let hw_guess = figure.hw_guess.get();
         view! { <ClusterView parts hw_guess extras /> }.into_any()

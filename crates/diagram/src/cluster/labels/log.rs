@@ -68,8 +68,6 @@ fn displayed_record_state(replica: &Replica, cell: &Cell, parts: Parts) -> Optio
     let hides_hw = !parts.has(FigurePart::Hw) || replica.is_hw_masked(parts);
     match cell.mark? {
         Committed | CommittedElsewhere | Uncommitted | Undecided if hides_hw => Some(Stored),
-        Undecided if parts.masks(Mask::Lso) && cell.offsets.start < replica.hw => Some(Committed),
-        Undecided if parts.masks(Mask::Lso) => Some(CommittedElsewhere),
         mark => Some(mark),
     }
 }

@@ -185,7 +185,7 @@ impl Entry<'_> {
             moment: self.moment.into(),
         };
 
-        let parts = clip.cluster_parts(self.stage == Stage::BeforeAnswer);
+        let parts = clip.cluster_parts_at(self.stage == Stage::BeforeAnswer, self.moment);
         let snapshot = result.cluster_snapshot(self.moment, is_comparison);
         if !snapshot.rows(parts).contains(&place.node()) {
             let part = decision.broker.map_or("controller", |_| "followers");

@@ -85,9 +85,11 @@ fn SentenceMessage(
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let result = untrack(|| lab.result(board.is_b));
+    let name = board.select(move |_, parts| {
+        SubjectMessage::new(&lab.result(board.is_b).run, message).label(text, parts)
+    });
     let message = SubjectMessage::new(&result.run, message);
     let ([from, to], is_lost) = (message.route(), message.is_lost());
-    let name = message.label(text, board.parts.get_untracked());
     let end = marks.walkthrough.read_value().moments[sentence].instant();
     let retry_arrival = message.retry_arrival();
     let state = Memo::new(move |_| {
@@ -112,8 +114,8 @@ fn SentenceMessage(
         let (state, route) = (state.get(), say!(text, ClusterRoute, from, to));
         let is_travelling = state == MessageState::Travelling;
         let label = match is_lost && !is_travelling {
-            true => say!(text, WalkthroughDropped, message = name),
-            false => name.clone(),
+            true => say!(text, WalkthroughDropped, message = name.get()),
+            false => name.get(),
         };
         match state {
             MessageState::Hidden => ().into_any(),
