@@ -303,9 +303,11 @@ fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
     let model::Question {
         choices, solution, ..
     } = form.question.get_value();
-    let rows = choices.into_iter().enumerate().map(|(index, choice)| {
+    let shown = form.question.read_value().initial_picks();
+    let rows = shown.into_iter().enumerate().map(|(row, index)| {
+        let choice = &choices[index];
         let positions = solution.iter().enumerate().map(|(position, right)| {
-            view! { <option selected={position == index} data-correct={*right == index}>{position + 1}</option> }
+            view! { <option selected={position == row} data-correct={*right == index}>{position + 1}</option> }
         });
         let position = solution.iter().take_while(|right| **right != index).count();
         view! {

@@ -109,13 +109,19 @@ impl Question {
         }
     }
 
-    /// Returns the initial answer: all choices in their listed order for an ordering question, and no choices
-    /// otherwise.
+    /// Returns the initial answer: all choices in the order shown for an ordering question, and no choices otherwise.
     pub fn initial_picks(&self) -> Vec<usize> {
-        match self.mode {
-            Mode::Order => (0..self.choices.len()).collect(),
-            Mode::One | Mode::Many => Vec::new(),
+        if self.mode != Mode::Order {
+            return Vec::new();
         }
+
+        // A reversed list takes the most moves to sort. The choices keep their indices, which saved answers refer to.
+        let count = self.choices.len();
+        let mut picks: Vec<usize> = (0..count).collect();
+        if count > 2 && picks.iter().eq(self.solution.iter().rev()) {
+            picks.rotate_left(count / 2);
+        }
+        picks
     }
 
     /// Whether `picks` is a complete answer, right or wrong.

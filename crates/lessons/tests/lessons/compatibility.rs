@@ -125,8 +125,8 @@ fn progress_of_2f23872f_opens_whole() {
     };
     let (question, picks) = picked("leader-epochs");
     assert_eq!(question.choices[picks[0]].label, "LEO 1");
-    let (question, picks) = picked("the-first-fetch");
-    assert_eq!(picks, question.initial_picks());
+    let (_, picks) = picked("the-first-fetch");
+    assert_eq!(picks, [0, 1, 2]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_i18n::Text;
+use highwater_lab::question::Mode;
 use highwater_lessons::clip::View;
 use highwater_lessons::content::{Prediction, Step};
 
@@ -121,4 +122,24 @@ fn a_question_keeps_its_premise() {
             "{picture}"
         );
     }
+}
+
+#[test]
+fn an_ordering_question_starts_neither_solved_nor_reversed() {
+    let mut permuted = 0;
+    for (step, Prediction { question, .. }) in
+        questions().filter(|(_, asked)| asked.question.mode == Mode::Order)
+    {
+        let mut picks = question.initial_picks();
+        permuted += usize::from(!picks.is_sorted());
+        assert!(
+            question.accepts(&picks) && !question.is_correct(&picks),
+            "{}",
+            step.heading
+        );
+
+        picks.reverse();
+        assert!(!question.is_correct(&picks), "{}", step.heading);
+    }
+    assert!(permuted > 0);
 }
