@@ -103,6 +103,16 @@ fn find_word(text: &str, word: &str) -> Option<usize> {
         })
 }
 
+/// Keeps "broker" and its number on one line in Korean and Chinese, where a number that starts a line reads as a count.
+fn bind_broker_numbers(markdown: &str) -> String {
+    let is_chinese = markdown.contains(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
+    let word = if is_chinese { "broker" } else { "브로커" };
+
+    (0..=9).fold(markdown.to_owned(), |text, digit| {
+        text.replace(&format!("{word} {digit}"), &format!("{word}\u{a0}{digit}"))
+    })
+}
+
 /// Renders a block. `quote` is the class and the label of its quotations. Raw HTML is an error.
 pub fn render(
     markdown: &str,
@@ -113,7 +123,8 @@ pub fn render(
     let mut events = Vec::new();
     // Links and code blocks cannot contain buttons.
     let mut verbatim = false;
-    let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
+    let markdown = bind_broker_numbers(markdown);
+    let mut parser = Parser::new_ext(&markdown, Options::ENABLE_TABLES);
     while let Some(event) = parser.next() {
         if let Event::Start(Tag::Link { dest_url, .. }) = &event
             && let Some(id) = dest_url.strip_prefix(TERM_SCHEME)
@@ -166,4 +177,21 @@ pub fn render(
     let mut output = String::new();
     html::push_html(&mut output, events.into_iter());
     Ok(output)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_number_is_bound_to_the_word_broker() {
+        assert_eq!(
+            bind_broker_numbers("브로커 2, 브로커 하나"),
+            "브로커\u{a0}2, 브로커 하나"
+        );
+        assert_eq!(
+            bind_broker_numbers("broker 12 是 broker 之一"),
+            "broker\u{a0}12 是 broker 之一"
+        );
+    }
 }
