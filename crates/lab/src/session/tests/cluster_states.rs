@@ -1,5 +1,7 @@
 //! States with different consequences look different in the cluster view.
 
+use std::sync::Arc;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::scenario::Script;
@@ -14,7 +16,7 @@ use highwater_i18n::{Text, every_language};
 use super::cluster_marks::{at, broker, status};
 use crate::session::RunResult;
 
-fn simulate(script: &str) -> RunResult {
+fn simulate(script: &str) -> Arc<RunResult> {
     RunResult::of_script(Script::parse(script).unwrap())
 }
 
