@@ -124,14 +124,14 @@ for (const viewport of [
     await button(page, "Skip to the result").click();
     const reason = page.locator(".challenge-report");
     await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before action 1/);
-    await expect(viewport.width < 700 ? status(page) : reason).toBeInViewport({ ratio: 0.99 });
+    await expect(reason).toBeInViewport({ ratio: 0.99 });
     await button(page, "Undo").click();
     await expect(reason).not.toContainText("Failed");
 
     await open(page, "lessons/en/hide-a-record/?do=pause-fetch+3&do=produce");
     await radio(page, "1").check();
     await expect(status(page)).toHaveText("Solved!");
-    await expect(viewport.width < 700 ? status(page) : page.locator(".challenge-explanation")).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator(".challenge-explanation")).toBeInViewport({ ratio: 0.99 });
   });
 }
 
