@@ -2,7 +2,9 @@
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 
 /** The text of the sentence that the picture shows. */
-export const sentence = (scope: Page | FrameLocator): Locator => scope.locator(".walk-sentences [aria-current] .lesson-prose");
+export const sentence = (scope: Page | FrameLocator): Locator => scope.locator(".walk-current:visible");
+export const caption = (scope: Page | FrameLocator): Locator => scope.locator(".walk-caption");
+export const decisionLines = (scope: Page | FrameLocator): Locator => scope.locator(".decision-line:visible");
 export const subjects = (scope: Page | FrameLocator): Locator => scope.locator("[data-subject]:visible");
 /** The button that starts or continues a walkthrough, in any language. */
 export const continueButton = (scope: Page | FrameLocator): Locator => scope.locator("button[id^=continue-]");
@@ -13,17 +15,20 @@ export const settle = (page: Page): Promise<void> =>
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   });
 
-/** Expects the subject, the sentence and the main button to be wholly on the screen, and none to cover another. */
+/** Expects the subject, the decision line, the sentence and the main button to be wholly on the screen, and none to cover another. */
 export async function expectSentenceOnScreen(page: Page): Promise<void> {
   const place = `${page.url()}: ${await sentence(page).innerText()}`;
   expect.soft(await subjects(page).count(), place).toBeGreaterThan(0);
-  const parts = subjects(page).or(sentence(page)).or(page.locator(".lesson-pager .main:visible"));
+  const button = page.locator(".btn.main:visible");
+  expect.soft(await button.count(), place).toBe(1);
+
+  const parts = subjects(page).or(decisionLines(page)).or(sentence(page)).or(button);
   const unseen = await parts.evaluateAll((nodes) => {
-    const bars = [...document.querySelectorAll(".walk-active, .lesson-pager")];
+    const bars = [...document.querySelectorAll(".walk-caption, .lesson-pager")];
     const overlaps = (a: DOMRect, b: DOMRect) => a.left < b.right && b.left < a.right && a.top < b.bottom - 1 && b.top < a.bottom - 1;
     const isUnseen = (node: Element) => {
       const box = node.getBoundingClientRect();
-      const covers = node.closest(".lesson-pager") ? [] : bars.filter((bar) => !bar.contains(node));
+      const covers = bars.filter((bar) => !bar.contains(node));
       return box.top < -1 || box.bottom > innerHeight + 1 || covers.some((bar) => overlaps(box, bar.getBoundingClientRect()));
     };
     return nodes.filter(isUnseen).map((node) => node.textContent);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { post, test } from "../helpers/blog";
+import { SLUGS } from "../helpers/course";
 import { coveredClusterText } from "../helpers/labels";
 import { overlappingText } from "../helpers/overlap";
 import { expect, fits, open, ready } from "../helpers/page";
@@ -10,9 +11,6 @@ import { continueButton, expectSentenceOnScreen, sentence, settle } from "../hel
 
 const HW = "lessons/en/hw-is-the-lowest-leo/";
 const FETCH = "lessons/en/the-fetch-is-the-ack/";
-
-const OUTLINE = readFileSync(new URL("../../lessons/path.toml", import.meta.url), "utf8");
-const SLUGS = [...OUTLINE.matchAll(/^slug = "(.+)"/gm)].map(([, slug]) => slug);
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const radio = (page: Page | FrameLocator, name: string) => page.getByRole("radio", { name, exact: true });
@@ -553,7 +551,7 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
 /** Answers the open question, or presses the button that starts or continues the step. Returns whether there was either. */
 async function playByKeyboard(page: Page): Promise<boolean> {
   const choice = page.locator(".question input:enabled:visible").first();
-  const start = page.locator(".question button.main, .lesson-pager .main.lesson-live").filter({ visible: true });
+  const start = page.locator(".question button.main, .main.lesson-live").filter({ visible: true });
   if (!(await start.count())) return false;
   if (await choice.count()) {
     await tabTo(page, choice);
@@ -562,7 +560,7 @@ async function playByKeyboard(page: Page): Promise<boolean> {
   await tabTo(page, start);
   await page.keyboard.press("Enter");
   await settle(page);
-  const successors = ".question-status, .lesson-afterword, .lesson-walk :is(.lesson-pager .main, fieldset)";
+  const successors = ".question-status, .lesson-afterword, .lesson-walk :is(.walk-caption .main, fieldset)";
   await expect(page.locator(successors).and(page.locator(":focus")), page.url()).toHaveText(/\S/);
   return true;
 }
@@ -602,7 +600,7 @@ for (const language of ["en", "ko", "zh"]) {
           if (await sentence(page).count()) await expectSentenceOnScreen(page);
           await expectSoundScreen(page, language);
         } while (await playByKeyboard(page));
-        await tabTo(page, page.locator(".lesson-pager .main:visible"));
+        await tabTo(page, page.locator(".btn.main:visible"));
       }
     });
   }

@@ -61,7 +61,7 @@ async function expectUncoveredStep(page: Page): Promise<void> {
     await cue.click();
     await settle(page);
   }
-  await expect(page.locator(".lesson-pager a.main")).toBeInViewport();
+  await expect(page.locator("a.main")).toBeInViewport();
   expect.soft(await unreadText(page), page.url()).toEqual([]);
   expect.soft(await clippedText(page), page.url()).toEqual([]);
   if (page.viewportSize()?.width !== DESKTOP.width) return;

@@ -3,7 +3,7 @@ import type { FrameLocator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { post, test } from "../helpers/blog";
 import { expect, open, ready } from "../helpers/page";
-import { continueButton, expectSentenceOnScreen, sentence, settle, subjects } from "../helpers/walkthrough";
+import { caption, continueButton, sentence, settle, subjects } from "../helpers/walkthrough";
 
 const [FIRST, LOST, EPOCHS] = ["first-ten-minutes", "unknown-outcome", "leader-epochs"].map((slug) => `lessons/en/${slug}/`);
 
@@ -13,7 +13,6 @@ const sentences = (page: Page) => page.getByRole("list", { name: "What happens" 
 const next = (page: Page) => page.getByRole("link", { name: "Next", exact: true });
 
 test("the keyboard alone answers, and then walks forwards and backwards", async ({ page }) => {
-  await page.addInitScript("window.realFrames = { requestAnimationFrame, cancelAnimationFrame }");
   await page.clock.install();
   await open(page, LOST);
   await page.clock.pauseAt(Date.now() + 60_000);
@@ -28,7 +27,8 @@ test("the keyboard alone answers, and then walks forwards and backwards", async 
   await expect(node(page, "Broker 3")).not.toContainText("m2");
   // A press during playback only finishes it.
   await press("Enter", 100);
-  await expect(sentences(page)).toHaveCount(1);
+  await expect(sentence(page)).toContainText("appends m2");
+  await expect(button(page, "Go to moment 2")).toBeDisabled();
   await expect(subjects(page)).toHaveText([/m2/, /m2/, /m2/]);
 
   await press("ArrowRight", 1_500);
@@ -38,8 +38,6 @@ test("the keyboard alone answers, and then walks forwards and backwards", async 
   await expect(page.locator(".walk-announcer")).toHaveText(/^The leader sends its ack/);
   await expect(next(page)).toBeHidden();
   await press("Enter");
-  // The last sentence scrolls the page, and only a real frame is sure to come after the scroll event.
-  await page.evaluate("void Object.assign(window, realFrames)");
   await press("Enter", 3_200);
   await expect(next(page)).toBeFocused();
   await expect(page.getByText(/dropped$/).filter({ visible: true })).toHaveText([/ack of m2/, /m3/]);
@@ -50,7 +48,9 @@ test("the keyboard alone answers, and then walks forwards and backwards", async 
     await expect(sentence(page)).toContainText(words);
   }
   await expect(node(page, "Consumer")).toContainText("m2 not visible yet");
-  await expect(sentences(page)).toHaveCount(4);
+  await button(page, "Go to moment 3").press("Enter");
+  await expect(sentence(page)).toContainText("drops m3");
+  await expect(sentences(page)).toHaveCount(0);
 });
 
 test("with reduced motion the picture jumps, and an answered step reopens whole", async ({ page }) => {
@@ -101,32 +101,50 @@ test("dragging the lanes marks the last sentence that has passed", async ({ page
   await expect(sentence(page)).toContainText("m2 stays hidden");
 });
 
-for (const lesson of [FIRST, LOST, EPOCHS]) {
-  test(`a small phone shows every sentence of ${lesson} with its subject, and scrolls only at the first @mobile`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 664 });
+test("a second click at the place of the last Continue keeps the answer @phone", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const step = "lessons/en/client-defaults/?step=4";
+  await open(page, step);
+
+  const onward = continueButton(page).or(button(page, "Show me"));
+  let place = { x: 0, y: 0 };
+  while (await onward.count()) {
+    place = await onward.evaluate((node) => node.getBoundingClientRect().toJSON());
+    await onward.click();
+    await settle(page);
+  }
+  await expect(button(page, "Ask me again")).toBeVisible();
+  await page.mouse.click(place.x + 20, place.y + 20);
+
+  await open(page, step);
+  await expect(button(page, "Ask me again")).toBeVisible();
+});
+
+test("the sandbox leaves a walkthrough its button", async ({ page }) => {
+  await open(page, FIRST);
+  await page.getByText("More", { exact: true }).click();
+  await button(page, "Try it yourself").click();
+  await expect(caption(page)).toHaveCount(0);
+  await continueButton(page).click();
+  await expect(sentence(page)).toBeVisible();
+});
+
+for (const width of [390, 700]) {
+  test(`a post ${width} px wide scrolls to the caption and the question of its lesson`, async ({ page, site }) => {
+    await page.setViewportSize({ width, height: 664 });
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await open(page, lesson);
-    let seen = 0;
-    for (const link of await page.getByRole("list", { name: "Steps" }).getByRole("link").all()) {
-      await link.click();
-      await settle(page);
-      const onward = continueButton(page).or(button(page, "Show me"));
-      let position: number | undefined;
-      while (await onward.count()) {
-        // A real click would scroll the button into view.
-        await onward.dispatchEvent("click");
-        await settle(page);
-        if (!(await sentence(page).count())) {
-          position = undefined;
-          continue;
-        }
-        await expectSentenceOnScreen(page);
-        position ??= await page.evaluate(() => scrollY);
-        expect(await page.evaluate(() => scrollY), page.url()).toBe(position);
-        seen++;
-      }
+    const fitFrame = `addEventListener("message", ({ data }) => setTimeout(() => { document.querySelector("iframe").height = data.split("=")[1]; }, 100))`;
+    await page.goto(site.put("/post", post(`<script>${fitFrame}</script><iframe src="${site.at(`${EPOCHS}?embed`)}" width="100%" style="border:0"></iframe>`)));
+    const frame = page.frameLocator("iframe");
+    await ready(frame);
+
+    for (let count = 0; count < 3; count++) {
+      await continueButton(frame).dispatchEvent("click");
+      await expect(caption(frame)).toBeInViewport({ ratio: 0.99 });
+      await expect(subjects(frame).first()).toBeInViewport({ ratio: 0.99 });
     }
-    expect(seen).toBeGreaterThan(10);
+    await continueButton(frame).dispatchEvent("click");
+    await expect(frame.locator(".question")).toBeInViewport({ ratio: 0.9 });
   });
 }
 

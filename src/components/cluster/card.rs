@@ -3,6 +3,7 @@
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::labels::{self, Label};
 use highwater_diagram::cluster::{Replica, Sent};
+use highwater_diagram::part::Mask;
 use highwater_lab::controls::Controls;
 use leptos::html;
 use leptos::prelude::*;
@@ -22,6 +23,10 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let detail = move |sent: &Sent| board.extra(|extras| extras.send_detail(sent)).flatten();
     let status = board.select(move |snapshot, parts| match node {
         Node::Producer => labels::send_labels(text, snapshot, parts, &detail),
+        Node::Controller if board.extra(|extras| extras.explains(board, node)) == Some(true) => {
+            let parts = parts.with_masks(&[Mask::ControllerReasons]);
+            labels::status_labels(text, snapshot, node, parts)
+        }
         _ => labels::status_labels(text, snapshot, node, parts),
     });
     let offer =

@@ -16,8 +16,10 @@ pub trait ClusterExtras: Send + Sync {
     fn send_detail(&self, sent: &Sent) -> Option<String>;
     /// Another row of bands under a log, or `None` for no row. Reactive.
     fn bands(&self, board: Board, replica: &Replica) -> Option<Vec<(Range<usize>, Band)>>;
-    /// The last line of a broker's card.
+    /// The last lines of a node's card.
     fn card_footer(&self, board: Board, node: Node) -> AnyView;
+    /// Whether the footer gives the reason for a decision of `node`, which its status then leaves out. Reactive.
+    fn explains(&self, board: Board, node: Node) -> bool;
     /// Rows under the nodes, and marks on the wires.
     fn row(&self, board: Board) -> AnyView;
     /// Whether the text beside the view is about `node`. Reactive.

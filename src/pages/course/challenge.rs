@@ -49,7 +49,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         buttons: buttons.collect(),
         ..ClusterOverrides::default()
     };
-    let extras = cluster_extras(marks, None, false);
+    let extras = cluster_extras(marks, None, None, false);
     let solved = game.was_solved;
     let prompt = Signal::derive(move || match game.decided.get() {
         Some((goal, moment)) if game.lab.playhead.get().at == moment.at => {

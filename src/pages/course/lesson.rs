@@ -1,6 +1,8 @@
 //! A lesson. The static page has all its steps; the app mounts only the current one.
 
 mod answer;
+mod buttons;
+pub(super) mod decision;
 mod ending;
 mod lanes;
 mod metrics;
@@ -12,6 +14,7 @@ mod question;
 mod reference;
 mod results;
 mod scroll_cue;
+mod setting;
 mod share;
 mod stage;
 mod step;

@@ -12,6 +12,7 @@ use highwater_i18n::{Text, say};
 use highwater_lessons::marks::{self, ExchangeLine, ExchangeRow, LessonMarks, WaitingFetch};
 use leptos::prelude::*;
 
+use super::lesson::decision::{DecisionMarks, DecisionRow};
 use super::lesson::walkthrough::{SubjectMarks, SubjectMessages};
 use crate::components::cluster::{Board, ClusterExtras};
 use crate::i18n::use_text;
@@ -20,6 +21,7 @@ use crate::store::{Lab, use_lab};
 struct Extras {
     marks: LessonMarks,
     subjects: Option<SubjectMarks>,
+    decisions: Option<DecisionMarks>,
     is_asking: bool,
     lab: Lab,
     text: &'static Text,
@@ -29,11 +31,13 @@ struct Extras {
 pub fn cluster_extras(
     marks: LessonMarks,
     subjects: Option<SubjectMarks>,
+    decisions: Option<DecisionMarks>,
     is_asking: bool,
 ) -> Arc<dyn ClusterExtras> {
     Arc::new(Extras {
         marks,
         subjects,
+        decisions,
         is_asking,
         lab: use_lab(),
         text: use_text(),
@@ -56,10 +60,17 @@ impl ClusterExtras for Extras {
     }
 
     fn card_footer(&self, board: Board, node: Node) -> AnyView {
-        let is_shown = self.marks.waiting && matches!(node, Node::Broker(_));
-        is_shown
-            .then(|| view! { <WaitingFetches board node /> })
-            .into_any()
+        let shows_fetches = self.marks.waiting && matches!(node, Node::Broker(_));
+        let fetches = shows_fetches.then(|| view! { <WaitingFetches board node /> });
+        let decision = self
+            .decisions
+            .map(|marks| view! { <DecisionRow marks board node /> });
+        (fetches, decision).into_any()
+    }
+
+    fn explains(&self, board: Board, node: Node) -> bool {
+        self.decisions
+            .is_some_and(|marks| marks.line(board, node).is_some())
     }
 
     fn row(&self, board: Board) -> AnyView {

@@ -12,9 +12,31 @@ use super::walkthrough::WalkthroughPlayer;
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target_attribute};
 
-/// Shows Back, `children` and Next. Next is hidden until the step is finished, unless `can_skip` is set.
+/// Shows Back, and then `children`: the step's buttons that are not in a caption.
 #[component]
 pub fn Pager(
+    navigator: Navigator,
+    current: usize,
+    walkthrough: Option<WalkthroughPlayer>,
+    children: Children,
+) -> impl IntoView {
+    let back = (current > 1).then(|| {
+        let follow = move |event| navigator.follow_step_link(current - 1, None, &event);
+        view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(use_text(), LessonBack)}</a> }
+    });
+
+    let on_key = move |event| {
+        if let Some(walkthrough) = walkthrough {
+            walkthrough.handle_key(&event);
+        }
+    };
+
+    view! { <div class="lesson-pager" on:keydown=on_key>{back}{children()}</div> }
+}
+
+/// The link to the next step or page. It is hidden until the step is finished, unless `can_skip` is set.
+#[component]
+pub fn NextButton(
     navigator: Navigator,
     current: usize,
     /// Whether the step's playback has reached its outcome.
@@ -22,9 +44,6 @@ pub fn Pager(
     can_skip: Signal<bool>,
     /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,
-    walkthrough: Option<WalkthroughPlayer>,
-    /// The buttons that play the step.
-    children: Children,
 ) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());
     let last = lesson.steps.len();
@@ -41,34 +60,24 @@ pub fn Pager(
         Some(ReturnPage::Lesson) => to_step(last, say!(text, LessonBackToScore)),
         None => to_step(current + 1, say!(text, LessonNext)),
     };
+
+    let target = link_target_attribute().filter(|_| next_step.is_none());
     let advance = move |event: ev::MouseEvent| {
         if let Some(step) = next_step {
             navigator.follow_step_link(step, None, &event);
         }
     };
-    let back = (current > 1).then(|| {
-        let follow = move |event| navigator.follow_step_link(current - 1, None, &event);
-        view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(text, LessonBack)}</a> }
-    });
-    let target = link_target_attribute().filter(|_| next_step.is_none());
-    let pager = NodeRef::new();
-    let on_key = move |event| {
-        if let Some(walkthrough) = walkthrough {
-            walkthrough.handle_key(&event);
-        }
+
+    let read_label = if lesson.steps[current - 1].clip.walkthrough.is_some() {
+        say!(text, WalkthroughContinue)
+    } else {
+        say!(text, LessonReadOn)
     };
-    let read_label = match walkthrough {
-        Some(_) => say!(text, WalkthroughContinue),
-        None => say!(text, LessonReadOn),
-    };
+
     view! {
-        <div class="lesson-pager" node_ref=pager on:keydown=on_key>
-            {back}
-            {children()}
-            {cfg!(target_arch = "wasm32").then(|| view! { <ScrollCue target=cue pager read_label number=current /> })}
-            <a id=format!("next-{current}") class="btn" class:main=finished hidden=move || !can_skip.get() && !finished.get() href=next.href target=target on:click=advance>
-                <span>{inline(&next.label)}</span>
-            </a>
-        </div>
+        {cfg!(target_arch = "wasm32").then(|| view! { <ScrollCue target=cue read_label number=current /> })}
+        <a id=format!("next-{current}") class="btn" class:main=finished hidden=move || !can_skip.get() && !finished.get() href=next.href target=target on:click=advance>
+            <span>{inline(&next.label)}</span>
+        </a>
     }
 }

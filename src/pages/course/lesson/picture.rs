@@ -14,6 +14,7 @@ use super::results::RunResults;
 use super::views::{ClipView, StepFigure};
 use super::walkthrough::WalkthroughPlayer;
 use crate::browser::scroll;
+use crate::components::legend::Legend;
 use crate::pages::course::more::PlaybackCaption;
 use crate::store::{Lab, use_lab};
 
@@ -24,6 +25,8 @@ pub fn StepPicture(
     figure: StepFigure,
     player: StepPlayer,
     results: Option<[String; 2]>,
+    /// The text directly under the cluster.
+    caption: ViewFn,
 ) -> impl IntoView {
     let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
@@ -67,6 +70,10 @@ pub fn StepPicture(
         Some(player) => view! { <WalkthroughStage figure player /> }.into_any(),
         None => view! { <ClipView figure kind=clip.views[0] /> }.into_any(),
     };
+
+    // The legend comes last, so that a short screen shows the caption instead.
+    let legend = move || view! { <Legend entries=Memo::new(|_| Vec::new()) is_main=true /> };
+
     view! {
         <div
             class="lesson-picture"
@@ -76,9 +83,11 @@ pub fn StepPicture(
             on:click=move |_| player.skip_to_outcome()
         >
             {main_view}
+            {caption.run()}
             {lanes}
             <MetricTiles metrics=clip.metrics />
             {results.map(|lines| view! { <RunResults lines is_shown=shows_results /> })}
+            {player.walkthrough.is_some().then(legend)}
             <Show when=captioned><PlaybackCaption /></Show>
         </div>
         {question}
@@ -91,30 +100,56 @@ pub fn StepPicture(
 #[component]
 fn WalkthroughStage(figure: StepFigure, player: WalkthroughPlayer) -> impl IntoView {
     let lab = use_lab();
-    let count = Memo::new(move |_| match player.is_stepping.get() {
-        true => player.available(),
-        false => 0,
+    let count = Memo::new(move |_| {
+        if IS_IN_BROWSER && player.has_caption() {
+            player.available()
+        } else {
+            0
+        }
     });
+
     let copy = move |index: usize| {
         let mut session = lab.peek(Session::clone);
         let moment = player.walkthrough.read_value().moments[index].instant();
+        // Just after an answer, the step's own session may still be limited to the question.
+        if moment > figure.clip.read_value().pause.into() {
+            session.set_until(Some(figure.clip.read_value().end.into()));
+        }
         session.apply(Command::Seek(moment));
+
+        // One legend covers all sentences, so that it keeps its height too.
+        let mut still = Lab::new(session);
+        still.legends = lab.legends;
+
         let figure = figure.resting_at(Some(index));
-        view! { <Provider value=Lab::new(session)><StageLayer figure is_spacer=true /></Provider> }
+        view! { <Provider value=still><StageLayer figure copy_of=Some(index) /></Provider> }
     };
+
     view! {
         <div class="walk-stage">
-            <StageLayer figure is_spacer=false />
+            <StageLayer figure copy_of=None />
             <For each=move || 0..count.get() key=|index| *index children=copy />
         </div>
     }
 }
 
 #[component]
-fn StageLayer(figure: StepFigure, is_spacer: bool) -> impl IntoView {
-    let side = move || figure.subjects?.moment()?.side;
+fn StageLayer(
+    figure: StepFigure,
+    /// The sentence whose room a hidden copy reserves.
+    copy_of: Option<usize>,
+) -> impl IntoView {
+    // A phone may show only one run. For a sentence about both, that is the first with a decision line.
+    let side = move || {
+        let subjects = figure.subjects?;
+        let clip = figure.clip.read_value();
+        let lines = clip.decisions.of_sentence(subjects.sentence()?);
+        let deciding = lines.map(|line| line.place.side).min();
+        subjects.moment()?.side.or(deciding)
+    };
+
     view! {
-        <div class:walk-spacer=is_spacer class:walk-about-b=move || side() == Some(1)>
+        <div class:walk-spacer=copy_of.is_some() data-sentence=copy_of class:walk-about-b=move || side() == Some(1)>
             <ClipView figure kind=View::Cluster />
         </div>
     }

@@ -45,6 +45,7 @@ pub fn StepQuestion(
         view! { {tag}{inline(&prompt)} }
     };
     let walkthrough = player.outcome_walkthrough();
+    let clip = player.clip;
     let explanation = Callback::new(move |()| {
         let feedback = view! { <Prose html=feedback_html.clone() /><Trace lines=trace.clone() /> };
         let Some(player) = walkthrough else {
@@ -55,7 +56,7 @@ pub fn StepQuestion(
             view! { <button class="btn plain" on:click=move |_| answer.response.set(None)>{say!(text, QuestionRetry)}</button> }
         });
         view! {
-            <Sentences player first html=sentences_html.clone() />
+            <Sentences player clip first html=sentences_html.clone() />
             <Conclusion player>{feedback}{retry}</Conclusion>
         }
         .into_any()

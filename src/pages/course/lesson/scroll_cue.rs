@@ -1,8 +1,8 @@
-//! A scroll-down button that the pager shows while part of the step is below the screen.
+//! A scroll-down button that replaces Next while part of the step is below the screen.
 
 use highwater_i18n::say;
+use leptos::ev;
 use leptos::prelude::*;
-use leptos::{ev, html};
 
 use crate::browser::observe::on_window;
 use crate::browser::{focus, scroll};
@@ -19,8 +19,8 @@ pub enum ScrollCueTarget {
 
 impl ScrollCueTarget {
     /// The distance in px to scroll down to reach the target's bottom edge. Zero or negative if no scrolling is needed.
-    fn scroll_distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
-        let pager = pager.try_get_untracked()??.get_bounding_client_rect();
+    fn scroll_distance(self) -> Option<f64> {
+        let pager = scroll::bounds(".lesson-pager")?;
         // In two columns, the pager cannot cover the figure.
         let bottom_of = |parts| scroll::lowest_bottom_edge(parts, pager.right());
         Some(match self {
@@ -30,8 +30,8 @@ impl ScrollCueTarget {
             ScrollCueTarget::Content => {
                 let parts = ".lesson-text .lesson-prose > *, .question > :not(.question-actions, details), .lesson-afterword, .lesson-ending, \
                     .walk-sentences, .walk-conclusion > .lesson-prose > *, \
-                    .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view, .walk-stage)";
-                bottom_of(parts) - pager.top()
+                    .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view, .walk-stage, .walk-caption, .legend)";
+                bottom_of(parts) - pager.top().min(scroll::window_height())
             }
         })
     }
@@ -43,14 +43,13 @@ impl ScrollCueTarget {
 pub fn ScrollCue(
     /// The content to scroll to. `None` until a step's start button is pressed, and during playback.
     target: Signal<Option<ScrollCueTarget>>,
-    pager: NodeRef<html::Div>,
     /// The label for [`ScrollCueTarget::Content`].
     read_label: String,
     /// The number of the lesson step, counted from 1.
     number: usize,
 ) -> impl IntoView {
     let (text, is_below, was_read) = (use_text(), RwSignal::new(false), StoredValue::new(false));
-    let distance = move || target.try_get_untracked()??.scroll_distance(pager);
+    let distance = move || target.try_get_untracked()??.scroll_distance();
     let measure = move || {
         let below = distance().is_some_and(|distance| distance > 1.0);
         is_below.try_set(below && was_read.try_get_value() == Some(false));

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 
 use super::picture::StepPicture;
 use super::player::StepPlayer;
+use super::setting::{SettingChoice, SettingControl};
 use super::views::{FoldedView, StepFigure};
 use crate::browser::focus;
 use crate::components::cluster::{ClusterOverrides, ClusterView};
@@ -30,11 +31,16 @@ pub fn SimulationColumn(
     overrides: ClusterOverrides,
     /// The lines under two runs.
     results: Option<[String; 2]>,
+    /// The text directly under the cluster.
+    caption: ViewFn,
+    /// The control above the picture. The run of its value replaces that of `figure` and `player`.
+    setting: Option<SettingChoice>,
+    in_sandbox: RwSignal<bool>,
     /// Whether "Try it yourself" stands under the picture, instead of in "More".
     offers_sandbox: bool,
     children: ChildrenFn,
 ) -> impl IntoView {
-    let (text, in_sandbox) = (use_text(), RwSignal::new(false));
+    let text = use_text();
     Effect::watch(
         move || {
             player.waiting.track();
@@ -50,15 +56,17 @@ pub fn SimulationColumn(
         },
         false,
     );
+
     // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in "More" must take the focus.
     let was_in_sandbox = StoredValue::new(false);
     let toggle = move || view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> };
-    let authored = move || {
+    let authored = move |figure: StepFigure, player: StepPlayer| {
+        let caption = caption.clone();
         let (overrides, results, children) = (overrides.clone(), results.clone(), children.clone());
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=overrides><StepPicture figure player results /></Provider>
+                <Provider value=overrides><StepPicture figure player results caption /></Provider>
                 {offers_sandbox.then(|| view! { <div class="lesson-try lesson-live">{toggle()}</div> })}
                 <MoreSection open=was_in_sandbox.get_value() && !offers_sandbox>
                     {(IS_IN_BROWSER && !offers_sandbox).then(toggle)}
@@ -68,14 +76,30 @@ pub fn SimulationColumn(
             </Provider>
         }
     };
+
     let content = move || {
+        let player = match setting.map(SettingChoice::clip) {
+            Some(clip) => {
+                untrack(|| StepPlayer::new(StoredValue::new(clip), player.waiting, false))
+            }
+            None => player,
+        };
+        let figure = StepFigure {
+            clip: player.clip,
+            ..figure
+        };
+
         if in_sandbox.get() {
             was_in_sandbox.set_value(true);
             view! { <Sandbox figure in_sandbox /> }.into_any()
         } else {
-            untrack(&authored).into_any()
+            untrack(|| authored(figure, player)).into_any()
         }
     };
+    let control = setting.map(
+        |choice| view! { <Show when=move || !in_sandbox.get()><SettingControl choice /></Show> },
+    );
+
     // The wires get the room that the logs leave.
     let outcome = figure.clip.read_value().outcome.into();
     let snapshot = player
@@ -87,7 +111,7 @@ pub fn SimulationColumn(
         .brokers
         .first()
         .map_or(0, |first| first.cells.len());
-    view! { <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>{content}</div> }
+    view! { <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>{control}{content}</div> }
 }
 
 /// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the question.

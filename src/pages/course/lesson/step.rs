@@ -6,20 +6,20 @@ use highwater_lessons::walkthrough::Walkthrough;
 use leptos::prelude::*;
 
 use super::answer::StepAnswer;
+use super::buttons::StepButtons;
 use super::ending::Ending;
 use super::navigation::{Navigator, StepList};
-use super::pager::Pager;
+use super::pager::{NextButton, Pager};
 use super::player::StepPlayer;
 use super::question::StepQuestion;
 use super::reference::ReferenceSection;
 use super::scroll_cue::ScrollCueTarget;
+use super::setting::{SettingChoice, SettingResult};
 use super::share::ShareStepButton;
 use super::stage::SimulationColumn;
 use super::views::StepFigure;
-use super::walkthrough::{
-    Announcer, Conclusion, Sentences, SubjectMarks, WalkthroughButtons, follow_walkthrough,
-};
-use super::watch::{OutcomeExplanation, ReplayButton, WatchButton};
+use super::walkthrough::{Announcer, Conclusion, Sentences, SubjectMarks, follow_walkthrough};
+use super::watch::OutcomeExplanation;
 use crate::components::cluster::ClusterOverrides;
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Prose, Trace, inline};
@@ -41,8 +41,10 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         results,
         trace,
         prediction,
-        ..
+        setting,
     } = lesson.steps[number - 1].clone();
+    let setting = setting.map(SettingChoice::new);
+
     let asked = prediction.map(|prediction| {
         let answer = StepAnswer::restore(lesson.entry.slug.clone(), number, &prediction.question);
         (prediction, answer)
@@ -50,9 +52,10 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let answer = asked.as_ref().map(|(_, answer)| *answer);
     let unanswered =
         Memo::new(move |_| answer.is_some_and(|answer| answer.response.read().is_none()));
+
     let has_watch_button = asked.is_none() && action.is_some();
     let started = RwSignal::new(!has_watch_button || clip.walkthrough.is_some());
-    let is_still_comparison = comparison.is_some() && !has_watch_button;
+    let is_still_comparison = (comparison.is_some() || setting.is_some()) && !has_watch_button;
     let has_message = clip
         .walkthrough
         .as_ref()
@@ -62,6 +65,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
         ..ClusterOverrides::default()
     };
+
     let clip = StoredValue::new(clip);
     let is_answered = answer.is_some() && !unanswered.get_untracked();
     let player = StepPlayer::new(
@@ -77,6 +81,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     if let Some(walkthrough) = walkthrough {
         follow_walkthrough(walkthrough, number);
     }
+
     let is_question_open = Memo::new(move |_| unanswered.get() && !player.is_leading_up());
     let hw_guess = (asked.as_ref())
         .and_then(|(prediction, answer)| answer.hw_guess_callback(prediction.hw_choices.clone()));
@@ -89,6 +94,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         }),
         subjects: walkthrough.map(SubjectMarks::following),
     };
+
     let is_optional = asked
         .as_ref()
         .is_some_and(|(prediction, _)| prediction.optional);
@@ -100,19 +106,29 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         }
         finished.get().then_some(ScrollCueTarget::Content)
     });
-    let sentences = (walkthrough.filter(|_| !sentences_html.is_empty()))
-        .map(|player| view! { <Sentences player first=0 html=sentences_html /> });
+    let next = ViewFn::from(
+        move || view! { <NextButton navigator current=number finished can_skip cue /> },
+    );
+
+    let in_sandbox = RwSignal::new(false);
     let start_label = action.clone().filter(|_| has_watch_button);
-    let buttons = match walkthrough {
+    let StepButtons { in_pager, caption } = match walkthrough {
         Some(player) => {
-            let start_label = start_label.unwrap_or_else(|| say!(use_text(), LessonWatch));
-            view! { <WalkthroughButtons player start_label number /> }.into_any()
+            let after_answer = asked
+                .iter()
+                .flat_map(|(prediction, _)| &prediction.sentences_html);
+            let html = sentences_html.iter().chain(after_answer).cloned().collect();
+            StepButtons::with_walkthrough(player, start_label, html, number, in_sandbox, next)
         }
-        None => {
-            let watch = start_label.map(|label| view! { <WatchButton label started player /> });
-            view! { {watch}<ReplayButton player /> }.into_any()
-        }
+        None => StepButtons::without_walkthrough(player, start_label, started, next),
     };
+    let caption = match setting {
+        Some(choice) => ViewFn::from(move || view! { <SettingResult choice /> }),
+        None => caption.unwrap_or_default(),
+    };
+
+    let sentences = (walkthrough.filter(|_| !sentences_html.is_empty()))
+        .map(|player| view! { <Sentences player clip first=0 html=sentences_html /> });
     let rest = match (asked, walkthrough) {
         (Some((prediction, answer)), _) => {
             view! { <StepQuestion prediction answer action intro_html=after_html player number /> }
@@ -125,6 +141,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             .then(|| view! { <OutcomeExplanation html=after_html player /> })
             .into_any(),
     };
+
     let is_last = number == lesson.steps.len();
     view! {
         <section
@@ -147,14 +164,14 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 {sentences}
                 {rest}
                 {is_last.then(|| view! { <Ending navigator finished /> })}
-                <Pager navigator current=number finished can_skip cue walkthrough>{buttons}</Pager>
+                <Pager navigator current=number walkthrough>{in_pager}</Pager>
                 {walkthrough.map(|player| view! { <Announcer player /> })}
             </div>
-            <SimulationColumn figure player overrides results offers_sandbox=is_last>
+            <SimulationColumn figure player overrides results caption setting in_sandbox offers_sandbox=is_last>
                 {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
                 {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
                 {IS_IN_BROWSER.then(|| view! { <ReferenceSection navigator /> })}
-                <Trace lines=trace.clone() />
+                {setting.is_none_or(SettingChoice::is_initial).then(|| view! { <Trace lines=trace.clone() /> })}
             </SimulationColumn>
         </section>
     }

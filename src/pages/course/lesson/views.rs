@@ -6,6 +6,7 @@ use highwater_lessons::clip::{LessonClip, View};
 use highwater_lessons::lanes::StepLanes;
 use leptos::prelude::*;
 
+use super::decision::DecisionMarks;
 use super::walkthrough::SubjectMarks;
 use crate::components::cluster::ClusterView;
 use crate::components::inspector::Inspector;
@@ -78,7 +79,18 @@ fn StepClusterView(figure: StepFigure) -> impl IntoView {
 
     move || {
         let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
-        let extras = cluster_extras(clip.marks.clone(), figure.subjects, waiting);
+        let decisions = DecisionMarks {
+            clip: figure.clip,
+            subjects: figure.subjects,
+            is_asking: waiting,
+            lab,
+        };
+        let extras = cluster_extras(
+            clip.marks.clone(),
+            figure.subjects,
+            Some(decisions),
+            waiting,
+        );
         let hw_guess = figure.hw_guess.get();
         view! { <ClusterView parts hw_guess extras /> }.into_any()
     }

@@ -1,12 +1,12 @@
 //! A step's walkthrough: sentences that the reader takes one at a time, while the picture plays to each.
 
-mod buttons;
+mod caption;
 mod player;
 mod sentences;
 mod subject;
 mod viewport;
 
-pub use buttons::WalkthroughButtons;
+pub use caption::{Caption, ContinueButton};
 pub use player::WalkthroughPlayer;
 pub use sentences::{Announcer, Conclusion, Sentences};
 pub use subject::{SubjectMarks, SubjectMessages};

@@ -20,6 +20,8 @@ pub struct WalkthroughPlayer {
     pub is_leading_up: RwSignal<bool>,
     /// Whether the reader is taking the sentences one by one, and has neither skipped them nor reopened the step.
     pub is_stepping: RwSignal<bool>,
+    /// The number of sentences that are listed with the step's text, because the reader skipped them or reopened the step.
+    pub listed: RwSignal<usize>,
     /// Whether the step has a question without an answer.
     pub unanswered: Signal<bool>,
     /// The instant of the question.
@@ -49,6 +51,7 @@ impl WalkthroughPlayer {
             }),
             is_leading_up,
             is_stepping: RwSignal::new(false),
+            listed: RwSignal::new(0),
             unanswered,
             question,
             lab,
@@ -74,6 +77,16 @@ impl WalkthroughPlayer {
             true => walkthrough.lead_up,
             false => walkthrough.moments.len(),
         }
+    }
+
+    /// Whether there are sentences for the caption, which are those that are not listed. Reactive.
+    pub fn has_caption(self) -> bool {
+        self.listed.get() < self.available()
+    }
+
+    /// Whether the picture shows the open question. Reactive.
+    pub fn is_at_question(self) -> bool {
+        self.unanswered.get() && !self.can_continue()
     }
 
     /// Whether Continue has somewhere to go: a new sentence, or the open question. Reactive.
@@ -119,17 +132,23 @@ impl WalkthroughPlayer {
         self.update(|cursor, all, session| cursor.jump(all, index, session));
     }
 
-    /// Shows every sentence up to the open question, or else up to the end.
+    /// Lists every sentence up to the open question, or else up to the end.
     pub fn skip(self) {
+        let available = untrack(|| self.available());
         self.go_to_question();
+        self.listed.set(available);
+
         if !self.unanswered.get_untracked() && self.tells_outcome() {
-            self.jump(untrack(|| self.available()) - 1);
+            self.jump(available - 1);
         }
     }
 
     pub fn go_to_question(self) {
+        let lead_up = self.walkthrough.read_value().lead_up;
+        self.listed.set(self.listed.get_untracked().min(lead_up));
         self.is_leading_up.set(false);
         self.is_stepping.set(false);
+
         self.update(|cursor, all, session| {
             *cursor = Cursor::at_question(all);
             session.apply(Command::Seek(self.question));

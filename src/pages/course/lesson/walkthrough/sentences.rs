@@ -1,9 +1,11 @@
 //! The text of a walkthrough.
 //!
-//! Text that the reader has not reached has the class `walk-later`. It is rendered anyway, for print, for a page without
-//! the app, and to keep a frame's height.
+//! Text that is not on screen yet has the class `walk-later`. It is rendered anyway, for print, for a page without the
+//! app, and to keep a frame's height.
 
 use highwater_i18n::say;
+use highwater_lessons::clip::LessonClip;
+use highwater_lessons::lanes::RUN_LETTERS;
 use leptos::prelude::*;
 
 use super::WalkthroughPlayer;
@@ -15,8 +17,8 @@ fn text_id(index: usize) -> String {
     format!("sentence-{index}")
 }
 
-/// The id of the button that returns to the sentence at `index`.
-pub fn button_id(index: usize) -> String {
+/// The id of the numbered button of the listed sentence at `index`.
+pub fn number_id(index: usize) -> String {
     format!("to-sentence-{index}")
 }
 
@@ -24,61 +26,83 @@ pub fn button_id(index: usize) -> String {
 #[component]
 pub fn Sentences(
     player: WalkthroughPlayer,
+    clip: StoredValue<LessonClip>,
     /// The index of the list's first sentence in the walkthrough.
     first: usize,
     html: Vec<String>,
 ) -> impl IntoView {
-    let (text, range) = (use_text(), first..first + html.len());
     let is_lead_up = first < player.walkthrough.read_value().lead_up;
-    let is_later = move |index: usize| player.cursor.get().shown <= index;
-    // A narrow screen has room for one list beside the picture.
-    let is_active = Memo::new(move |_| {
-        let is_own_turn = is_lead_up == player.unanswered.get();
-        let marked = player.marked.get();
-        player.is_stepping.get() && marked.map_or(is_own_turn, |index| range.contains(&index))
-    });
+
     let sentence = move |(index, html): (usize, String)| {
-        let choose = move |_| {
-            if !is_later(index) {
-                player.jump(index);
-            }
-        };
-        let id = IS_IN_BROWSER.then(|| text_id(index));
-        let number = match IS_IN_BROWSER {
-            true => view! {
-                <button
-                    id=button_id(index)
-                    class="walk-number"
-                    aria-label=say!(text, WalkthroughSentence, n = index + 1)
-                    aria-describedby=move || (!is_later(index)).then(|| text_id(index))
-                    disabled=move || is_later(index)
-                >
-                    {index + 1}
-                </button>
-            }
-            .into_any(),
-            false => view! { <span class="walk-number">{index + 1}</span> }.into_any(),
-        };
-        let current = move || (player.marked.get() == Some(index)).then_some("step");
+        let lines = decision_texts(&clip.read_value(), index).into_iter();
+        let lines =
+            lines.map(|line| view! { " "<div class="quiet lesson-transcript">{line}</div> });
+
         view! {
-            <li class:walk-later=move || is_later(index) aria-current=current on:click=choose>
-                {number}
-                <div id=id class="lesson-prose" inner_html=html></div>
+            <li class:walk-current=move || player.marked.get() == Some(index) on:click=move |_| player.jump(index)>
+                <SentenceButton player index id=number_id(index) class="walk-number" />
+                <div id=IS_IN_BROWSER.then(|| text_id(index))>
+                    <div class="lesson-prose" inner_html=html></div>
+                    {lines.collect_view()}
+                </div>
             </li>
         }
     };
+
     view! {
         <ol
             class="walk-sentences"
             class:walk-lead-up=is_lead_up
-            class:walk-active=is_active
-            class:walk-later=move || is_later(first)
-            aria-label=say!(text, WalkthroughName)
+            class:walk-later={move || player.listed.get() <= first}
+            aria-label=say!(use_text(), WalkthroughName)
             on:keydown=move |event| player.handle_key(&event)
         >
             {(first..).zip(html).map(sentence).collect_view()}
         </ol>
     }
+}
+
+/// The decision lines of the sentence at `index`. In a comparison, each begins with the letter of its run.
+fn decision_texts(clip: &LessonClip, index: usize) -> Vec<String> {
+    clip.decisions
+        .of_sentence(index)
+        .map(|line| {
+            if clip.scripts.len() > 1 {
+                format!("{}: {}", RUN_LETTERS[line.place.side], line.text())
+            } else {
+                line.text()
+            }
+        })
+        .collect()
+}
+
+/// A button that returns to the sentence at `index`, once the reader has reached it.
+#[component]
+pub fn SentenceButton(
+    player: WalkthroughPlayer,
+    index: usize,
+    id: String,
+    class: &'static str,
+) -> impl IntoView {
+    if !IS_IN_BROWSER {
+        return view! { <span class=class>{index + 1}</span> }.into_any();
+    }
+
+    let is_reached = move || index < player.cursor.get().shown;
+    view! {
+        <button
+            id=id
+            class=class
+            aria-label=say!(use_text(), WalkthroughSentence, n = index + 1)
+            aria-describedby=move || is_reached().then(|| text_id(index))
+            aria-current=move || (player.marked.get() == Some(index)).then_some("step")
+            disabled=move || !is_reached()
+            on:click=move |_| player.jump(index)
+        >
+            {index + 1}
+        </button>
+    }
+    .into_any()
 }
 
 /// The text that follows the last sentence.
@@ -87,7 +111,7 @@ pub fn Conclusion(player: WalkthroughPlayer, children: Children) -> impl IntoVie
     view! { <div class="walk-conclusion" class:walk-later=move || !player.cursor.get().is_complete>{children()}</div> }
 }
 
-/// Reads the marked sentence to a screen reader.
+/// Reads the marked sentence, and then its decision lines, to a screen reader.
 #[component]
 pub fn Announcer(player: WalkthroughPlayer) -> impl IntoView {
     let words = RwSignal::new(None);

@@ -37,6 +37,11 @@ impl SubjectMarks {
         }
     }
 
+    /// The index of the marked sentence. Reactive.
+    pub fn sentence(self) -> Option<usize> {
+        self.marked.get()
+    }
+
     /// The moment of the marked sentence. Reactive.
     pub fn moment(self) -> Option<Moment> {
         Some(self.walkthrough.read_value().moments[self.marked.get()?].clone())

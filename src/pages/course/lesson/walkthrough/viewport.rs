@@ -1,62 +1,93 @@
 //! Keeps a walkthrough on screen, and the keyboard focus on its button.
 
+use leptos::ev;
 use leptos::prelude::*;
 
 use super::WalkthroughPlayer;
-use super::sentences::button_id;
+use super::caption::dot_id;
+use super::sentences::number_id;
+use crate::browser::observe::on_window;
 use crate::browser::{focus, root, scroll};
 use crate::pages::course::has_one_column;
 
-const MARKED_SENTENCE: &str = ".walk-sentences [aria-current] .lesson-prose";
 /// The room in px that scrolling leaves around an element.
-const MARGIN: f64 = 8.0;
+const MARGIN: f64 = 4.0;
+/// Growing lanes may gain a row of labels, of at most this many px. That is not worth moving the caption.
+const LANE_GROWTH: f64 = 32.0;
+
+type Selectors = &'static [&'static str];
 
 /// Scrolls and moves the focus as the walkthrough of step `number` goes on.
 pub fn follow_walkthrough(player: WalkthroughPlayer, number: usize) {
+    let reveal = use_reveal();
+
     when_true(
         move || player.is_stepping.get(),
         move || {
             focus::without_scrolling(&format!("continue-{number}"));
             if is_framed() {
-                scroll::to_each(&[".lesson-pager", ".walk-stage"]);
-            } else if has_one_column() {
-                fit_picture_and_sentence();
+                reveal(&[".walk-stage", ".walk-caption"]);
             }
         },
     );
-    // In two columns the picture stays in view, so the page can follow the text.
-    let follow_text = move |_: &_, _: Option<&_>, _| {
-        request_animation_frame(|| {
-            if !is_framed() && !has_one_column() {
-                scroll::to_each(&[MARKED_SENTENCE]);
-            }
-        });
+
+    let sentence = Memo::new(move |_| player.cursor.get().sentence);
+    let fit = move |sentence: &Option<usize>, previous: Option<&Option<usize>>, _| {
+        let is_first = previous.is_none_or(Option::is_none);
+        if let Some(index) = *sentence
+            && !is_framed()
+        {
+            request_animation_frame(move || fit_sentence(index, is_first));
+        }
     };
-    Effect::watch(move || player.cursor.track(), follow_text, false);
+    Effect::watch(move || sentence.get(), fit, false);
+
     when_true(
-        move || player.unanswered.get() && !player.can_continue(),
+        move || player.is_at_question(),
         move || {
             focus::without_scrolling(&format!("question-{number}-choices"));
-            scroll::to_each(&[".question .question-actions", ".question legend"]);
+            reveal(&[".question .question-actions", ".question legend"]);
         },
     );
+
     when_true(
         move || player.tells_outcome() && player.cursor.get().is_complete,
         move || {
-            let Some(cursor) = player.cursor.try_get_untracked() else {
-                return;
-            };
-            if !is_framed() && !has_one_column() {
-                scroll::to_each(&[".walk-conclusion > .lesson-prose", MARKED_SENTENCE]);
+            if let Some(index) = sentence.try_get_untracked().flatten() {
+                focus_after_last_sentence(index, number);
             }
-            // Continue is gone. The pager takes a frame to choose its successor, and a hidden button refuses the focus.
-            focus::without_scrolling(&button_id(cursor.sentence.unwrap_or_default()));
-            request_animation_frame(move || {
-                focus::without_scrolling(&format!("next-{number}"));
-                focus::without_scrolling(&format!("cue-{number}"));
-            });
         },
     );
+}
+
+/// Moves the focus on from Continue, which is gone. A hidden button refuses the focus, so the last visible one keeps it.
+fn focus_after_last_sentence(index: usize, number: usize) {
+    focus::without_scrolling(&number_id(index));
+    focus::without_scrolling(&dot_id(index));
+
+    // The scroll cue takes a frame to decide whether it replaces Next.
+    request_animation_frame(move || {
+        focus::without_scrolling(&format!("next-{number}"));
+        focus::without_scrolling(&format!("cue-{number}"));
+    });
+}
+
+/// Returns a [`scroll::to_each`] that scrolls again once the host page has fitted this page's frame to new content.
+fn use_reveal() -> impl Fn(Selectors) + Copy + 'static {
+    let pending = StoredValue::<Selectors>::new(&[]);
+    on_window(ev::resize, move |_| {
+        scroll::to_each(pending.get_value());
+        pending.set_value(&[]);
+    });
+
+    move |selectors| {
+        scroll::to_each(selectors);
+
+        let height = scroll::bounds("body").map_or(0.0, |body| body.height());
+        if is_framed() && height > scroll::window_height() {
+            pending.try_set_value(selectors);
+        }
+    }
 }
 
 /// Calls `act` each time that `condition` turns true, once the change has been rendered.
@@ -77,16 +108,49 @@ fn is_framed() -> bool {
     root::attribute("data-embed").is_some()
 }
 
-/// Scrolls so that the picture, the sentence and the pager share the screen, under as much of the grade as fits.
-fn fit_picture_and_sentence() {
-    let [Some(picture), Some(sentences), Some(pager)] =
-        [".walk-stage", ".walk-active", ".lesson-pager"].map(scroll::bounds)
+/// Scrolls to the picture of the sentence at `index`. Where the screen is too short for
+/// everything, each rule overrides those before it.
+fn fit_sentence(index: usize, is_first: bool) {
+    let [Some(cluster), Some(caption)] = [".walk-stage", ".walk-caption"].map(scroll::bounds)
     else {
         return;
     };
-    let bottom = scroll::lowest_bottom_edge(".lesson-picture > :not(.lesson-lanes)", f64::MAX);
-    let least = bottom + MARGIN + sentences.height() + pager.height() - scroll::window_height();
-    let grade = scroll::bounds(".question-graded .question-status");
-    let wanted = grade.map_or(0.0, |grade| grade.top() - MARGIN);
-    window().scroll_by_with_x_and_y(0.0, wanted.max(least).min(picture.top() - MARGIN));
+    let overflow = |selector: &str| {
+        scroll::lowest_bottom_edge(selector, f64::MAX) + MARGIN - scroll::window_height()
+    };
+    let top_of =
+        |selector: &str| scroll::bounds(selector).map_or(f64::MAX, |area| area.top() - MARGIN);
+
+    // In one column, the question with its reply is above the cluster.
+    let has_new_reply = is_first && scroll::bounds(".walk-stepping .question-graded").is_some();
+    let is_under_reply = has_new_reply && has_one_column();
+    let mut distance = if is_under_reply {
+        top_of(".question-graded")
+    } else {
+        0.0
+    };
+
+    let lanes = overflow(".lesson-picture > :is(.lesson-lanes, .lesson-sides)");
+    if is_first || lanes > LANE_GROWTH {
+        distance = distance.max(lanes);
+    }
+    if is_under_reply {
+        distance = distance.min(top_of(".question-status:has(.question-wrong)"));
+    }
+
+    distance = distance.max(overflow(".walk-stage") + caption.height());
+    distance = distance.min(cluster.top() - MARGIN);
+
+    // The cluster may still be playing, but the sentence's hidden copy already has the subject.
+    let subject = format!("[data-sentence='{index}'] :is([data-subject], .decision-line)");
+    distance = distance.max(overflow(&subject) + caption.height());
+
+    // In two columns, the picture stays in view while the page scrolls to the end of a long reply.
+    if has_new_reply {
+        distance = distance.max(overflow(".question-status"));
+    }
+
+    if distance.abs() > 1.0 {
+        window().scroll_by_with_x_and_y(0.0, distance);
+    }
 }
