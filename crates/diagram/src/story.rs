@@ -13,6 +13,7 @@ mod log;
 mod outages;
 mod partition;
 mod replica;
+mod retries;
 mod rows;
 #[cfg(test)]
 mod tests;

@@ -15,7 +15,7 @@ use highwater_summary::RunIndex;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
 use super::context::SceneContext;
-use super::{clients, outages, partition};
+use super::{clients, outages, partition, retries};
 use crate::checkpoint::has_older_hw;
 use crate::steps::labels::{duration, with_non_breaking_durations};
 
@@ -113,6 +113,7 @@ fn consequence_phrases(
     let has_election = election.is_some();
     phrases.extend(election);
     phrases.extend(describe_truncations(text, run, events));
+    phrases.extend(retries::describe_redirected_retry(text, run, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
