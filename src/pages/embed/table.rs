@@ -1,8 +1,10 @@
 //! The widget's table of outcomes. Clicking a run expands its timelines.
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, split_at_sets};
+use highwater_diagram::part::FigurePart;
 use highwater_diagram::with_non_breaking_durations;
-use highwater_i18n::{answer, arg, say};
+use highwater_i18n::answer::{self, Severity};
+use highwater_i18n::{arg, say};
 use highwater_lab::export::shared_settings_for_display;
 use leptos::prelude::*;
 
@@ -51,7 +53,7 @@ fn OutcomeRowView(
     cells: Vec<OutcomeCell>,
     is_grid: bool,
 ) -> impl IntoView {
-    let (text, columns) = (use_text(), cells.len() + 1);
+    let columns = cells.len() + 1;
     let runs = cells[0].run..=cells[cells.len() - 1].run;
     let run = (!is_grid).then_some(*runs.start());
     let is_open = move || {
@@ -59,9 +61,6 @@ fn OutcomeRowView(
             .open_run_index
             .get()
             .is_some_and(|open| runs.contains(&open))
-    };
-    let cause = move || {
-        with_non_breaking_durations(&answer::explain_cause(text, widget.lab.run.read().answer()))
     };
     let cell = |OutcomeCell {
                     run,
@@ -85,9 +84,27 @@ fn OutcomeRowView(
         </div>
         <Show when=is_open>
             <div class="outcomes-story" role="row">
-                <div role="cell" aria-colspan=columns><p>{cause}</p><Timelines has_switch=false /></div>
+                <div role="cell" aria-colspan=columns><OpenRunCause widget /><Timelines has_switch=false /></div>
             </div>
         </Show>
+    }
+}
+
+/// Explains the result of the expanded run, unless that is only a wait and the table leaves out writes and reads.
+#[component]
+fn OpenRunCause(widget: Widget) -> impl IntoView {
+    let text = use_text();
+    let parts = widget.options.read_value().figure.parts;
+    let shows_waits = parts.has(FigurePart::Writes) || parts.has(FigurePart::Reads);
+
+    move || {
+        let run = widget.lab.run.get();
+        if !shows_waits && run.answer().data.severity() < Severity::Warning {
+            return None;
+        }
+
+        let cause = answer::explain_cause(text, run.answer());
+        Some(view! { <p>{with_non_breaking_durations(&cause)}</p> })
     }
 }
 
