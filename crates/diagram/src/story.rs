@@ -111,7 +111,7 @@ pub struct SceneHeading {
     /// The ISR change, such as "ISR {1, 2} → {1}", or the ISR itself in the first row. Empty if the ISR is unchanged.
     /// Only stories that show each broker's LEO and HW include it.
     pub isr: String,
-    /// The abbreviations that the heading uses, which the legend then explains.
+    /// The abbreviations that the row uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
     /// How the scene contributed to the run's data loss or delay.
     pub role: Role,

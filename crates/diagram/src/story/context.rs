@@ -43,6 +43,8 @@ pub struct SceneContext<'a> {
     pub parts: Parts,
     /// Whether records of the initial state are labelled with their leader epoch, as in "#0 ep 5".
     pub shows_epochs: bool,
+    /// Whether a broker's cell says that it is in the ELR.
+    pub shows_elr: bool,
 }
 
 impl<'a> SceneContext<'a> {

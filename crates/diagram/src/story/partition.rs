@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::{ChangeReason, Election, EventKind};
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::scenario::Action;
-use highwater_core::sim::Run;
+use highwater_core::sim::{Instant, Run};
 use highwater_i18n::arg::{broker_list, format_isr_history};
 use highwater_i18n::{Text, say};
 use highwater_summary::scenes::{Opening, Scene};
@@ -23,6 +23,19 @@ pub fn opens_with_isr_shrink(run: &Run, scene: &Scene) -> bool {
     )
 }
 
+/// Whether a leader is elected from the ELR by `limit`. A story marks the ELR only then, because it explains nothing else.
+pub fn elects_from_elr(run: &Run, limit: Instant) -> bool {
+    run.events[..run.events_before(limit)].iter().any(|event| {
+        matches!(
+            event.kind,
+            EventKind::PartitionChanged {
+                election: Election::FromElr,
+                ..
+            }
+        )
+    })
+}
+
 /// Returns a row's ISR line, such as "ISR {1, 2, 3} → {1, 2}", and stores the row's ISR in `last`. The line is empty if
 /// the ISR is unchanged or LEO and HW are not shown.
 pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
@@ -33,7 +46,7 @@ pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>)
     }
 }
 
-/// Returns the abbreviations (ISR, ELR) in a row's heading, for the legend to explain. `isr` is the row's [`isr_change_line`].
+/// Returns the abbreviations (ISR, ELR) in a row, for the legend to explain. `isr` is the row's [`isr_change_line`].
 pub fn heading_abbreviations(
     context: &SceneContext<'_>,
     scene: &Scene,
@@ -65,6 +78,9 @@ pub fn heading_abbreviations(
             _ => None,
         });
     let mut terms = Vec::from_iter(of_event.chain((!isr.is_empty()).then_some(StoryTerm::Isr)));
+    if context.shows_elr && !context.status.partition.elr.is_empty() {
+        terms.push(StoryTerm::Elr);
+    }
     terms.dedup();
     terms
 }

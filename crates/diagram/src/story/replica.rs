@@ -49,12 +49,15 @@ pub fn replica_cells(
 
 fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
     let (text, status) = (context.text, context.status);
+    let is_eligible = context.shows_elr && status.partition.elr.contains(broker.id);
     let (line, role) = match status.role_of(broker.id) {
+        ReplicaRole::Down if is_eligible => (None, say!(text, StoryDownInElr)),
         ReplicaRole::Down => (None, say!(text, TimelineDown)),
         ReplicaRole::Leader => (Some(Line::Leader), say!(text, TimelineLeader)),
         ReplicaRole::Deposed => (Some(Line::OutOfSync), say!(text, StoryDeposed)),
         ReplicaRole::Unassigned => (None, say!(text, StoryNotReplica)),
         ReplicaRole::InSync => (Some(Line::InSync), say!(text, StoryInSync)),
+        ReplicaRole::OutOfSync if is_eligible => (Some(Line::OutOfSync), say!(text, StoryInElr)),
         ReplicaRole::OutOfSync => (Some(Line::OutOfSync), say!(text, StoryOutOfSync)),
     };
     let is_up = !status.down.contains(broker.id);

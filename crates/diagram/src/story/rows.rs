@@ -61,7 +61,10 @@ impl Story {
                 hides_future,
                 numbers: &numbers,
             };
-            build_rows(input, &brokers, extent, parts, text)
+            // In a comparison, the ELR would split rows that the runs otherwise share.
+            let shows_elr =
+                sources.len() == 1 && partition::elects_from_elr(input.source.run, limit);
+            build_rows(input, &brokers, extent, parts, shows_elr, text)
         });
         let rows = match (each.next().unwrap_or_default(), each.next()) {
             (a, Some(b)) => merge_compared_rows(a, b),
@@ -111,6 +114,7 @@ fn build_rows(
         numbers,
     }: ShownRange<'_>,
     parts: Parts,
+    shows_elr: bool,
     text: &Text,
 ) -> Vec<StoryRow> {
     let (run, scenes, count) = (input.source.run, input.scenes.all(), numbers.len());
@@ -166,6 +170,7 @@ fn build_rows(
             commits: &commits,
             parts,
             shows_epochs,
+            shows_elr,
         };
         let state = run.at(end);
         let replicas = replica::replica_cells(&context, state.cluster(), brokers, &mut previous);

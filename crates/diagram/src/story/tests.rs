@@ -700,6 +700,24 @@ fn a_retry_is_named_only_if_another_broker_stores_it() {
 }
 
 #[test]
+fn a_broker_is_marked_as_eligible_before_it_is_elected_from_the_elr() {
+    let mut scenario = run("four-toggles").scenario;
+    scenario.settings.elr = true;
+    let elected = sim::run(&scenario);
+    assert_tells(
+        &[&elected],
+        "4. Broker 3 shuts down … Broker 3: m1 m2; down, in ELR … 7. … out of sync … Broker 3: … in ELR \
+         … 8. … Broker 3 leads, elected from the ELR",
+    );
+
+    let before_election = lines(&[&elected], Some(Instant::end_of(Millis(1_000))));
+    let without_election = lines(&[&run("set elr=on / stop 2 / then stop 3")], None);
+    for story in [before_election, without_election] {
+        assert!(!story.concat().contains("ELR"), "{story:#?}");
+    }
+}
+
+#[test]
 fn a_removed_replica_is_deleted_and_not_truncated() {
     let story = lines(&[&run("reassignment-cancelled")], None).concat();
     assert!(
