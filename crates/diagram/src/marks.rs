@@ -24,7 +24,7 @@ pub enum RecordMark {
     CommittedElsewhere,
     /// No HW has passed the record.
     Uncommitted,
-    /// The leader's log has another record at this offset.
+    /// The leader's log has another record at this offset, or lacks this one although it was committed.
     Diverged,
     /// The record is below a broker's HW, but that HW has not passed its transaction's commit or abort marker.
     Undecided,

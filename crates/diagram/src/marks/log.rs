@@ -22,7 +22,7 @@ pub struct LogMarks<'a> {
     pub broker: &'a Broker,
     /// The offsets from the broker's own HW on whose entries are committed.
     committed: Vec<Range<Offset>>,
-    /// The offsets at which the leader's log has another entry.
+    /// The offsets at which the leader's log has another entry, or lacks a committed one.
     diverged: Vec<Range<Offset>>,
 }
 
@@ -53,10 +53,25 @@ impl<'a> LogMarks<'a> {
                     marks.diverged.push(offsets);
                 }
             }
+            marks.diverged.extend(marks.committed_past_end_of(leader));
         }
         merge_ranges(&mut marks.committed);
         merge_ranges(&mut marks.diverged);
         marks
+    }
+
+    /// The offsets of the entries that were committed, but that the `elected` leader lacks.
+    fn committed_past_end_of(&self, elected: &Broker) -> Option<Range<Offset>> {
+        // A crashed leader's log may have lost its end. That loses nothing if a follower is elected next.
+        if elected.leader().is_none() && self.broker.leader().is_none() {
+            return None;
+        }
+
+        let ends = self.committed.iter().map(|range| range.end);
+        let end = ends
+            .fold(self.broker.hw(), Offset::max)
+            .min(self.broker.leo());
+        (elected.leo() < end).then(|| elected.leo()..end)
     }
 
     /// The state of the entry at `offset`. Ignores transactions.

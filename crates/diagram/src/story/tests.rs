@@ -546,8 +546,10 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
                 let leader = leader.and_then(|id| state.cluster().broker(id));
                 let differs = |offset| {
                     leader.is_some_and(|leader| {
-                        log.differences(&leader.log)
-                            .any(|range| range.contains(&offset))
+                        let either_leads = leader.leader().or(broker.leader()).is_some();
+                        let mut differences = log.differences(&leader.log);
+                        differences.any(|range| range.contains(&offset))
+                            || (either_leads && offset >= leader.leo())
                     })
                 };
                 let entries = offsets.filter_map(|offset| {
@@ -715,6 +717,69 @@ fn a_broker_is_marked_as_eligible_before_it_is_elected_from_the_elr() {
     for story in [before_election, without_election] {
         assert!(!story.concat().contains("ELR"), "{story:#?}");
     }
+}
+
+#[test]
+fn a_record_is_not_drawn_as_committed_in_the_row_that_loses_it() {
+    let scenarios = (0..150)
+        .map(random::scenario)
+        .chain([run("split-brain").scenario]);
+    let mut losses = 0;
+    for (seed, scenario) in scenarios.enumerate() {
+        let run = sim::run(&scenario);
+        let story = story_in(&Text::english(), &[&run], None);
+        for record in Analysis::of(&run).verdict.lost() {
+            let loss = run.after(record.lost.unwrap().event);
+            let Some(row) = story
+                .rows
+                .iter()
+                .find(|row| (row.start..=row.end).contains(&loss))
+            else {
+                continue;
+            };
+
+            let name = format!("m{}", record.record);
+            let is_committed = row
+                .replicas
+                .iter()
+                .flat_map(|cell| &cell.blocks)
+                .any(|block| {
+                    matches!(
+                        block.mark,
+                        Some(RecordMark::Committed | RecordMark::CommittedElsewhere)
+                    ) && expand(block).contains(&name)
+                });
+            assert!(
+                !is_committed,
+                "seed {seed}, {name}: {:#?}",
+                lines_of(&story)
+            );
+            losses += 1;
+        }
+    }
+    assert!(losses > 10, "only {losses} losses were checked");
+}
+
+#[test]
+fn both_leaders_of_a_split_brain_have_the_leaders_line() {
+    let story = story_in(&Text::english(), &[&run("split-brain")], None);
+    let lines: Vec<_> = story.rows[5]
+        .replicas
+        .iter()
+        .map(|cell| cell.line)
+        .collect();
+    assert_eq!(lines, [Some(Line::Leader); 2]);
+}
+
+#[test]
+fn followers_keep_a_committed_record_that_a_crashed_leader_has_lost() {
+    let story = lines(
+        &[&run(
+            "produce / at 1s kill 1 / at 2s wipe 1 / at 3s start 1",
+        )],
+        None,
+    );
+    assert!(!story.concat().contains("differs"), "{story:#?}");
 }
 
 #[test]
