@@ -63,6 +63,32 @@ impl Story {
         Some(line(&named))
     }
 
+    /// The role of the broker in `column`, if the row at `index` leaves it out because a folded row just above has named it.
+    pub fn role_named_in_fold(
+        &self,
+        index: usize,
+        column: usize,
+        is_folded: &dyn Fn(usize) -> bool,
+    ) -> Option<&str> {
+        let row = self.rows.get(index)?;
+        if !row.replicas.get(column)?.role.is_empty() {
+            return None;
+        }
+
+        (0..index)
+            .rev()
+            .map(|above| (above, &self.rows[above]))
+            .filter(|(_, above)| {
+                !matches!(
+                    [above.heading.run, row.heading.run],
+                    ["A", "B"] | ["B", "A"]
+                )
+            })
+            .take_while(|(above, _)| is_folded(*above))
+            .map(|(_, above)| above.replicas[column].role.as_str())
+            .find(|role| !role.is_empty())
+    }
+
     /// The time that passes in the rows from `first` up to `end`, and in the scenes omitted around them. Compared runs get
     /// a time each if they differ. Returns `None` if no long pause would fit in that time.
     fn describe_folded_time(&self, first: usize, end: usize) -> Option<String> {

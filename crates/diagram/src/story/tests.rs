@@ -783,6 +783,20 @@ fn followers_keep_a_committed_record_that_a_crashed_leader_has_lost() {
 }
 
 #[test]
+fn the_row_after_a_fold_gets_the_roles_that_the_fold_hides() {
+    let story = story_in(&Text::english(), &[&run("four-toggles")], None);
+    let roles = |index, folded: &[usize]| {
+        [0, 1, 2]
+            .map(|column| story.role_named_in_fold(index, column, &|row| folded.contains(&row)))
+    };
+
+    assert_eq!(roles(1, &[0]), [Some("leader"), None, None]);
+    assert_eq!(roles(2, &[0, 1]), [Some("leader"), Some("down"), None]);
+    assert_eq!(roles(2, &[0]), [None; 3]);
+    assert_eq!(roles(6, &[0, 1, 2, 3, 4, 5]), [Some("down"), None, None]);
+}
+
+#[test]
 fn a_removed_replica_is_deleted_and_not_truncated() {
     let story = lines(&[&run("reassignment-cancelled")], None).concat();
     assert!(

@@ -62,10 +62,19 @@ pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
 }
 
 #[component]
-pub fn ReplicaCellView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl IntoView {
+pub fn ReplicaCellView(
+    name: Signal<String>,
+    cell: Signal<ReplicaCell>,
+    /// The broker's role, if only a folded row names it. It is not part of `cell`, so that folding makes nothing flash.
+    folded_role: Signal<Option<String>>,
+) -> impl IntoView {
     let (cell, text) = (with_flash_class(cell), use_text());
     move || {
-        let (cell, flash) = cell.get();
+        let (mut cell, flash) = cell.get();
+        if let Some(role) = folded_role.get() {
+            cell.role = role;
+        }
+
         let description = cell.describe(text);
         let lag = cell.lag.map(|lag| view! { <p class="st-lag" class:st-lag-matters=lag.contributes_to_loss style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
         let blocks = cell.blocks.into_iter().map(

@@ -76,6 +76,15 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
             0
         }
     });
+    let folded_role = move |column| {
+        Memo::new(move |_| {
+            let is_folded = |row| state.folding.is_folded(row);
+            let story = state.story.get();
+            story
+                .role_named_in_fold(index, column, &is_folded)
+                .map(str::to_owned)
+        })
+    };
     view! {
         <FoldedRowsLine state index />
         <div class=class role="row" aria-current=move || is_current().then_some("step") data-deciding=move || state.deciding.get() == Some(index) hidden=move || state.folding.is_folded(index) on:click=toggle>
@@ -89,6 +98,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
                 <ReplicaCellView
                     name=Signal::derive(move || state.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
+                    folded_role=folded_role(column).into()
                 />
             </For>
             <Show when=move || shown(Panel::Visibility)>
