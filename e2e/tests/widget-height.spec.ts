@@ -128,3 +128,16 @@ test("a long run fills a widget that its author made taller", async ({ page, sit
   const timelines = widget(page).getByRole("group", { name: "Timelines", exact: true });
   expect((await timelines.boundingBox())?.height).toBeGreaterThan(600);
 });
+
+test("a story that is one line too tall for its height stays whole @phone", async ({ page, site }) => {
+  const visit = async (value: string) => {
+    await site.visit(site.lab(`show="acks,lag" controls="none" answer="off" height="${value}"`, "?scenario=split-brain&v=1"), COLUMN);
+    await fits(page);
+  };
+  await visit("content");
+  const shorter = (await height(page)) - 15;
+
+  await visit(`${shorter},${shorter}`);
+  await expect(widget(page).locator(".st-tight").getByRole("rowheader")).toHaveCount(7);
+  expect(await height(page)).toBe(shorter);
+});

@@ -143,7 +143,7 @@ pub fn StoryView(
     let is_folded = move |index| state.folding.is_folded(index);
     let legend = Memo::new(move |_| story.read().legend(text, state.panels.get(), &is_folded));
     view! {
-        <div class="timelines-scroll story" class:st-logs=move || shown(Panel::Lag) class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
+        <div class="timelines-scroll story" class:st-tight=state.folding.is_tight class:st-logs=move || shown(Panel::Lag) class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
             <div role="table" aria-label=say!(text, StoryName)>
                 <div class="st-row st-head" role="row">
                     <div class="st-title" role="columnheader"><span class="unseen">{say!(text, TimelineStory)}</span></div>

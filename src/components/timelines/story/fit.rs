@@ -14,7 +14,11 @@ const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 
 /// For each row of the story, whether it is folded: hidden to save height.
 #[derive(Clone, Copy)]
-pub struct FoldedRows(Memo<Vec<bool>>);
+pub struct FoldedRows {
+    folded: Memo<Vec<bool>>,
+    /// Whether the rows have given up their padding, which they do before any is folded.
+    pub is_tight: RwSignal<bool>,
+}
 
 impl FoldedRows {
     /// While `compact` is set, measures the rendered story and folds rows until it fits or one is left. The `opened` row is
@@ -26,6 +30,7 @@ impl FoldedRows {
         opened: RwSignal<Option<usize>>,
     ) -> FoldedRows {
         let count = RwSignal::new(0);
+        let is_tight = RwSignal::new(false);
         let restore = move || {
             story.track();
             // Keep the current folding while a row is open. The widget grows then, and unfolding other rows would move
@@ -34,10 +39,17 @@ impl FoldedRows {
                 return false;
             }
             count.set(0);
+            is_tight.set(false);
             compact.get()
         };
-        // Fold an estimated number of rows, then one more at a time.
+
         shrink_to_fit(scroller, restore, move |element, excess| {
+            if !is_tight.get_untracked() {
+                is_tight.set(true);
+                return true;
+            }
+
+            // Fold an estimated number of rows, then one more at a time.
             let (story, folded) = (story.get_untracked(), count.get_untracked());
             if folded + 1 >= story.rows.len() {
                 return false;
@@ -52,7 +64,8 @@ impl FoldedRows {
             });
             true
         });
-        FoldedRows(Memo::new(move |_| {
+
+        let folded = Memo::new(move |_| {
             let (story, count) = (story.get(), count.get());
             let mut folded = vec![false; story.rows.len()];
             let order = story.rows_by_ascending_importance().into_iter();
@@ -63,11 +76,12 @@ impl FoldedRows {
                 folded[index] = true;
             }
             folded
-        }))
+        });
+        FoldedRows { folded, is_tight }
     }
 
     pub fn is_folded(self, index: usize) -> bool {
-        self.0.read().get(index) == Some(&true)
+        self.folded.read().get(index) == Some(&true)
     }
 }
 
