@@ -81,6 +81,6 @@ test("a narrow widget folds costs before any remedy's name", async ({ page, site
   const found = line(widget(page));
   await expect(button(found, "min.insync.replicas=3")).toBeVisible();
   await expect(found.getByText("m2 is refused instead")).toBeHidden();
-  await widget(page).locator(".clamp").getByRole("button", { name: /^\d+ more$/ }).click();
+  await widget(page).locator(".clamp").getByRole("button", { name: "Show costs" }).click();
   await expect(found.getByText("m2 is refused instead")).toBeVisible();
 });

@@ -16,8 +16,8 @@ const OPTIONAL_PARTS: &str =
     ".verdict-cause:not([hidden]), .prevention:not([hidden]) > span, [role=note]";
 /// The costs that are still shown. They fold after the notes, and before any remedy's name.
 const SHOWN_COSTS: &str = ".prevention:not([hidden]) .prevention-cost:not([data-folded])";
-/// The parts that "2 more" counts. A folded remedy and its cost are one.
-const FOLDED_PARTS: &str = "[data-folded]:not([data-folded] *)";
+/// The parts that "2 more" counts. A cost is not one, because the reader would expect another remedy.
+const FOLDED_PARTS: &str = "[data-folded]:not(.prevention-cost)";
 const FOLDED_ATTRIBUTE: &str = "data-folded";
 
 #[derive(Clone, Copy)]
@@ -48,11 +48,10 @@ fn next_to_fold(clamp: &Element) -> Option<Element> {
 #[component]
 pub fn Clamp(children: Children) -> impl IntoView {
     let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let (folded, is_open, overflows) = (
-        RwSignal::new(0_usize),
-        RwSignal::new(false),
-        RwSignal::new(false),
-    );
+    // The number of `FOLDED_PARTS`, or `None` while nothing is folded.
+    let folded = RwSignal::new(None::<usize>);
+    let is_open = RwSignal::new(false);
+    let overflows = RwSignal::new(false);
     let (remeasure, progress) = (Trigger::new(), lab.select(Session::progress));
     let restore = move || {
         lab.track_content();
@@ -62,7 +61,7 @@ pub fn Clamp(children: Children) -> impl IntoView {
         for part in parts.unwrap_or_default() {
             let _ = part.remove_attribute(FOLDED_ATTRIBUTE);
         }
-        folded.set(0);
+        folded.set(None);
         overflows.set(false);
         !is_open.get()
     };
@@ -72,15 +71,17 @@ pub fn Clamp(children: Children) -> impl IntoView {
             return false;
         };
         let is_folded = part.set_attribute(FOLDED_ATTRIBUTE, "").is_ok();
-        folded.set(select_all(element, FOLDED_PARTS).len());
+        folded.set(Some(select_all(element, FOLDED_PARTS).len()));
         is_folded
     };
     shrink_to_fit(node, restore, fold_last);
     let label = move || {
         if is_open.get() {
             say!(text, VerdictCollapse)
+        } else if let Some(n @ 1..) = folded.get() {
+            say!(text, MoreCount, n)
         } else {
-            say!(text, MoreCount, n = folded.get())
+            say!(text, MoreCosts)
         }
     };
     view! {
@@ -89,7 +90,7 @@ pub fn Clamp(children: Children) -> impl IntoView {
             <button
                 type="button"
                 class="link clamp-more"
-                hidden=move || folded.get() == 0 && !is_open.get()
+                hidden=move || folded.get().is_none() && !is_open.get()
                 aria-expanded=move || is_open.get().to_string()
                 on:click=move |_| is_open.update(|open| *open = !*open)
             >
