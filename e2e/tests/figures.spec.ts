@@ -253,5 +253,5 @@ test("a playhead at the end follows a longer script", async ({ page }) => {
   await expect(button(page, "Play")).toBeVisible();
   await typeScript(page, "produce\nat 5s produce\nat 9s produce");
   await showTab(page, "Timelines");
-  await expect(page.getByRole("table", { name: "Story" }).getByText(/m3 acked/)).toBeVisible();
+  await expect(page.getByRole("table", { name: "Story" }).locator("[role=cell]:not([inert])").getByText(/m3 acked/)).toBeVisible();
 });

@@ -76,7 +76,7 @@ for (const screen of ["on a laptop", "@phone"]) {
       await button(player, "Step forward").click();
       await expect(player).toContainText(title);
     }
-    await expect(story(page).getByText("m3 rejected")).toBeHidden();
+    await expect(story(page).locator("[inert]").getByText("m3 rejected")).toBeVisible();
     await expectAccessible(page);
     await player.getByLabel("Speed").selectOption("8");
     await button(player, "Play").click();

@@ -28,7 +28,7 @@ for (const [place, address, play] of [["the front page", "", "Play it"], ["the l
       await expectClear(current);
     }
     await button(player, /^Play/).click();
-    await expect(story(page).getByText("m2 lost")).toBeVisible({ timeout: 30_000 });
+    await expect(story(page).locator("[role=cell]:not([inert])").getByText("m2 lost")).toBeVisible({ timeout: 30_000 });
     await expectClear(scene(page, "declares broker 1 dead"));
   });
 }

@@ -5,6 +5,7 @@ use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::Part;
 use highwater_lab::link::widget::Height;
+use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Session, views};
 use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
@@ -24,6 +25,11 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
     let is_tree =
         lab.select(move |session| has_cluster && views::cluster_parts(session, parts).tree);
     let is_scene_open = lab.select(Session::is_scene_expanded);
+    let first_playhead = lab.peek(Session::playhead);
+    let is_following = lab.select(move |session| {
+        let has_moved = session.is_playhead_placed() && session.playhead() != first_playhead;
+        session.playing() || (has_moved && session.progress() == Progress::Midway)
+    });
     Memo::new(move |_| {
         let (timeline_view, compared) = (timeline_view.get(), lab.run_b.get());
         let (is_story, is_charts) = (
@@ -55,6 +61,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
                 has_question && widget.response.read().is_some(),
             ),
             ("widget-story", is_story),
+            ("widget-following", is_following.get()),
             ("widget-opened", is_opened),
             ("widget-charts", is_charts),
             ("widget-tree", is_tree.get()),

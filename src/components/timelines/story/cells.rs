@@ -26,7 +26,11 @@ fn with_flash_class<T: Clone + PartialEq + Send + Sync + 'static>(
 }
 
 #[component]
-pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
+pub fn ClientCellView(
+    name: String,
+    cell: Signal<ClientCell>,
+    is_pending: Memo<bool>,
+) -> impl IntoView {
     let cell = with_flash_class(cell);
     move || {
         let (cell, flash) = cell.get();
@@ -57,7 +61,7 @@ pub fn ClientCellView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
             .enumerate()
             .map(label)
             .collect_view();
-        view! { <div class=class role="cell">{labels}</div> }
+        view! { <div class=class role="cell" inert=is_pending>{labels}</div> }
     }
 }
 
@@ -67,6 +71,7 @@ pub fn ReplicaCellView(
     cell: Signal<ReplicaCell>,
     /// The broker's role, if only a folded row names it. It is not part of `cell`, so that folding makes nothing flash.
     folded_role: Signal<Option<String>>,
+    is_pending: Memo<bool>,
 ) -> impl IntoView {
     let (cell, text) = (with_flash_class(cell), use_text());
     move || {
@@ -81,7 +86,7 @@ pub fn ReplicaCellView(
             |LogBlock { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
         );
         view! {
-            <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
+            <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description inert=is_pending>
                 {column_label_view(name.get())}
                 <p class="st-blocks">{blocks.collect_view()}</p>
                 {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}

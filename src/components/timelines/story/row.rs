@@ -34,16 +34,22 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     let heading = Memo::new(move |_| row.read().heading.clone());
     let is_open = Memo::new(move |_| state.opened.get() == Some(index));
-    // The cells show the state at the end of the scene, so playback hides them until the playhead gets there.
-    let is_unfolding = Memo::new(move |_| {
-        state.lab.playing.get() && !is_open.get() && state.lab.playhead.get() < row.read().end
+    let is_later = move || {
+        state
+            .current
+            .get()
+            .is_some_and(|current| current < heading.read().number)
+    };
+    // The cells show the state at the end of the scene, so they are faint and inert until the playhead gets there.
+    let is_pending = Memo::new(move |_| {
+        let is_playing = state.lab.playing.get() && !is_open.get();
+        is_later() || (is_playing && state.lab.playhead.get() < row.read().end)
     });
     let class = move || {
-        let (heading, current) = (heading.read(), state.current.get());
-        let is_later = current.is_some_and(|current| current < heading.number);
+        let heading = heading.get();
         let outcome = match heading.role {
-            _ if is_later => "st-pending st-later",
-            _ if is_unfolding.get() => "st-pending",
+            _ if is_later() => "st-pending st-later",
+            _ if is_pending.get() => "st-pending",
             Role::Loss => "st-loss",
             _ if heading.is_cause => "st-cause",
             _ => "",
@@ -87,22 +93,23 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     };
     view! {
         <FoldedRowsLine state index />
-        <div class=class role="row" aria-current=move || is_current().then_some("step") data-deciding=move || state.deciding.get() == Some(index) hidden=move || state.folding.is_folded(index) on:click=toggle>
+        <div class=class role="row" data-later=say!(text, StoryLater) aria-current=move || is_current().then_some("step") data-deciding=move || state.deciding.get() == Some(index) hidden=move || state.folding.is_folded(index) on:click=toggle>
             <div class="st-title" role="rowheader">
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{words}</button>
             </div>
             <Show when=move || shown(Panel::Acks)>
-                <ClientCellView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
+                <ClientCellView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) is_pending />
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
                 <ReplicaCellView
                     name=Signal::derive(move || state.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
                     folded_role=folded_role(column).into()
+                    is_pending
                 />
             </For>
             <Show when=move || shown(Panel::Visibility)>
-                <ClientCellView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
+                <ClientCellView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) is_pending />
             </Show>
         </div>
         <Show when=move || is_open.get()><SceneSteps state row /></Show>
