@@ -38,3 +38,30 @@ test("a question hides the scenes that are still to come", async ({ page, site }
   await expect(story(widget(page))).toContainText("Broker 1 crashes");
   await expect(story(widget(page))).not.toContainText(/lost|declares/);
 });
+
+test("a caption is labelled while a setting differs from its author's, without moving the post @phone", async ({ page, site }) => {
+  await site.visit(site.lab(`caption="An unclean election loses m2." height="860,1360"`, "?scenario=four-toggles&v=1"), COLUMN);
+  await fits(page);
+  const inside = widget(page);
+  const label = inside.getByText("Written for the original settings");
+  const layout = async () => [await height(page), await inside.getByRole("slider").evaluate((slider) => slider.getBoundingClientRect().top)];
+  const before = await layout();
+  await expect(label).toBeHidden();
+
+  await toggle(inside, "Unclean election", "off").check();
+  await expect(label).toBeVisible();
+  await fits(page);
+  expect(await layout()).toEqual(before);
+  await toggle(inside, "Unclean election", "on").check();
+  await expect(label).toBeHidden();
+
+  await send(page, "highwater:1?elr=on&lang=ko");
+  await expect(inside.getByText("원래 설정을 기준으로")).toBeVisible();
+});
+
+test("opening a run of a table leaves its caption alone, and shows the retry", async ({ page, site }) => {
+  await site.visit(site.lab(`rows="acks=1 | acks=all" hide="writes,reads" caption="Mine"`, "?scenario=acks-with-retries&v=1"), COLUMN);
+  await widget(page).getByRole("button", { name: "acks=all" }).click();
+  await expect(story(widget(page))).toContainText("the producer resends m2 to broker 2");
+  await expect(widget(page).getByText(/original settings|heartbeat/)).toHaveCount(0);
+});

@@ -62,15 +62,11 @@ pub fn EmbedPage(
         } else {
             view! { <Content widget /> }.into_any()
         };
-        let caption = widget.options.read_value().figure.caption.clone();
-        let lines = caption_lines(&caption)
-            .into_iter()
-            .map(|line| view! { <p>{line}</p> });
         view! {
             <h1>{title}<ReleaseLabel /></h1>
             {body}
             <Footer widget can_expand=!is_table />
-            {(!caption.is_empty()).then(|| view! { <div class="widget-caption">{lines.collect_view()}</div> })}
+            <Caption widget />
         }
     };
     view! {
@@ -115,6 +111,26 @@ fn Content(widget: Widget) -> impl IntoView {
             <RunWarnings only=WarningSeverity::Note />
         </details>
     }
+}
+
+/// The author's caption. It may be false once the reader has changed a setting, so it then gets a label.
+#[component]
+fn Caption(widget: Widget) -> impl IntoView {
+    let text = use_text();
+    let caption = widget.options.read_value().figure.caption.clone();
+    if caption.is_empty() {
+        return None;
+    }
+
+    let label = move || {
+        widget
+            .is_changed()
+            .then(|| view! { <small>{say!(text, CaptionOriginal)}</small> })
+    };
+    let lines = caption_lines(&caption)
+        .into_iter()
+        .map(|line| view! { <p>{line}</p> });
+    Some(view! { <div class="widget-caption">{label}{lines.collect_view()}</div> })
 }
 
 /// Shows a label such as "Kafka 0.10" if the run simulates an older release than the newest.

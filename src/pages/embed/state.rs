@@ -35,6 +35,8 @@ pub struct Widget {
     pub(super) open_run_index: RwSignal<Option<usize>>,
     /// The run that a table's link opens in the lab while no run is expanded.
     table_session: StoredValue<Option<Session>>,
+    /// The session as its author published it.
+    original: StoredValue<Session>,
 }
 
 impl Widget {
@@ -58,6 +60,7 @@ impl Widget {
             outcomes: StoredValue::new(outcomes),
             open_run_index: RwSignal::new(None),
             table_session: StoredValue::new(table_session),
+            original: StoredValue::new(lab.peek(Session::clone)),
             options: StoredValue::new(options),
             load_error: StoredValue::new(load_error),
             prompt: RwSignal::new(lab.peek(|session| session.question().cloned())),
@@ -80,6 +83,12 @@ impl Widget {
             lab.play_from_start();
         }
         self.play_outcome_on_answer();
+    }
+
+    /// Whether the figure shows other runs than those that its author published. A table's never change. Reactive.
+    pub(super) fn is_changed(self) -> bool {
+        let is_original = |session: &Session| session.has_same_runs(&self.original.read_value());
+        self.outcomes.read_value().is_none() && !self.lab.with_content(is_original)
     }
 
     /// The height in px before "Show all", for the `[wide, narrow]` layouts. With no height option, it is at least the iframe's.

@@ -121,6 +121,12 @@ impl Session {
         link::write(&view) + &fragment::write(&attributes)
     }
 
+    /// Whether both sessions run the same steps with the same settings, in run A and in any run B.
+    pub fn has_same_runs(&self, other: &Session) -> bool {
+        let own = self.runs().map(|result| &result.run.scenario);
+        own.eq(other.runs().map(|result| &result.run.scenario))
+    }
+
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.
     pub fn can_apply_host_requests(&self, requests: &[HostRequest]) -> bool {
         let mut settings = self.scenario.settings.clone();

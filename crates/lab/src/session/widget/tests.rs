@@ -5,6 +5,7 @@ use highwater_i18n::Text;
 use super::*;
 use crate::link::fuzz::Mutator;
 use crate::link::message::{MAX_LENGTH, read as message};
+use crate::toggle::Toggle;
 
 fn open(query: &str) -> (Session, Vec<(String, String)>) {
     let (session, options) = Session::of_widget(query);
@@ -180,5 +181,25 @@ fn one_invalid_setting_rejects_the_message() {
     assert!(accepts("highwater:1?acks=0&at=0"));
     for wrong in ["highwater:1?acks=9&at=0", "highwater:1?at=10&acks=9"] {
         assert!(!accepts(wrong), "{wrong}");
+    }
+}
+
+#[test]
+fn a_toggle_changes_the_runs_until_it_is_set_back() {
+    for id in ["four-toggles", "acks-with-retries", "state-e&b.acks=0"] {
+        let (original, _) = open(&format!("?scenario={id}"));
+        let settings = &original.scenario().settings;
+        for toggle in Toggle::ALL {
+            let own = toggle.value(settings);
+            let mut session = original.clone();
+            for value in toggle.values(settings).into_iter().chain([own.clone()]) {
+                session.apply_host_request(HostRequest::Set(toggle.name(), value.clone()));
+                assert_eq!(
+                    session.has_same_runs(&original),
+                    value == own,
+                    "{id}: {toggle:?} {value}"
+                );
+            }
+        }
     }
 }
