@@ -1,7 +1,7 @@
 // The front page and its puzzle.
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { box, button, story, toggle, verdict } from "../helpers/lab";
+import { box, button, paste, story, toggle, verdict } from "../helpers/lab";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
 const ELR = "Eligible leader replicas (ELR)";
@@ -86,3 +86,32 @@ for (const screen of ["on a laptop", "@phone"]) {
     await expect(verdict(page)).toContainText("nothing lost");
   });
 }
+
+test("a reload and Back keep the puzzle and its toggles, while its address opens the lab", async ({ page, context }) => {
+  const expectSolvedPuzzle = async () => {
+    await ready(page);
+    await expect(page.getByText(/^Solved!/)).toBeVisible();
+    await expect(toggle(page, ELR, "on")).toBeChecked();
+  };
+  await open(page);
+  await toggle(page, ELR, "on").check();
+  await expect(page).toHaveURL(/replicas=on/);
+  await page.reload();
+  await expectSolvedPuzzle();
+
+  await lessonLink(page).click();
+  await expect(page).toHaveURL(/lessons/);
+  await page.goBack();
+  await expectSolvedPuzzle();
+
+  await paste(page, "?scenario=state-e&v=1");
+  await expect(page).toHaveURL(/state-e/);
+  await page.goBack();
+  await expectSolvedPuzzle();
+
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await ready(other);
+  await expect(button(other, "Share")).toBeVisible();
+  await expect(toggle(other, "ELR", "on")).toBeChecked();
+});

@@ -50,7 +50,7 @@ pub fn LabPage() -> impl IntoView {
     let query = root::query();
     let lab = Lab::new(Session::from_link(&link::query_or_front_page(&query)));
     let (page, language) = (
-        Page::new(lab, link::opens_front_page(&query)),
+        Page::new(lab, address::is_front_page_entry()),
         use_language(),
     );
     provide_context(lab);

@@ -19,6 +19,28 @@ use crate::route::AUTOPLAY_FRAGMENT;
 /// The minimum time between URL updates, because browsers limit how often a page may change its URL.
 const THROTTLE_MS: u32 = 350;
 
+/// The state of a history entry that shows the front page. A reload and Back keep it, but a link does not carry it.
+const FRONT_PAGE_STATE: &str = "front";
+
+/// Whether the current history entry is the front page's: its address is bare, or the visitor made it there.
+pub fn is_front_page_entry() -> bool {
+    // Static rendering has no window, and ends here.
+    if link::opens_front_page(&query()) {
+        return true;
+    }
+
+    let state = window().history().and_then(|history| history.state());
+    state.is_ok_and(|state| state == FRONT_PAGE_STATE)
+}
+
+fn history_state(page: Page) -> JsValue {
+    if page.is_front.get_untracked() {
+        FRONT_PAGE_STATE.into()
+    } else {
+        JsValue::NULL
+    }
+}
+
 /// The address without its query and fragment.
 pub fn base() -> String {
     location().origin().unwrap_or_default() + &location().pathname().unwrap_or_default()
@@ -83,9 +105,9 @@ pub fn synchronize(page: Page) {
             .get_value()
             .is_some_and(|current| current != key)
         {
-            history.push_state_with_url(&JsValue::NULL, "", Some(&url))
+            history.push_state_with_url(&history_state(page), "", Some(&url))
         } else {
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&url))
+            history.replace_state_with_url(&history_state(page), "", Some(&url))
         };
         current_key.set_value(Some(key));
         current_query.set_value(query());
@@ -127,11 +149,12 @@ pub fn synchronize(page: Page) {
         // A new fragment must not reopen the scenario, because the skip link sets one. It may be another figure of this run.
         if query() != current_query.get_value() {
             lab.dispatch(Command::OpenLink(link::query_or_front_page(&query())));
-            if link::opens_front_page(&query()) {
-                page.wants_front.set(true);
-            }
+            page.wants_front.set(is_front_page_entry());
             current_key.set_value(lab.peek(history_entry_key));
             current_query.set_value(query());
+        } else if let Ok(history) = window().history() {
+            // The entry of a new fragment starts without a state.
+            let _ = history.replace_state(&history_state(page), "");
         }
         open_figure();
     });

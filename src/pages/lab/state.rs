@@ -70,7 +70,7 @@ pub struct Page {
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
-    /// Whether the URL asked for the front page. Cleared once the lab is shown, so that an undo does not switch back.
+    /// Whether the history entry asked for the front page. Cleared once the lab is shown, so that an undo does not switch back.
     pub wants_front: RwSignal<bool>,
     /// Whether the front page is shown instead of the lab. Another scenario, a script error or a run B switches to the lab.
     pub is_front: Memo<bool>,
@@ -90,10 +90,10 @@ pub struct Page {
 }
 
 impl Page {
-    pub fn new(lab: Lab, is_bare: bool) -> Page {
+    pub fn new(lab: Lab, wants_front: bool) -> Page {
         let language = use_language();
         let comparing = Memo::new(move |_| lab.run_b.read().is_some());
-        let wants_front = RwSignal::new(is_bare);
+        let wants_front = RwSignal::new(wants_front);
         let has_front_scenario = |session: &Session| {
             let entry = naming::library_entry(session).filter(|_| session.errors().is_empty());
             entry.is_some_and(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
