@@ -79,3 +79,17 @@ test("unusable drops and pastes are reported and change nothing", async ({ page 
   await drop(page, "typo.hw", "at 0ms prodcue\n");
   await expect(editor(page)).toHaveValue("at 0ms prodcue\n");
 });
+
+test("a lesson's snippet, pasted into the script, links to the lesson and leaves the run alone", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, "?script=0_produce_7&v=1#heading=Mine");
+  await showTab(page, "Script");
+  const script = await editor(page).inputValue();
+
+  await page.evaluate(() => navigator.clipboard.writeText('<highwater-lab lesson="leader-epochs" step="2" lang="en"></highwater-lab>'));
+  await editor(page).press("ControlOrMeta+v");
+  await expect(page.getByRole("alert")).toContainText("Your run is unchanged");
+  await expect(page.getByRole("link", { name: "lessons/en/leader-epochs/?step=2" })).toBeInViewport();
+  await expect(editor(page)).toHaveValue(script);
+  await expect(title(page)).toHaveText("Mine");
+});

@@ -8,9 +8,10 @@ use highwater_i18n::{Text, say};
 
 use crate::export::metadata;
 use crate::figure::published;
+use crate::link::{self, Content};
 use crate::recording;
-use crate::session::Command;
 use crate::session::editing::insert::exceeds_step_limit;
+use crate::session::{Command, library};
 
 /// The file size limit. It allows for exported pictures, which can be larger than the largest script.
 pub const MAX_FILE_BYTES: usize = 8_000_000;
@@ -77,7 +78,8 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
     }
 }
 
-/// Returns the command that opens pasted text. A paste may be accidental, so a script with errors is rejected.
+/// Returns the command that opens pasted text. A paste may be accidental, so a script with errors is rejected,
+/// and a link without a run is only reported.
 ///
 /// # Errors
 /// Fails if the text is too large, or is neither a link, a snippet nor a valid scenario, trace or exported picture.
@@ -85,13 +87,28 @@ pub fn pasted(text: &str) -> Result<Command, OpenError> {
     let word = text.trim();
     if word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace) {
         let link = published::lab_link(word).unwrap_or_else(|| word.to_owned());
-        return Ok(Command::OpenLink(link));
+        return Ok(open_or_refuse(link));
     }
-    open_strictly(text.as_bytes()).or_else(|error| {
-        published::lab_link(text)
-            .map(Command::OpenLink)
-            .ok_or(error)
-    })
+    open_strictly(text.as_bytes())
+        .or_else(|error| published::lab_link(text).map(open_or_refuse).ok_or(error))
+}
+
+/// Refuses a link that would only fall back to the default scenario, such as one to a lesson or to another site.
+fn open_or_refuse(link: String) -> Command {
+    let read = link::read(&link);
+    let names_content = read.places.iter().any(|(name, _)| name == "scenario");
+    let has_run = match &read.view.content {
+        Content::Script(_) | Content::Recording(_) => true,
+        Content::Library(id) if names_content => library::find(id).is_some(),
+        // A valid link such as `?acks=0&v=1` means the default scenario.
+        Content::Library(_) => read.mistakes.is_empty() && !link::opens_front_page(&link),
+    };
+
+    if has_run {
+        Command::OpenLink(link)
+    } else {
+        Command::RefuseLink(link)
+    }
 }
 
 /// A warning if the file repeats a setting. Such a file still opens.
@@ -201,6 +218,35 @@ mod tests {
     fn an_invalid_script_opens_from_a_file_but_not_from_a_paste() {
         assert_eq!(opened(b"at 0ms kil 1").errors().len(), 1);
         assert!(matches!(pasted("at 0ms kil 1"), Err(OpenError::Invalid(_))));
+    }
+
+    #[test]
+    fn a_pasted_link_replaces_the_run_only_if_it_has_one() {
+        let mine = opened(b"produce 7");
+        for (text, opens) in [
+            (
+                r#"<highwater-lab lesson="leader-epochs" step="2" lang="en">"#,
+                false,
+            ),
+            (
+                r#"<highwater-lab lesson="leader-epochs" question="2">"#,
+                false,
+            ),
+            ("https://a.example/lessons/en/leader-epochs/?step=2", false),
+            ("https://a.example/search?q=kafka", false),
+            ("https://a.example/post?utm_source=chat", false),
+            ("?scenario=state-z&v=1", false),
+            ("really?", false),
+            ("?acks=0&v=1", true),
+            ("?scenario=state-e&acks=2&v=1", true),
+            ("?script=0_produce", true),
+        ] {
+            let mut session = mine.clone();
+            session.apply(pasted(text).unwrap());
+
+            assert_eq!(session.text() != mine.text(), opens, "{text}");
+            assert_eq!(session.opened().unwrap().is_refused, !opens, "{text}");
+        }
     }
 
     #[test]

@@ -28,7 +28,7 @@ pub fn Notices() -> impl IntoView {
     let bad_link = lab.select(|session| {
         session
             .opened()
-            .filter(|link| !link.mistakes.is_empty())
+            .filter(|link| link.is_refused || !link.mistakes.is_empty())
             .cloned()
     });
     let loading = lab.select(|session| session.wanted_recording().is_some());
@@ -86,6 +86,11 @@ pub fn Notices() -> impl IntoView {
 #[component]
 fn LinkErrors(opened: Opened) -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());
+    let heading = if opened.is_refused {
+        say!(text, LinkRefused)
+    } else {
+        say!(text, LinkWrong)
+    };
     let lesson = link::lesson_path(&opened.mistakes).map(|path| {
         let href = Route::Lab.href(&Route::Course, text.locale()) + &path;
         view! { <li>{say!(text, LinkLesson)}" "<a href=href.clone()>{href.clone()}</a></li> }
@@ -100,13 +105,19 @@ fn LinkErrors(opened: Opened) -> impl IntoView {
     } else {
         opened.original
     };
+    // A refused link was pasted, so the user still has it.
+    let original = (!opened.is_refused).then(|| {
+        view! {
+            <input class="field" readonly aria-label=say!(text, LinkLabel) value=original.clone() />
+            <CopyButton content=original label=say!(text, CopyLink) />
+        }
+    });
     view! {
         <div class="lab-error" role="alert">
-            <b>{say!(text, LinkWrong)}</b>
+            <b>{heading}</b>
             <ul>{lesson}{errors.map(|error| view! { <LinkErrorItem error /> }).collect_view()}</ul>
             <div class="lab-row">
-                <input class="field" readonly aria-label=say!(text, LinkLabel) value=original.clone() />
-                <CopyButton content=original label=say!(text, CopyLink) />
+                {original}
                 <button type="button" class="btn" on:click=move |_| lab.dispatch(Command::CloseLink)>
                     {say!(text, Close)}
                 </button>

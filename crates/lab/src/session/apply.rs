@@ -22,6 +22,7 @@ impl Session {
     pub fn apply(&mut self, command: Command) {
         match command {
             Command::OpenLink(link) => self.open_link(&link),
+            Command::RefuseLink(link) => self.refuse_link(link),
             Command::OpenText(text) => self.open_text(text),
             Command::CloseLink => self.opened = None,
             Command::CloseError => self.error = None,

@@ -15,6 +15,8 @@ pub enum Command {
     // Scenario and edits
     /// Opens the valid parts of a link or query.
     OpenLink(String),
+    /// Reports why a link cannot be opened, and keeps the current run.
+    RefuseLink(String),
     /// Opens a script and resets the view.
     OpenText(String),
     /// Dismisses the error messages about the opened link's invalid parameters.

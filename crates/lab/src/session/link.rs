@@ -137,6 +137,20 @@ impl Session {
         self.opened = Some(Arc::new(opened));
     }
 
+    /// Records a link's errors without applying any of it.
+    pub(super) fn refuse_link(&mut self, link: String) {
+        let mut read = link::read(&link);
+        // This adds the errors of an unknown scenario and of invalid settings.
+        resolve_script(&mut read);
+
+        self.opened = Some(Arc::new(Opened {
+            original: link,
+            mistakes: read.mistakes,
+            is_refused: true,
+            wanted: None,
+        }));
+    }
+
     /// Applies the rest of the link once its recording has loaded.
     pub(super) fn apply_pending_recording_link(&mut self, id: &str) {
         let Some(opened) = self.opened.take() else {
@@ -155,7 +169,7 @@ impl Session {
         self.opened = Some(Arc::new(Opened {
             original: opened.original.clone(),
             mistakes: read.mistakes,
-            wanted: None,
+            ..Opened::default()
         }));
     }
 

@@ -20,6 +20,8 @@ pub struct Opened {
     pub original: String,
     /// One error for each invalid parameter of the link.
     pub mistakes: Vec<LinkError>,
+    /// Whether none of the link was applied, so that the previous run is still open.
+    pub is_refused: bool,
     /// The id of the recording that the link names, if it still has to be fetched.
     pub(super) wanted: Option<String>,
 }
