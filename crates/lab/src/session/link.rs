@@ -132,6 +132,7 @@ impl Session {
         } else {
             self.open_content(&mut read);
             self.apply_link_view(&mut read);
+            self.restore_wait();
             opened.mistakes = read.mistakes;
         }
         self.opened = Some(Arc::new(opened));

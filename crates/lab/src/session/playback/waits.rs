@@ -18,6 +18,14 @@ impl Session {
         (wait.start <= self.playhead).then(|| wait.end.at.since(self.playhead.at))
     }
 
+    /// Treats the last step before a link's playhead as the user's last click, so that a link made during a wait reopens it.
+    pub(in crate::session) fn restore_wait(&mut self) {
+        if self.player.positioned {
+            let mut steps = self.result.times.iter().copied();
+            self.player.waits_after = steps.rfind(|at| *at <= self.playhead.at);
+        }
+    }
+
     /// Plays through the current wait, up to the next one.
     pub(in crate::session) fn let_time_pass(&mut self) {
         if let Some(wait) = self.next_wait() {

@@ -79,6 +79,22 @@ fn the_button_lets_one_timeout_pass_and_play_all_of_them() {
 }
 
 #[test]
+fn a_link_reopens_a_wait_in_the_lab_but_not_in_a_widget() {
+    for clicks in [&[][..], &[CRASH_LEADER]] {
+        let mut session = stalled("1", TimelineView::Story);
+        click_and_watch(&mut session, clicks);
+        let link = session.link(None);
+
+        assert!(session.time_to_timeout().is_some());
+        assert_eq!(
+            Session::from_link(&link).time_to_timeout(),
+            session.time_to_timeout()
+        );
+        assert_eq!(Session::of_widget(&link).0.time_to_timeout(), None);
+    }
+}
+
+#[test]
 fn a_toggle_keeps_the_wait_and_a_seek_ends_it() {
     let mut session = stalled("1", TimelineView::Story);
     session.apply(set("min.insync.replicas", "1"));
