@@ -12,9 +12,9 @@ test("the answer gives the application's durations, and the full verdict unfolds
   await expect(full).toBeVisible();
   await expect(button(page, "Show less")).toBeFocused();
   await expectAccessible(page);
-  await expect(verdict(page).getByText("If nothing else happens")).toBeHidden();
+  await expect(verdict(page).getByText("Forecast for the end of the run")).toBeHidden();
   await playhead(page).press("Home");
-  await expect(verdict(page).getByText("If nothing else happens")).toBeVisible();
+  await expect(verdict(page).getByText("Forecast for the end of the run")).toBeVisible();
 });
 
 test("a comparison marks the parts that differ, and names no winner", async ({ page }) => {

@@ -54,6 +54,7 @@ test("a button lets the timeout pass", async ({ page, isMobile }) => {
   await clickAndWatch(page, button(card(page, "Broker 3"), "Pause"));
   await clickAndWatch(page, button(page, "Send a record"));
   await expect(card(page, "Producer")).toContainText("m1 waiting");
+  await expect(verdict(page).getByText("Forecast for the end of the run")).toBeVisible();
   await expectAccessible(page);
   await page.getByLabel("Speed").selectOption("8");
   // The producer's request times out first, and then the follower.

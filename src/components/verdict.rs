@@ -44,6 +44,7 @@ pub fn Verdict(
         <div
             class="verdict"
             class:verdict-pair=is_comparing
+            class:verdict-forecast=move || looks_ahead && progress.get() == Progress::Midway
             class:verdict-waiting=move || progress.get() == Progress::Playing
             hidden=move || !revealed.get()
             role="status"
