@@ -5,11 +5,12 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use highwater_i18n::Text;
-use highwater_lab::figure::TableEntry;
+use highwater_lab::figure::{FigureSpec, TableEntry};
 use highwater_lab::link::{query, script};
 use highwater_lab::session::Session;
 use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::snippet::{Embed, EmbedForm};
+use highwater_lab::toggle::Toggle;
 use serde::Deserialize;
 
 pub const FILE: &str = "gallery/figures.toml";
@@ -129,6 +130,7 @@ impl GalleryFigure {
         ensure!(options.mistakes.is_empty(), "{:?}", options.mistakes);
         ensure!(widget.errors().is_empty(), "{:?}", widget.errors());
         let (session, form) = EmbedForm::of_widget(&query, text.locale());
+        check_premise(text, &session, &form.figure)?;
         Ok(GalleryFigure {
             id: entry.id.clone(),
             query,
@@ -158,4 +160,17 @@ impl GalleryFigure {
         let embed = Embed::new(&self.session, text, root, form);
         embed.picture(&self.session, text).svg
     }
+}
+
+/// Fails if only the heading, which an author may replace, names one of the run's main settings.
+fn check_premise(text: &Text, session: &Session, figure: &FigureSpec) -> Result<()> {
+    for toggle in Toggle::ALL {
+        let setting = toggle.describe(text, &session.scenario().settings);
+        let has_toggle = figure.rows.is_empty() && figure.controls.contains(&toggle);
+        ensure!(
+            has_toggle || figure.caption.contains(&setting) || !figure.heading.contains(&setting),
+            "found {setting} only in the heading, expected it in the caption too"
+        );
+    }
+    Ok(())
 }
